@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * A member's TLS contexts, loaded at startup.
@@ -38,10 +39,18 @@ public record Certificates(
             tls.prepareOn(Certificates::runAside);
             return tls;
         } catch (TlsException e) {
-            throw StartupException.refused(e.text());
+            return unusable(side, e.text());
         } catch (IOException e) {
-            throw StartupException.refused("failed to get self-signed certs: " + e.getMessage());
+            return unusable(side, "failed to get self-signed certs: " + e.getMessage());
         }
+    }
+
+    private static @Nullable TlsContext unusable(TransportSecurity.Side side, String reason) {
+        if (!side.onlyDials()) {
+            throw StartupException.refused(reason);
+        }
+        LoggerFactory.getLogger(Certificates.class).warn("cannot connect to peers with TLS: {}", reason);
+        return null;
     }
 
     private static void runAside(Runnable work) {

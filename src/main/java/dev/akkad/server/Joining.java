@@ -3,7 +3,6 @@ package dev.akkad.server;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.port.Inquiry;
 import dev.akkad.member.remote.ClusterInfo;
-import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.InitialCluster;
@@ -40,12 +39,12 @@ final class Joining {
                         + " retrieve cluster information from the given URLs"));
     }
 
-    /** Addresses of the initial cluster, without this member's own. */
-    static List<PeerAddress> others(ServerSettings settings) {
-        List<PeerAddress> others = new ArrayList<>();
+    /** Peer URLs of the initial cluster, without this member's own. */
+    static List<String> others(ServerSettings settings) {
+        List<String> others = new ArrayList<>();
         settings.peer().initialCluster().peerUrlsByName().forEach((name, urls) -> {
             if (!name.equals(settings.name())) {
-                urls.stream().filter(url -> !url.isUnix()).forEach(url -> others.add(PeerAddress.ofUrl(url.text())));
+                others.addAll(EtcdUrl.texts(urls));
             }
         });
         return others;

@@ -1,5 +1,6 @@
 package dev.akkad.tls;
 
+import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
@@ -92,6 +93,9 @@ public final class BoringSsl {
 
     /** @return why it could not */
     private Optional<String> open(Material latest) {
+        if (!tls.settings().files().hasCertificate()) {
+            return Optional.of("there is no certificate");
+        }
         if (!tls.settings().protocols().versions().contains(Protocols.TLS13)) {
             return Optional.of("TLS 1.3 is disabled");
         }
@@ -135,7 +139,9 @@ public final class BoringSsl {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             boolean isGone = cause instanceof SslHandshakeTimeoutException
                     || cause instanceof IOException && !(cause instanceof SSLException);
-            if (cause instanceof CertificateException || isGone && !isOutbound) {
+            if (cause instanceof CertificateException
+                    || cause instanceof NotSslRecordException
+                    || isGone && !isOutbound) {
                 return false;
             }
         }

@@ -4,6 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What a client offers in its first TLS record (RFC 8446, 4.1.2). It only selects the implementation, which parses the
@@ -25,6 +26,7 @@ public final class ClientHello {
     private static final int SIGNATURES = 13;
     private static final int PROTOCOLS = 16;
     private static final int CERTIFICATE_TIMESTAMPS = 18;
+    private static final int ENCRYPT_THEN_MAC = 22;
     private static final int VERSIONS = 43;
 
     private static final int TLS_13 = 0x0304;
@@ -107,6 +109,11 @@ public final class ClientHello {
                 && extensions.containsKey(CERTIFICATE_TIMESTAMPS)
                 && verifies(ED25519)
                 && !verifies(ED448);
+    }
+
+    /** The JDK names a protocol only if told to, and lacks these extensions of Go, OpenSSL and GnuTLS. */
+    public boolean mayBeJdkWithoutProtocol() {
+        return Stream.of(PROTOCOLS, CERTIFICATE_TIMESTAMPS, ENCRYPT_THEN_MAC).noneMatch(extensions::containsKey);
     }
 
     private boolean verifies(int signatureScheme) {

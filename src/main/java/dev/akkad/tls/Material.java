@@ -16,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -23,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys and trust of one endpoint, as read from its files at one moment. */
 final class Material {
-    private final OwnKey serverKey;
-    private final OwnKey clientKey;
+    private final @Nullable OwnKey serverKey;
+    private final @Nullable OwnKey clientKey;
     private final PeerCheck trust;
 
-    private Material(OwnKey serverKey, OwnKey clientKey, PeerCheck trust) {
+    private Material(@Nullable OwnKey serverKey, @Nullable OwnKey clientKey, PeerCheck trust) {
         this.serverKey = serverKey;
         this.clientKey = clientKey;
         this.trust = trust;
@@ -35,7 +36,7 @@ final class Material {
 
     static Material read(TlsSettings settings, PeerCheck.Legacy legacy) throws TlsException {
         TlsFiles files = settings.files();
-        OwnKey own = ownKey(files.certificate(), files.key());
+        OwnKey own = files.hasCertificate() ? ownKey(files.certificate(), files.key()) : null;
         Path client = files.clientCertificate();
         Path clientKey = files.clientKey();
         Path authority = files.authority();
@@ -55,11 +56,11 @@ final class Material {
      * and would bypass a revocation list or authority that has changed since.
      */
     SSLContext context(boolean isClient) {
-        return context(key(isClient), trust);
+        return context(isClient ? clientKey : serverKey, trust);
     }
 
     OwnKey key(boolean isClient) {
-        return isClient ? clientKey : serverKey;
+        return Objects.requireNonNull(isClient ? clientKey : serverKey);
     }
 
     PeerCheck trust() {

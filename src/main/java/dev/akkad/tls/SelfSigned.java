@@ -58,7 +58,7 @@ public final class SelfSigned {
     /**
      * Returns {@code cert.pem} and {@code key.pem} in a directory, generating both if either is missing.
      *
-     * @param hosts the names and addresses that the certificate is for
+     * @param hosts the names and addresses that the certificate is for; none = localhost
      * @param years its validity, more than 0
      */
     public static TlsFiles files(Path directory, List<String> hosts, Instant now, long years, SecureRandom random)
@@ -145,7 +145,7 @@ public final class SelfSigned {
 
     private byte[] names() {
         List<byte[]> names = new ArrayList<>();
-        for (String host : hosts) {
+        for (String host : hosts.isEmpty() ? List.of("localhost") : hosts) {
             byte[] address = Addresses.bytes(host);
             names.add(
                     address.length > 0

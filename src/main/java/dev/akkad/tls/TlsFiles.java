@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The PEM files of one endpoint.
  *
- * @param certificate the chain for inbound connections, leaf first
+ * @param certificate the chain for inbound connections, leaf first; empty = none, for an endpoint that only dials
  * @param key its private key
  * @param clientCertificate the chain for outbound connections; null = use {@code certificate}
  * @param clientKey its private key
@@ -24,10 +24,15 @@ public record TlsFiles(
         @Nullable Path authority,
         @Nullable Path revoked) {
 
+    boolean hasCertificate() {
+        return !certificate.toString().isEmpty();
+    }
+
     List<Path> all() {
         return Stream.of(certificate, key, clientCertificate, clientKey, authority, revoked)
                 .filter(Objects::nonNull)
                 .map(Objects::requireNonNull)
+                .filter(file -> !file.toString().isEmpty())
                 .toList();
     }
 }

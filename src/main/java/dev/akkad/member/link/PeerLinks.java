@@ -4,6 +4,7 @@ import dev.akkad.base.CompositeBytes;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.remote.PeerTransport.Lane;
+import dev.akkad.member.remote.PeerUrls;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -164,6 +165,11 @@ public final class PeerLinks {
         Peer peer = peers.computeIfAbsent(memberId, Peer::new);
         peer.isRemoved = urls.isEmpty();
         if (!peer.isRemoved) {
+            if (!peer.registered.stream().allMatch(PeerUrls::isTls)
+                    && urls.stream().allMatch(PeerUrls::isTls)) {
+                // A failed handshake must not lead back to the plain URL that the peer has left.
+                peer.named = peer.named.stream().filter(PeerUrls::isTls).toList();
+            }
             peer.registered = List.copyOf(urls);
             peer.updateUrls();
         }
@@ -173,6 +179,12 @@ public final class PeerLinks {
     public boolean isRemoved(long memberId) {
         Peer peer = peers.get(memberId);
         return peer != null && peer.isRemoved;
+    }
+
+    /** Whether the right member has greeted on this connection, and it is still in use. */
+    public boolean isOpen(Connection connection) {
+        Peer peer = peers.get(connection.peer());
+        return peer != null && connection.equals(peer.link(connection.lane()).open);
     }
 
     public void send(long to, Lane lane, CompositeBytes payload, long nowMillis) {

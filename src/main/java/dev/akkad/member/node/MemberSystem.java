@@ -2,6 +2,8 @@ package dev.akkad.member.node;
 
 import akka.actor.typed.ActorSystem;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.MachineStore;
+import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.Clock;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
@@ -14,7 +16,6 @@ import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.OwnAddress;
-import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.member.remote.PeerTraffic;
 import dev.akkad.member.remote.RemoteConfig;
 import dev.akkad.member.remote.RemoteSettings;
@@ -31,8 +32,10 @@ import dev.akkad.store.LevelJournal;
 import dev.akkad.store.TableStore;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -146,24 +149,35 @@ public final class MemberSystem {
         // The seed must differ between members and incarnations, or elections could tie forever.
         SplittableRandom random = new SplittableRandom(settings.memberId() ^ clock.monotonicNanos());
         LevelJournal journal = directory.openJournal();
+        Map<Long, List<String>> storedUrls = storedPeerUrls(directory);
         HostedMember hosted = new HostedMember(
-                settings,
+                settings.withFoundersAt(storedUrls),
                 directory.space()::low,
                 clock,
                 new RequestIds(settings.memberId(), clock.wallMillis()),
                 random.split());
         hosted.context().peerState().restoredFrom(directory.source());
-        OwnAddress ownAddress;
-        try (TableStore store = directory.openStore()) {
-            ownAddress = OwnAddress.of(settings.memberId(), store);
-        }
-        RemoteSettings first = firstAddress(settings.clusterId(), ownAddress, remote, isAddressNamed);
+        OwnAddress ownAddress = OwnAddress.of(settings.memberId(), storedUrls);
+        RemoteSettings first =
+                firstAddress(settings.clusterId(), ownAddress, ownAddress.registered(remote), isAddressNamed);
         return new MemberSystem(hosted, ownAddress, first, directory, journal, portDecorator, random, fatal);
+    }
+
+    private static Map<Long, List<String>> storedPeerUrls(DataDir directory) throws IOException {
+        Map<Long, List<String>> urls = new TreeMap<>();
+        try (TableStore store = directory.openStore()) {
+            store.scan(MachineStore.Bucket.MEMBERS, (key, value) -> {
+                MemberRecord member = MemberRecord.decode(value);
+                urls.put(member.id(), member.peerUrls());
+                return true;
+            });
+        }
+        return urls;
     }
 
     private static RemoteSettings firstAddress(long clusterId, OwnAddress own, RemoteSettings flags, boolean isNamed)
             throws IOException {
-        List<PeerAddress> peers = own.peersToAsk(flags, isNamed);
+        List<String> peers = own.peersToAsk(flags, isNamed);
         if (peers.isEmpty()) {
             return own.atStart(flags, isNamed);
         }
@@ -192,7 +206,7 @@ public final class MemberSystem {
     }
 
     /** Queries {@code others} for the membership; for a member that they have rejected. At most once. */
-    public CompletionStage<ClusterInfo.Answer> askRoster(List<PeerAddress> others) {
+    public CompletionStage<ClusterInfo.Answer> askRoster(List<String> others) {
         return remoting.askRoster(others);
     }
 

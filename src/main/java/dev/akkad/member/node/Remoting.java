@@ -28,12 +28,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,6 +67,7 @@ public final class Remoting {
     private final OwnAddress ownAddress;
     private final Supervision supervision;
     private final long firstStreamId;
+    private final Predicate<String> arteryReaches;
     private final DeferredTransport transport;
     private final CompletableFuture<Void> needed = new CompletableFuture<>();
     private final CompletableFuture<Void> running = new CompletableFuture<>();
@@ -93,12 +96,16 @@ public final class Remoting {
         this.settings = settings;
         this.supervision = supervision;
         this.firstStreamId = firstStreamId;
+        this.arteryReaches = url -> ownAddress.registered(settings).arteryReaches(url);
         this.transport = new DeferredTransport(port.traffic(), this::start);
         RemoteConfig.requireOwnFraming();
         member.peerState().holdsPayloadsWhile(transport::isHolding);
         port.advertise(settings);
         port.onArteryAwaited(this::start);
-        var unused = needed.thenRun(this::replaceInBackground);
+        port.show(this::appliedMembers, this::clusterVersion);
+        if (settings.hasArtery()) {
+            var unused = needed.thenRun(this::replaceInBackground);
+        }
     }
 
     /** Starts the first system, unless that has begun. Does not wait for it. */
@@ -120,7 +127,13 @@ public final class Remoting {
             this.settings = settings;
             if (previous == null) {
                 this.artery = ArteryPeerTransport.start(
-                        system, supervision, port.traffic(), self.clusterId(), self.memberId(), firstStreamId);
+                        system,
+                        supervision,
+                        port.traffic(),
+                        self.clusterId(),
+                        self.memberId(),
+                        firstStreamId,
+                        arteryReaches);
             } else {
                 this.artery = previous.artery;
                 artery.moveTo(system);
@@ -167,14 +180,22 @@ public final class Remoting {
         return current == null ? Optional.empty() : Optional.of(current.system);
     }
 
-    CompletionStage<ClusterInfo.Answer> askRoster(List<PeerAddress> others) {
+    CompletionStage<ClusterInfo.Answer> askRoster(List<String> peerUrls) {
+        CompletableFuture<ClusterInfo.Answer> answer = port.askMembers(peerUrls);
         start();
-        return running.thenCompose(done -> {
+        var unused = running.thenRun(() -> {
             synchronized (this) {
                 Incarnation asking = Objects.requireNonNull(current);
-                return ClusterInfoQuery.ask(asking.system, asking.settings.advertise(), others);
+                ClusterInfoQuery.ask(asking.system, asking.settings.advertise(), settings.arteryAddresses(peerUrls))
+                        .thenAccept(answer::complete);
             }
         });
+        return answer;
+    }
+
+    private String clusterVersion() {
+        Machine machine = member.machineState().machine();
+        return machine == null ? "" : machine.clusterVersion();
     }
 
     private List<MemberRecord> appliedMembers() {
@@ -190,29 +211,49 @@ public final class Remoting {
     }
 
     synchronized void membersChanged(List<MemberInfo> changed) {
+        Set<Long> before = nodes().keySet();
         members = changed;
-        if (current != null) {
-            current.joiner.tell(membership());
-        } else if (settings.otherwise() != null || !settings.greeted().isEmpty()) {
-            start();
-        } else if (changed.size() > 1) {
-            var unused = needed.completeOnTimeout(null, DELAY_SECONDS, TimeUnit.SECONDS);
-        }
         Machine machine = member.machineState().machine();
         // The initial cluster from the flags is reported at every start, before the store is open.
         if (changed != self.founding() && machine != null) {
             knowsPeers.complete(null);
             ownAddress
                     .changedAddress(changed, machine.appliedIndex())
-                    .filter(address -> !address.equals(settings.advertise()))
+                    .filter(address -> settings.hasArtery() && !address.equals(settings.advertise()))
                     .ifPresent(address -> moveTo(address, "own peer address is " + address + " now"));
+            port.advertise(ownAddress.registered(settings));
+        }
+        Set<Long> after = nodes().keySet();
+        if (current != null) {
+            current.joiner.tell(membership());
+            if (changed.stream().anyMatch(info -> before.contains(info.id()) && !after.contains(info.id()))) {
+                // Akka would go on dialling that node in the old scheme.
+                current.rebuildNeeded("the scheme of a peer URL has changed");
+            }
+        } else if (settings.otherwise() != null || !settings.greeted().isEmpty()) {
+            start();
+        } else if (after.size() > 1) {
+            var unused = needed.completeOnTimeout(null, DELAY_SECONDS, TimeUnit.SECONDS);
         }
     }
 
     private JoinerCommand membership() {
+        return new JoinerCommand.MembersChanged(nodes());
+    }
+
+    /** The first URLs of the members with which this one can form an Akka Cluster. */
+    private SortedMap<Long, String> nodes() {
+        RemoteSettings own = ownAddress.registered(settings);
         SortedMap<Long, String> urls = new TreeMap<>();
-        members.forEach(info -> info.peerUrls().stream().findFirst().ifPresent(url -> urls.put(info.id(), url)));
-        return new JoinerCommand.MembersChanged(urls);
+        if (own.arteryReaches(own.url())) {
+            for (MemberInfo info : members) {
+                info.peerUrls().stream()
+                        .findFirst()
+                        .filter(own::arteryReaches)
+                        .ifPresent(url -> urls.put(info.id(), url));
+            }
+        }
+        return urls;
     }
 
     /** Keeps the previous address as a fallback, in case the new one is a typo. */
@@ -223,7 +264,10 @@ public final class Remoting {
 
     /** Only Artery depends on the advertised address, so only its silence counts. The only voter expects no peer. */
     private synchronized void moveUnlessHeard(Incarnation waiting, PeerAddress other) {
-        boolean isOnlyVoter = members.stream().allMatch(info -> info.learner() || info.id() == self.memberId());
+        Set<Long> reached = nodes().keySet();
+        boolean isOnlyVoter = members.stream()
+                .filter(info -> reached.contains(info.id()))
+                .allMatch(info -> info.learner() || info.id() == self.memberId());
         if (waiting == current && !isOutdated() && !waiting.isHeard && !isOnlyVoter) {
             moveTo(other, "no peer has connected at " + settings.advertise() + ", trying " + other);
         }
@@ -236,7 +280,7 @@ public final class Remoting {
                 .getWhenTerminated()
                 .thenRunAsync(() -> next.rebuildNeeded("its actor system has terminated"), Runnable::run);
         port.relayTo(next.system);
-        port.advertise(next.settings);
+        port.advertise(ownAddress.registered(next.settings));
         next.settings.greeted().forEach(next.artery::greet);
         next.joiner.tell(membership());
         next.joiner.tell(leader);

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ final class DirectTransport implements PeerTransport {
     private final Lookups lookups;
     private final int connectMillis;
     private final Map<Connection, Outgoing> outgoing = new HashMap<>();
+    private final AtomicBoolean isHeardByArtery = new AtomicBoolean();
     private volatile @Nullable PeerTransport artery;
     private volatile @Nullable Receiver receiver;
 
@@ -88,6 +90,9 @@ final class DirectTransport implements PeerTransport {
                 @Override
                 public void receive(long from, Bytes payload) {
                     onLoop(() -> links.onHeardByArtery(from, now()));
+                    if (isHeardByArtery.compareAndSet(false, true)) {
+                        StreamLog.established(port.self(), from, Lane.RAFT);
+                    }
                     next.receive(from, payload);
                 }
 
@@ -107,9 +112,11 @@ final class DirectTransport implements PeerTransport {
         if (current != null) {
             current.resolve(memberId, peerUrls);
         }
-        List<String> usable = peerUrls.stream().filter(PeerUrls::isValid).toList();
-        // Artery has logged a URL that cannot be used; such a member is reached where it says that it is.
-        if (memberId != port.self().memberId() && usable.isEmpty() == peerUrls.isEmpty()) {
+        List<String> usable = port.settings().urlsToDial(peerUrls);
+        if (usable.isEmpty() && !peerUrls.isEmpty()) {
+            // Such a member is reached where it says that it is.
+            LOG.warn("member {} is not reachable: cannot dial {}", Long.toHexString(memberId), peerUrls);
+        } else if (memberId != port.self().memberId()) {
             onLoop(() -> links.resolve(memberId, usable));
         }
     }

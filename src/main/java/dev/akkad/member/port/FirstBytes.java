@@ -3,23 +3,28 @@ package dev.akkad.member.port;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.member.remote.ArteryMode;
 import dev.akkad.member.remote.RelayedOrigins;
 import dev.akkad.tls.ClientHello;
+import dev.akkad.tls.HandshakeFailures;
 import dev.akkad.tls.TlsContext;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
-/** Tells our connections from Artery's by their first bytes, and hands each on with those bytes unread. */
+/** Tells our connections from Artery's and from HTTP by their first bytes, and hands each on with those unread. */
 final class FirstBytes extends ByteToMessageDecoder {
     /** Both marks, and the head of a TLS record, have this length. */
     private static final int HEAD_BYTES = 5;
@@ -32,18 +37,31 @@ final class FirstBytes extends ByteToMessageDecoder {
     /** Our name as it stands in a ClientHello's list of protocols. No other field of a member's hello can hold it. */
     private static final byte[] OFFER = ((char) Format.PROTOCOL.length() + Format.PROTOCOL).getBytes(US_ASCII);
 
+    /** A fatal unexpected_message. A dialler that got no answer would take this member for one of a former release. */
+    private static final byte[] ALERT = {21, 3, 3, 0, 2, 2, 10};
+
+    private static final byte[] BAD_REQUEST =
+            "HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n".getBytes(US_ASCII);
+
     private final PortContext port;
+    private final @Nullable TlsContext tls;
+    private final PeerPages pages;
     private final DirectTransport transport;
     private final IncomingLimits limits;
     private final Supplier<CompletableFuture<InetSocketAddress>> artery;
     private boolean isWaiting;
 
+    /** @param tls of this listener; null = it has none */
     FirstBytes(
             PortContext port,
+            @Nullable TlsContext tls,
+            PeerPages pages,
             DirectTransport transport,
             IncomingLimits limits,
             Supplier<CompletableFuture<InetSocketAddress>> artery) {
         this.port = port;
+        this.tls = tls;
+        this.pages = pages;
         this.transport = transport;
         this.limits = limits;
         this.artery = artery;
@@ -54,12 +72,16 @@ final class FirstBytes extends ByteToMessageDecoder {
         if (in.readableBytes() < HEAD_BYTES || isWaiting) {
             return;
         }
-        TlsContext tls = port.settings().tls();
         int start = in.readerIndex();
         int last = in.getUnsignedByte(start + HEAD_BYTES - 1);
         if (tls != null) {
             decodeHello(context, in, tls);
-        } else if (in.getInt(start) == ARTERY_MAGIC && last >= 1 && last <= ARTERY_STREAM_MAX) {
+        } else if (in.getByte(start) < 'A' || in.getByte(start) > 'Z') {
+            var unused = context.writeAndFlush(Unpooled.wrappedBuffer(BAD_REQUEST));
+            close(context, in);
+        } else if (in.getInt(start) != ARTERY_MAGIC) {
+            context.pipeline().addLast(pages.handlers()).remove(this);
+        } else if (last >= 1 && last <= ARTERY_STREAM_MAX && port.settings().artery() == ArteryMode.PLAIN) {
             relay(context);
         } else {
             context.pipeline().addLast(new Incoming(port, transport, limits)).remove(this);
@@ -72,13 +94,27 @@ final class FirstBytes extends ByteToMessageDecoder {
         if (in.getUnsignedByte(start) != TLS_HANDSHAKE
                 || length < RelayedOrigins.KEY_BYTES
                 || length > HEAD_BYTES + TLS_RECORD_BYTES_MAX) {
-            refuse(context, in, "tls: first record does not look like a TLS handshake");
+            if (in.slice(start, HEAD_BYTES).equals(Unpooled.wrappedBuffer(Format.MARK))) {
+                var unused = context.writeAndFlush(Unpooled.wrappedBuffer(ALERT));
+            }
+            refuse(context, in, HandshakeFailures.NOT_TLS);
         } else if (in.readableBytes() < length) {
             return;
-        } else if (!limits.mayShakeHands(origin(context.channel()))) {
+        } else if (!limits.mayShakeHands(origin(context.channel()).getAddress())) {
             refuse(context, in, "too many handshakes at once");
-        } else if (ByteBufUtil.indexOf(Unpooled.wrappedBuffer(OFFER), in.slice(start, length)) >= 0) {
-            secure(context, tls, ClientHello.of(ByteBufUtil.getBytes(in, start, length)));
+        } else {
+            routeHello(context, in, tls, length);
+        }
+    }
+
+    private void routeHello(ChannelHandlerContext context, ByteBuf in, TlsContext tls, int length) {
+        int start = in.readerIndex();
+        ClientHello hello = ClientHello.of(ByteBufUtil.getBytes(in, start, length));
+        if (ByteBufUtil.indexOf(Unpooled.wrappedBuffer(OFFER), in.slice(start, length)) >= 0) {
+            String host = origin(context.channel()).getAddress().getHostAddress();
+            secure(context, () -> port.accepting(tls, hello, host), new Incoming(port, transport, limits));
+        } else if (port.settings().artery() != ArteryMode.TLS || !hello.mayBeJdkWithoutProtocol()) {
+            secure(context, () -> port.acceptingHttp(tls), pages.handlers());
         } else {
             Bytes key = Bytes.wrap(ByteBufUtil.getBytes(in, start, RelayedOrigins.KEY_BYTES));
             if (port.origins().add(key, origin(context.channel()))) {
@@ -93,15 +129,12 @@ final class FirstBytes extends ByteToMessageDecoder {
     }
 
     /** Making an engine reads the certificate files, which may be on a mount that hangs. */
-    private void secure(ChannelHandlerContext context, TlsContext tls, ClientHello hello) {
-        String host = origin(context.channel()).getHostAddress();
+    private void secure(ChannelHandlerContext context, Supplier<SslHandler> accepting, ChannelHandler... behind) {
         isWaiting = true;
         context.channel().config().setAutoRead(false);
-        port.offLoop(context.channel(), port.handshakes(), () -> port.accepting(tls, hello, host), handler -> {
+        port.offLoop(context.channel(), port.handshakes(), accepting, handler -> {
             context.channel().config().setAutoRead(true);
-            context.pipeline()
-                    .addLast(handler, new Incoming(port, transport, limits))
-                    .remove(this);
+            context.pipeline().addLast(handler).addLast(behind).remove(this);
         });
     }
 
@@ -113,10 +146,10 @@ final class FirstBytes extends ByteToMessageDecoder {
         }
     }
 
-    private static InetAddress origin(Channel channel) {
+    private static InetSocketAddress origin(Channel channel) {
         return channel.remoteAddress() instanceof InetSocketAddress remote
-                ? remote.getAddress()
-                : InetAddress.getLoopbackAddress();
+                ? remote
+                : new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     }
 
     /** Waits for an Artery that is still starting, within the limits of an unidentified connection. */
@@ -140,7 +173,7 @@ final class FirstBytes extends ByteToMessageDecoder {
     }
 
     private void refuse(ChannelHandlerContext context, ByteBuf in, String reason) {
-        port.rejections().onInbound(new SSLException(reason));
+        port.rejections().onInbound(context.channel().remoteAddress(), new SSLException(reason));
         close(context, in);
     }
 

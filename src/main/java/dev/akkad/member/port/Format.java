@@ -81,7 +81,7 @@ final class Format {
         List<String> urls = new ArrayList<>();
         for (int left = in.readUnsignedByte(); left > 0; left--) {
             String url = in.readCharSequence(in.readUnsignedShort(), UTF_8).toString();
-            require(PeerUrls.isTcp(url), "peer URL: %s (expected: http://host:port or https://host:port)", url);
+            require(PeerUrls.isValid(url), "peer URL: %s (expected: one that can be dialled)", url);
             urls.add(url);
         }
         return new Introduction(from, to, urls);

@@ -3,25 +3,20 @@ package dev.akkad.member.port;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.link.Introduction;
 import dev.akkad.member.meter.Drops.Reason;
-import dev.akkad.member.remote.AddressCheck;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.handler.ssl.SslHandler;
-import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** The acceptor's end of one connection: greets, reads the introduction, then delivers payloads. */
@@ -195,31 +190,7 @@ final class Incoming extends ChannelInboundHandlerAdapter {
             throw new ProtocolException("not a member");
         }
         stage = Stage.CHECK;
-        AddressCheck check = port.settings().addressCheck();
-        SslHandler tls = channel.pipeline().get(SslHandler.class);
-        if (tls == null
-                || check == AddressCheck.SKIP
-                || !(channel.remoteAddress() instanceof InetSocketAddress origin)) {
-            greet(channel);
-            return;
-        }
-        SSLSession session = tls.engine().getSession();
-        try {
-            port.lookups().execute(() -> {
-                if (!check.admits(session, origin.getAddress(), port.rejections())) {
-                    var unused = channel.close();
-                } else if (check == AddressCheck.REFUSE) {
-                    PeerPort.unlessClosed(port.loop(), () -> greet(channel));
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            if (check == AddressCheck.REFUSE) {
-                throw e;
-            }
-        }
-        if (check == AddressCheck.LOG) {
-            greet(channel); // a slow name server must not delay a peer that is admitted anyway
-        }
+        port.checkAddress(channel, () -> greet(channel));
     }
 
     private void greet(Channel channel) {
@@ -268,7 +239,7 @@ final class Incoming extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
         SSLException refusal = PortContext.tlsFailure(failure);
         if (refusal != null && stage == Stage.MARK) {
-            port.rejections().onInbound(refusal);
+            port.rejections().onInbound(context.channel().remoteAddress(), refusal);
         }
         port.fail(context.channel(), failure);
     }

@@ -13,33 +13,37 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A joining member's first question, asked from a temporary ActorSystem at the member's future addresses. */
+/** A joining member's first question: by HTTP, and for former releases from a temporary ActorSystem. */
 public final class Inquiry {
     private static final long CLOSE_SECONDS_MAX = 10;
 
-    /** It dials nobody. */
+    /** Spares the ActorSystem where a peer answers by HTTP. */
+    private static final Duration HEAD_START = Duration.ofSeconds(1);
+
+    /** It opens no connection for Raft. */
     private static final PeerLinks.Timing TIMING = PeerLinks.Timing.of(1000);
 
     private Inquiry() {}
 
-    /** Blocks until one of {@code members} has answered, and the addresses are free again; empty if none did. */
-    public static Optional<ClusterInfo.Answer> ask(
-            RemoteSettings settings, List<PeerAddress> members, Duration patience) throws IOException {
+    /** Blocks until one of the peers has answered, and the addresses are free again; empty if none did. */
+    public static Optional<ClusterInfo.Answer> ask(RemoteSettings settings, List<String> peerUrls, Duration patience)
+            throws IOException {
         try (PeerPort port =
                 PeerPort.open(Greeting.NO_MEMBER, settings, TIMING, SizeLimits.FORMER, new Drops(), failure -> {})) {
+            CompletableFuture<ClusterInfo.Answer> answer = port.askMembers(peerUrls);
+            List<PeerAddress> addresses = settings.arteryAddresses(peerUrls);
+            if (addresses.isEmpty() || await(answer, HEAD_START).isPresent()) {
+                return await(answer, patience);
+            }
             ActorSystem<Void> system = port.newSystem(settings);
             try {
                 port.relayTo(system);
                 port.accept();
-                return Optional.of(ClusterInfoQuery.ask(system, settings.advertise(), members)
-                        .toCompletableFuture()
-                        .orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS)
-                        .join());
-            } catch (CompletionException e) {
-                return Optional.empty();
+                ClusterInfoQuery.ask(system, settings.advertise(), addresses).thenAccept(answer::complete);
+                return await(answer, patience);
             } finally {
                 system.terminate();
                 system.getWhenTerminated()
@@ -48,5 +52,11 @@ public final class Inquiry {
                         .join();
             }
         }
+    }
+
+    private static Optional<ClusterInfo.Answer> await(CompletableFuture<ClusterInfo.Answer> answer, Duration limit) {
+        return answer.thenApply(Optional::of)
+                .completeOnTimeout(Optional.empty(), limit.toNanos(), TimeUnit.NANOSECONDS)
+                .join();
     }
 }

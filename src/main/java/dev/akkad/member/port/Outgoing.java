@@ -6,9 +6,7 @@ import dev.akkad.member.link.Connection;
 import dev.akkad.member.link.Introduction;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.meter.Drops.Reason;
-import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.member.remote.PeerUrls;
-import dev.akkad.tls.TlsContext;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -53,6 +51,7 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
     private final PortContext port;
     private final PeerLinks links;
     private final Connection connection;
+    private final boolean isTls;
     private final Consumer<Bytes> replies;
     private final Runnable whenEnded;
     private final ByteBuf greeting = Unpooled.buffer(Format.GREETING_BYTES, Format.GREETING_BYTES);
@@ -69,6 +68,7 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
         this.port = port;
         this.links = links;
         this.connection = connection;
+        this.isTls = PeerUrls.isTls(connection.url());
         this.replies = replies;
         this.whenEnded = whenEnded;
     }
@@ -79,7 +79,7 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
     }
 
     private void connect(List<SocketAddress> targets, int connectMillis) {
-        if (isClosed || targets.isEmpty()) {
+        if (isClosed || targets.isEmpty() || port.lacksTlsFor(connection.url())) {
             end();
             return;
         }
@@ -100,26 +100,22 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
     private void connected(Channel opened) {
         opened.closeFuture().addListener(closed -> PeerPort.unlessClosed(port.loop(), this::end));
         opened.pipeline().addLast(this);
-        TlsContext tls = port.settings().tls();
-        if (tls == null) {
-            ending = Connection.Ending.NO_GREETING;
+        if (!isTls) {
+            ending = withoutGreeting();
             sendMark(opened);
         } else {
             // Making an engine reads the certificate files.
             port.offLoop(
                     opened,
                     port.lookups(),
-                    () -> handler(tls),
+                    () -> port.dialling(connection.url()),
                     handler -> opened.pipeline().addFirst(handler));
         }
     }
 
-    private SslHandler handler(TlsContext tls) {
-        if (PeerUrls.isUnix(connection.url())) {
-            return port.dialling(tls, "localhost", 0);
-        }
-        PeerAddress address = PeerAddress.ofUrl(connection.url());
-        return port.dialling(tls, address.host(), address.port());
+    /** Only where Artery can take over does it matter that the peer may be of a former release. */
+    private Connection.Ending withoutGreeting() {
+        return port.settings().arteryReaches(connection.url()) ? Connection.Ending.NO_GREETING : Connection.Ending.LOST;
     }
 
     private static void sendMark(Channel opened) {
@@ -136,7 +132,7 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
             ending = Connection.Ending.REFUSED;
             sendMark(context.channel());
         } else {
-            ending = Connection.Ending.NO_GREETING;
+            ending = withoutGreeting();
             var unused = context.close();
         }
     }
@@ -145,7 +141,7 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf in = (ByteBuf) message;
         try {
-            if (port.settings().tls() != null && context.pipeline().get(SslHandler.class) == null) {
+            if (isTls && context.pipeline().get(SslHandler.class) == null) {
                 // Anybody may have sent these bytes: a TLS server never speaks first.
                 ending = Connection.Ending.REFUSED;
                 var unused = context.close();
@@ -156,6 +152,9 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
                 greeting.writeBytes(in, Math.min(in.readableBytes(), greeting.writableBytes()));
                 if (!greeting.isWritable()) {
                     links.onGreeting(connection, Format.greeting(greeting), now());
+                    if (links.isOpen(connection)) {
+                        StreamLog.established(port.self(), connection.peer(), connection.lane());
+                    }
                 }
             }
             if (in.isReadable()) {

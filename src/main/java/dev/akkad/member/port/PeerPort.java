@@ -2,10 +2,12 @@ package dev.akkad.member.port;
 
 import akka.actor.typed.ActorSystem;
 import dev.akkad.base.SizeLimits;
+import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.Clock;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.meter.Drops;
+import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.PeerRejections;
 import dev.akkad.member.remote.PeerTraffic;
 import dev.akkad.member.remote.PeerTransport;
@@ -29,6 +31,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -36,6 +39,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The sockets at which a member listens for its peers, its connections to them, and the thread that Raft runs on. */
 public final class PeerPort implements AutoCloseable {
@@ -58,6 +62,7 @@ public final class PeerPort implements AutoCloseable {
     private final PortContext context;
     private final DirectTransport transport;
     private final IncomingLimits limits;
+    private final PeerPages pages;
     private volatile CompletableFuture<InetSocketAddress> artery = new CompletableFuture<>();
     private volatile Runnable arteryAwaited = () -> {};
 
@@ -93,6 +98,7 @@ public final class PeerPort implements AutoCloseable {
                 broken);
         transport = new DirectTransport(context, timing, this::accept);
         limits = new IncomingLimits(clock, sizes);
+        pages = new PeerPages(context);
         TlsContext tls = settings.tls();
         if (tls != null) {
             var unused = PortContext.boringSsl(tls); // prepares it before the first connection
@@ -125,6 +131,8 @@ public final class PeerPort implements AutoCloseable {
     }
 
     private void listen(String url) throws IOException {
+        TlsContext tls =
+                PeerUrls.isTls(url) ? Objects.requireNonNull(context.settings().tls(), url) : null;
         SocketAddress address = Sockets.lookUp(url).get(0);
         ChannelFuture bound = Sockets.server(context.loop(), address)
                 .option(ChannelOption.AUTO_READ, false)
@@ -132,7 +140,8 @@ public final class PeerPort implements AutoCloseable {
                     @Override
                     protected void initChannel(Channel channel) {
                         context.channels().add(channel);
-                        channel.pipeline().addLast(new FirstBytes(context, transport, limits, PeerPort.this::artery));
+                        channel.pipeline()
+                                .addLast(new FirstBytes(context, tls, pages, transport, limits, PeerPort.this::artery));
                         limits.accepted(channel);
                     }
                 })
@@ -153,6 +162,20 @@ public final class PeerPort implements AutoCloseable {
         unlessClosed(
                 context.loop(),
                 () -> listeners.forEach(listener -> listener.config().setAutoRead(true)));
+    }
+
+    /** Sets what {@code /members} and {@code /version} answer; each is empty while unknown. Any thread asks. */
+    public void show(Supplier<List<MemberRecord>> members, Supplier<String> clusterVersion) {
+        pages.show(members, clusterVersion);
+    }
+
+    /** Asks these peers for {@code /members} until the result is complete. Former releases do not answer. */
+    public CompletableFuture<ClusterInfo.Answer> askMembers(List<String> peerUrls) {
+        CompletableFuture<ClusterInfo.Answer> answer = new CompletableFuture<>();
+        for (String url : context.settings().urlsToDial(peerUrls)) {
+            unlessClosed(context.loop(), new MembersQuery(context, url, answer)::ask);
+        }
+        return answer;
     }
 
     /** The thread of the port, for Raft. */
@@ -195,7 +218,9 @@ public final class PeerPort implements AutoCloseable {
      * @param former reaches the members of former releases
      */
     public PeerTransport transport(PeerTransport former) {
-        transport.attach(former);
+        if (context.settings().hasArtery()) {
+            transport.attach(former);
+        }
         return transport;
     }
 

@@ -3,8 +3,11 @@ package dev.akkad.member.port;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.member.Clock;
 import dev.akkad.member.link.Greeting;
+import dev.akkad.member.remote.AddressCheck;
+import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.member.remote.PeerRejections;
 import dev.akkad.member.remote.PeerTraffic;
+import dev.akkad.member.remote.PeerUrls;
 import dev.akkad.member.remote.RelayedOrigins;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.tls.BoringSsl;
@@ -16,6 +19,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +30,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,18 +64,73 @@ record PortContext(
     /** A handler that accepts our protocol name. */
     SslHandler accepting(TlsContext tls, ClientHello hello, String host) {
         SslHandler preferred = boringSsl(tls).accept(hello, host, handshakes);
-        return withoutTimeout(preferred != null ? preferred : ofJdk(tls.serverEngine(), handshakes));
+        return withoutTimeout(preferred != null ? preferred : ofJdk(tls.serverEngine(), Format.PROTOCOL, handshakes));
     }
 
     /** A handler that offers our protocol name. */
-    SslHandler dialling(TlsContext tls, String host, int port) {
+    SslHandler dialling(String url) {
+        TlsContext tls = Objects.requireNonNull(settings.tls());
+        String host = PeerUrls.serverName(url);
+        int port = PeerUrls.isUnix(url) ? 0 : PeerAddress.ofUrl(url).port();
         SslHandler preferred = boringSsl(tls).dial(host, port, lookups);
-        return withoutTimeout(preferred != null ? preferred : ofJdk(tls.clientEngine(host, port), lookups));
+        return withoutTimeout(
+                preferred != null ? preferred : ofJdk(tls.clientEngine(host, port), Format.PROTOCOL, lookups));
     }
 
-    private static SslHandler ofJdk(SSLEngine engine, Executor tasks) {
+    SslHandler acceptingHttp(TlsContext tls) {
+        return withoutTimeout(new SslHandler(tls.serverEngine(), handshakes));
+    }
+
+    SslHandler diallingHttp(String url) {
+        SSLEngine engine = Objects.requireNonNull(settings.tls()).clientEngine(PeerUrls.serverName(url), 0);
+        return withoutTimeout(ofJdk(engine, "http/1.1", lookups));
+    }
+
+    /** Whether the URL needs TLS and this member has nothing to verify a peer with; logs that. */
+    boolean lacksTlsFor(String url) {
+        boolean lacks = PeerUrls.isTls(url) && settings.tls() == null;
+        if (lacks) {
+            rejections.onOutbound(
+                    PeerUrls.path(url),
+                    new SSLException(
+                            "its URL needs TLS: set --peer-trusted-ca-file, --peer-cert-file and --peer-key-file,"
+                                    + " or --peer-auto-tls"));
+        }
+        return lacks;
+    }
+
+    /** Runs {@code then} on the loop, unless the dialler is refused for an address that its certificate lacks. */
+    void checkAddress(Channel channel, Runnable then) {
+        AddressCheck check = settings.addressCheck();
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        if (tls == null
+                || check == AddressCheck.SKIP
+                || !(channel.remoteAddress() instanceof InetSocketAddress origin)) {
+            then.run();
+            return;
+        }
+        SSLSession session = tls.engine().getSession();
+        try {
+            lookups.execute(() -> {
+                if (!check.admits(session, origin, rejections)) {
+                    var unused = channel.close();
+                } else if (check == AddressCheck.REFUSE) {
+                    PeerPort.unlessClosed(loop, then);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            if (check == AddressCheck.REFUSE) {
+                throw e;
+            }
+        }
+        if (check == AddressCheck.LOG) {
+            then.run(); // a slow name server must not delay a peer that is admitted anyway
+        }
+    }
+
+    private static SslHandler ofJdk(SSLEngine engine, String protocol, Executor tasks) {
         SSLParameters parameters = engine.getSSLParameters();
-        parameters.setApplicationProtocols(new String[] {Format.PROTOCOL});
+        parameters.setApplicationProtocols(new String[] {protocol});
         engine.setSSLParameters(parameters);
         return new SslHandler(engine, tasks);
     }

@@ -1,6 +1,5 @@
 package dev.akkad.member.port;
 
-import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.member.remote.PeerUrls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
@@ -43,9 +42,11 @@ final class Sockets {
             String path = PeerUrls.path(url);
             return List.of(IS_NATIVE ? new DomainSocketAddress(path) : UnixDomainSocketAddress.of(path));
         }
-        PeerAddress address = PeerAddress.ofUrl(url);
-        return Arrays.stream(InetAddress.getAllByName(address.host()))
-                .<SocketAddress>map(host -> new InetSocketAddress(host, address.port()))
+        String address = PeerUrls.path(url);
+        int colon = address.lastIndexOf(':');
+        int port = Integer.parseInt(address.substring(colon + 1));
+        return Arrays.stream(InetAddress.getAllByName(address.substring(0, colon)))
+                .<SocketAddress>map(host -> new InetSocketAddress(host, port))
                 .toList();
     }
 

@@ -1,7 +1,7 @@
 package dev.akkad.member.remote;
 
 import dev.akkad.tls.Origins;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -14,10 +14,10 @@ public enum AddressCheck {
     REFUSE;
 
     /** Whether the connection may go on. Blocks while the certificate's names are looked up. */
-    public boolean admits(SSLSession session, InetAddress origin, PeerRejections log) {
-        Optional<String> flaw = this == SKIP ? Optional.empty() : Origins.flaw(session, origin);
+    public boolean admits(SSLSession session, InetSocketAddress origin, PeerRejections log) {
+        Optional<String> flaw = this == SKIP ? Optional.empty() : Origins.flaw(session, origin.getAddress());
         if (flaw.isPresent() && this == REFUSE) {
-            log.onInbound(new SSLException(flaw.get()));
+            log.onInbound(origin, new SSLException(flaw.get()));
             return false;
         }
         flaw.ifPresent(log::onUncertifiedAddress);

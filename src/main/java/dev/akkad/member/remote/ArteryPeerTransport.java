@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +53,7 @@ public final class ArteryPeerTransport implements PeerTransport {
     private final Supervision supervision;
     private final AtomicLong nextStreamId;
     private final PeerTraffic traffic;
+    private final Predicate<String> reaches;
     private final Map<Long, PeerRoute> routes = new ConcurrentHashMap<>();
     private final Set<Long> removed = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Receiver receiver;
@@ -76,8 +78,15 @@ public final class ArteryPeerTransport implements PeerTransport {
     }
 
     private ArteryPeerTransport(
-            Host host, Supervision supervision, PeerTraffic traffic, long clusterId, long selfId, long firstStreamId) {
+            Host host,
+            Supervision supervision,
+            PeerTraffic traffic,
+            long clusterId,
+            long selfId,
+            long firstStreamId,
+            Predicate<String> reaches) {
         this.host = host;
+        this.reaches = reaches;
         this.supervision = supervision;
         this.traffic = traffic;
         this.clusterId = clusterId;
@@ -85,16 +94,20 @@ public final class ArteryPeerTransport implements PeerTransport {
         this.nextStreamId = new AtomicLong(firstStreamId);
     }
 
-    /** @param firstStreamId random, so that two incarnations of a member do not use the same payload ids */
+    /**
+     * @param firstStreamId random, so that two incarnations of a member do not use the same payload ids
+     * @param reaches whether a peer URL may be dialled
+     */
     public static ArteryPeerTransport start(
             ActorSystem<?> system,
             Supervision supervision,
             PeerTraffic traffic,
             long clusterId,
             long selfId,
-            long firstStreamId) {
-        ArteryPeerTransport transport =
-                new ArteryPeerTransport(Host.of(system), supervision, traffic, clusterId, selfId, firstStreamId);
+            long firstStreamId,
+            Predicate<String> reaches) {
+        ArteryPeerTransport transport = new ArteryPeerTransport(
+                Host.of(system), supervision, traffic, clusterId, selfId, firstStreamId, reaches);
         transport.startInboxes(system);
         return transport;
     }
@@ -152,15 +165,14 @@ public final class ArteryPeerTransport implements PeerTransport {
             return;
         }
         removed.remove(memberId);
-        try {
-            PeerAddress address = PeerAddress.ofUrl(peerUrls.get(0));
-            routes.compute(memberId, (id, known) -> PeerRoute.orNone(known).registered(address, this::inboxes));
-            if (host.classic.uptime() >= YOUNG_SECONDS) {
-                greet(address);
-            }
-        } catch (IllegalArgumentException e) {
-            LOG.warn("member {} is not reachable: {}", Long.toHexString(memberId), e.getMessage());
+        if (!reaches.test(peerUrls.get(0))) {
             routes.remove(memberId);
+            return;
+        }
+        PeerAddress address = PeerAddress.ofUrl(peerUrls.get(0));
+        routes.compute(memberId, (id, known) -> PeerRoute.orNone(known).registered(address, this::inboxes));
+        if (host.classic.uptime() >= YOUNG_SECONDS) {
+            greet(address);
         }
     }
 

@@ -1,11 +1,11 @@
 package dev.akkad.member.remote;
 
-import dev.akkad.machine.MachineStore;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.MemberInfo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,36 +33,36 @@ public final class OwnAddress {
     public static final Duration CONFIRMATION = Duration.ofSeconds(5);
 
     private final long memberId;
-    private final List<PeerAddress> peers;
+    private final List<String> peers;
     private volatile String peerUrl;
     /** The highest applied index at which the membership was reported; written by one guardian at a time. */
     private volatile long heardIndex;
 
     /** @param storedUrl the peer URL in the store at the start; "" = none */
-    OwnAddress(long memberId, String storedUrl, PeerAddress... peers) {
+    OwnAddress(long memberId, String storedUrl, String... peers) {
         this.memberId = memberId;
         this.peers = List.of(peers);
         this.peerUrl = storedUrl;
     }
 
-    /** Reads the member's peer URL from its store. */
-    public static OwnAddress of(long memberId, MachineStore store) {
+    /** @param stored the peer URLs in the member's store, by member id */
+    public static OwnAddress of(long memberId, Map<Long, List<String>> stored) {
         List<String> urls = new ArrayList<>();
         List<String> others = new ArrayList<>();
-        store.scan(MachineStore.Bucket.MEMBERS, (key, value) -> {
-            MemberRecord member = MemberRecord.decode(value);
-            (member.id() == memberId ? urls : others).addAll(member.peerUrls());
-            return true;
-        });
-        return new OwnAddress(
-                memberId,
-                urls.isEmpty() ? "" : urls.get(0),
-                others.stream().filter(PeerUrls::isTcp).map(PeerAddress::ofUrl).toArray(PeerAddress[]::new));
+        stored.forEach((id, peerUrls) -> (id == memberId ? urls : others).addAll(peerUrls));
+        return new OwnAddress(memberId, urls.isEmpty() ? "" : urls.get(0), others.toArray(String[]::new));
+    }
+
+    /** The settings with the URL at which the member is registered now, if it is. */
+    public RemoteSettings registered(RemoteSettings settings) {
+        return peerUrl.isEmpty() ? settings : settings.withUrl(peerUrl);
     }
 
     /** Who can tell whether the member has moved to the address in the flags; empty if that is not in question. */
-    public List<PeerAddress> peersToAsk(RemoteSettings flags, boolean isNamed) {
-        return isNamed && !peerUrl.isEmpty() && !leadsTo(peerUrl, flags.advertise()) ? peers : List.of();
+    public List<String> peersToAsk(RemoteSettings flags, boolean isNamed) {
+        return isNamed && flags.hasArtery() && !peerUrl.isEmpty() && !leadsTo(peerUrl, flags.advertise())
+                ? peers
+                : List.of();
     }
 
     /** Whether a peer's membership has this member at {@code address}. */
@@ -84,7 +84,8 @@ public final class OwnAddress {
      * @param isNamed whether the flags set the address explicitly; a default is not used as a fallback
      */
     public RemoteSettings atStart(RemoteSettings flags, boolean isNamed) {
-        PeerAddress stored = peerUrl.isEmpty() ? null : usable(peerUrl).orElse(null);
+        PeerAddress stored =
+                peerUrl.isEmpty() || !flags.hasArtery() ? null : usable(peerUrl).orElse(null);
         if (stored == null || stored.equals(flags.advertise())) {
             return flags;
         }
@@ -124,6 +125,9 @@ public final class OwnAddress {
     }
 
     private static Optional<PeerAddress> usable(String url) {
+        if (PeerUrls.isUnix(url)) {
+            return Optional.empty();
+        }
         try {
             return Optional.of(PeerAddress.ofUrl(url));
         } catch (IllegalArgumentException e) {

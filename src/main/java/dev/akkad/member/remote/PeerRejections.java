@@ -3,10 +3,13 @@ package dev.akkad.member.remote;
 import static dev.akkad.tls.HandshakeFailures.reason;
 
 import dev.akkad.base.PerSecond;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,10 +32,16 @@ public final class PeerRejections {
         this.lines = new PerSecond(LINES_PER_SECOND, seconds);
     }
 
-    public void onInbound(SSLException failure) {
+    /** @param remote where the connection came from; null = unknown */
+    public void onInbound(@Nullable SocketAddress remote, SSLException failure) {
         String reason = reason(failure);
         if (shouldLog(reason)) {
-            LOG.atWarn().addKeyValue("error", reason).log("rejected connection on peer endpoint");
+            LOG.atWarn()
+                    .addKeyValue(
+                            "remote-addr",
+                            remote instanceof InetSocketAddress tcp ? tcp.getHostString() + ":" + tcp.getPort() : "")
+                    .addKeyValue("error", reason)
+                    .log("rejected connection on peer endpoint");
         }
     }
 

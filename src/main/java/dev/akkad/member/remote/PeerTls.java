@@ -22,7 +22,7 @@ final class PeerTls implements SSLEngineProvider {
 
     @Override
     public SSLEngine createServerSSLEngine(String hostname, int port) {
-        return new ReportingEngine(tls.serverEngine(), rejections::onInbound, origins::admits);
+        return new ReportingEngine(tls.serverEngine(), failure -> rejections.onInbound(null, failure), origins::admits);
     }
 
     @Override

@@ -9,15 +9,9 @@ public final class PeerUrls {
 
     private PeerUrls() {}
 
-    /**
-     * Whether a member can have these URLs. Checked before the proposal, because a URL in the log stays there. The
-     * first must be a TCP address, by which the Akka Cluster and members of former releases know the member.
-     */
+    /** Whether a member can have these URLs. Checked before the proposal, because a URL in the log stays there. */
     public static boolean areValid(List<String> urls) {
-        return !urls.isEmpty()
-                && urls.size() <= URLS_MAX
-                && isTcp(urls.get(0))
-                && urls.stream().allMatch(PeerUrls::isValid);
+        return !urls.isEmpty() && urls.size() <= URLS_MAX && urls.stream().allMatch(PeerUrls::isValid);
     }
 
     public static boolean isValid(String url) {
@@ -35,6 +29,21 @@ public final class PeerUrls {
 
     public static boolean isUnix(String url) {
         return url.startsWith("unix://") || url.startsWith("unixs://");
+    }
+
+    public static boolean isTls(String url) {
+        return url.startsWith("https://") || url.startsWith("unixs://");
+    }
+
+    /** The same address with TLS. */
+    static String withTls(String url) {
+        return (isUnix(url) ? "unixs://" : "https://") + path(url);
+    }
+
+    /** The host that the certificate at a valid URL must name. As in etcd, a socket may be called {@code host:port}. */
+    public static String serverName(String url) {
+        String tcp = "https://" + path(url).replaceFirst(":[0-9]+$", ":1");
+        return isTcp(tcp) ? PeerAddress.ofUrl(tcp).host() : "localhost";
     }
 
     /** What follows the scheme: {@code host:port}, or the socket's path. */

@@ -1,7 +1,7 @@
 package dev.akkad.member.remote;
 
 import dev.akkad.base.Bytes;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -19,7 +19,7 @@ public final class RelayedOrigins {
     private final AddressCheck check;
     private final Executor lookups;
     private final PeerRejections rejections;
-    private final Map<Bytes, InetAddress> origins = new ConcurrentHashMap<>();
+    private final Map<Bytes, InetSocketAddress> origins = new ConcurrentHashMap<>();
 
     public RelayedOrigins(AddressCheck check, Executor lookups, PeerRejections rejections) {
         this.check = check;
@@ -28,7 +28,7 @@ public final class RelayedOrigins {
     }
 
     /** @return false if another open connection began with the same bytes */
-    public boolean add(Bytes key, InetAddress origin) {
+    public boolean add(Bytes key, InetSocketAddress origin) {
         return origins.putIfAbsent(key, origin) == null;
     }
 
@@ -38,7 +38,7 @@ public final class RelayedOrigins {
 
     /** Blocks only where the answer depends on the check. A connection that is gone has no address to pass it with. */
     boolean admits(Bytes key, SSLSession session) {
-        InetAddress origin = origins.get(key);
+        InetSocketAddress origin = origins.get(key);
         if (check == AddressCheck.REFUSE) {
             return origin != null && check.admits(session, origin, rejections);
         }

@@ -39,7 +39,7 @@ public final class RemoteConfig {
                 artery + "canonical.port",
                 settings.advertise().port(),
                 artery + "transport",
-                settings.tls() == null ? "tcp" : "tls-tcp",
+                settings.artery() == ArteryMode.TLS ? "tls-tcp" : "tcp",
                 artery + "bind.hostname",
                 InetAddress.getLoopbackAddress().getHostAddress(),
                 artery + "bind.port",
@@ -47,7 +47,7 @@ public final class RemoteConfig {
     }
 
     /**
-     * Starts an actor system whose Artery listens on loopback, with the TLS of the peer port if there is any.
+     * Starts an actor system whose Artery listens on loopback, in the {@link ArteryMode} of the settings.
      *
      * @throws UncheckedIOException if Akka's own {@link TcpFraming} was loaded instead of ours
      */

@@ -1,7 +1,5 @@
 package dev.akkad.member.remote;
 
-import static dev.akkad.base.Checks.require;
-
 import dev.akkad.tls.TlsContext;
 import java.util.List;
 import java.util.Objects;
@@ -11,55 +9,108 @@ import org.jspecify.annotations.Nullable;
 /**
  * The peer port of one member.
  *
+ * @param url the member's first peer URL
  * @param advertise host and port of the first advertised peer URL: the node's name in the Akka Cluster
- * @param listenUrls their hosts may be wildcards
- * @param tls for all connections between members; null = none
+ * @param listenUrls their hosts may be wildcards, and their ports 0
+ * @param tls for the URLs that ask for it; null = none
  * @param otherwise the fallback address to advertise if no peer is heard at {@code advertise}; null = none
  * @param greeted peers that a joining member contacts first, because they may have quarantined an earlier process at
  *     its address
  */
 public record RemoteSettings(
+        String url,
+        ArteryMode artery,
         PeerAddress advertise,
         List<String> listenUrls,
         @Nullable TlsContext tls,
         AddressCheck addressCheck,
         @Nullable PeerAddress otherwise,
         List<PeerAddress> greeted) {
+    /** Stands in where Artery is off. */
+    private static final PeerAddress NO_ADDRESS = new PeerAddress("none.invalid", 1);
+
     public RemoteSettings {
         listenUrls = List.copyOf(listenUrls);
         greeted = List.copyOf(greeted);
-        require(listenUrls.stream().allMatch(PeerUrls::isValid), "listenUrls: %s (expected: peer URLs)", listenUrls);
     }
 
-    /** Without TLS. */
+    /** Without certificates. */
     public static RemoteSettings ofUrls(String advertisePeerUrl, String... listenPeerUrls) {
+        List<String> listenUrls = List.of(listenPeerUrls);
+        ArteryMode artery = ArteryMode.of(advertisePeerUrl, listenUrls);
+        PeerAddress address = artery == ArteryMode.OFF ? NO_ADDRESS : PeerAddress.ofUrl(advertisePeerUrl);
         return new RemoteSettings(
-                PeerAddress.ofUrl(advertisePeerUrl), List.of(listenPeerUrls), null, AddressCheck.SKIP, null, List.of());
+                advertisePeerUrl, artery, address, listenUrls, null, AddressCheck.SKIP, null, List.of());
+    }
+
+    RemoteSettings withUrl(String changed) {
+        return new RemoteSettings(changed, artery, advertise, listenUrls, tls, addressCheck, otherwise, greeted);
     }
 
     public RemoteSettings withTls(@Nullable TlsContext changed, AddressCheck check) {
-        return new RemoteSettings(advertise, listenUrls, changed, check, otherwise, greeted);
+        return new RemoteSettings(url, artery, advertise, listenUrls, changed, check, otherwise, greeted);
     }
 
-    public RemoteSettings withGreeted(List<PeerAddress> changed) {
-        return new RemoteSettings(advertise, listenUrls, tls, addressCheck, otherwise, changed);
+    public RemoteSettings withGreeted(List<String> peerUrls) {
+        return new RemoteSettings(
+                url, artery, advertise, listenUrls, tls, addressCheck, otherwise, arteryAddresses(peerUrls));
     }
 
     /** @param other see {@link #otherwise} */
     public RemoteSettings withAdvertised(PeerAddress changed, @Nullable PeerAddress other) {
-        return new RemoteSettings(changed, listenUrls, tls, addressCheck, other, greeted);
+        return new RemoteSettings(url, artery, changed, listenUrls, tls, addressCheck, other, greeted);
     }
 
     /** Where peers can try to reach this member. */
     public List<String> ownUrls() {
+        String own = isRegisteredWithoutTls() ? PeerUrls.withTls(url) : url;
+        if (!hasArtery() || !PeerUrls.isTcp(own)) {
+            return PeerUrls.isValid(own) ? List.of(own) : List.of();
+        }
+        String scheme = artery == ArteryMode.TLS ? "https://" : "http://";
         return Stream.of(advertise, otherwise)
                 .filter(Objects::nonNull)
-                .map(address -> (tls == null ? "http://" : "https://") + address)
+                .map(address -> PeerAddress.ofUrl(own).equals(address) ? own : scheme + address)
+                .toList();
+    }
+
+    /** Earlier releases let a whole cluster turn to TLS without {@code member update}, so the peers may be alike. */
+    private boolean isRegisteredWithoutTls() {
+        return !PeerUrls.isTls(url) && listenUrls.stream().allMatch(PeerUrls::isTls);
+    }
+
+    /** Where to try a peer that is registered at these URLs. */
+    public List<String> urlsToDial(List<String> peerUrls) {
+        return peerUrls.stream()
+                .filter(PeerUrls::isValid)
+                .flatMap(peer -> isRegisteredWithoutTls() ? Stream.of(peer, PeerUrls.withTls(peer)) : Stream.of(peer))
+                .distinct()
+                .toList();
+    }
+
+    public boolean hasArtery() {
+        return artery != ArteryMode.OFF;
+    }
+
+    /** Whether Artery may dial this URL. */
+    public boolean arteryReaches(String peerUrl) {
+        return PeerUrls.isTcp(peerUrl)
+                && switch (artery) {
+                    case OFF -> false;
+                    case PLAIN -> !PeerUrls.isTls(peerUrl);
+                    case TLS -> PeerUrls.isTls(peerUrl) || isRegisteredWithoutTls();
+                };
+    }
+
+    public List<PeerAddress> arteryAddresses(List<String> peerUrls) {
+        return peerUrls.stream()
+                .filter(this::arteryReaches)
+                .map(PeerAddress::ofUrl)
                 .toList();
     }
 
     boolean listensOn(int port) {
         return listenUrls.stream()
-                .anyMatch(url -> PeerUrls.isTcp(url) && PeerAddress.ofUrl(url).port() == port);
+                .anyMatch(own -> PeerUrls.isTcp(own) && PeerAddress.ofUrl(own).port() == port);
     }
 }

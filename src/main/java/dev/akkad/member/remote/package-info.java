@@ -1,6 +1,6 @@
 /**
- * Artery, behind the peer port: it carries the Akka Cluster, a joining member's first question, and Raft for members of
- * former releases.
+ * Artery, behind the peer port: it carries the Akka Cluster, and Raft and a joining member's first question for members
+ * of former releases. It connects only members of the same {@link dev.akkad.member.remote.ArteryMode}.
  *
  * <pre>
  *   send(to, lane, bytes) ─► frames ≤ 128 KiB ─► Artery ordinary stream ─► /system/akkad-peers       ─► receiver

@@ -1,7 +1,7 @@
 package dev.akkad.server.config;
 
 import dev.akkad.member.remote.AddressCheck;
-import dev.akkad.member.remote.PeerAddress;
+import dev.akkad.member.remote.PeerUrls;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.EtcdDirectory;
 import java.nio.file.Path;
@@ -10,6 +10,7 @@ import java.util.List;
 /** Turns the peer and bootstrap flags into {@link PeerSettings}. */
 final class PeerReader {
     private static final String DEFAULT_NAME = "default";
+    private static final String ADVERTISE = "initial-advertise-peer-urls";
 
     private final FlagValues values;
     private final Path dataDir;
@@ -25,33 +26,34 @@ final class PeerReader {
     }
 
     /** As in etcd, errors in the bootstrap flags are ignored once the member has data. */
-    PeerSettings read(String name, List<EtcdUrl> listen, List<EtcdUrl> advertise) {
-        if (listen.isEmpty()) {
-            throw StartupException.settings("--listen-peer-urls is empty");
-        }
-        listen.stream().filter(url -> !url.isUnix()).forEach(url -> PeerAddress.ofUrl(url.text()));
-        requireOneScheme(listen.get(0), listen);
+    PeerSettings read(String name, List<EtcdUrl> givenListen, List<EtcdUrl> givenAdvertise) {
+        List<EtcdUrl> listen = givenListen.isEmpty() ? defaults("listen-peer-urls") : givenListen;
+        List<EtcdUrl> advertise = givenAdvertise.isEmpty() ? defaults(ADVERTISE) : givenAdvertise;
         try {
-            return founding(name, listen, DefaultHost.replace(advertise, listen, "initial-advertise-peer-urls"));
+            return founding(name, listen, DefaultHost.replace(advertise, listen, ADVERTISE));
         } catch (StartupException | IllegalArgumentException e) {
             if (!hasData() || hasDiscovered) {
                 throw e;
             }
             warnings.add("ignored because the member already has data: " + e.getMessage());
-            List<EtcdUrl> defaults =
-                    EtcdUrl.parseList(Flags.named("initial-advertise-peer-urls").fallback());
-            return peer(listen, defaults, InitialCluster.parse(""));
+            return peer(listen, defaults(ADVERTISE), InitialCluster.parse(""));
         }
     }
 
     private PeerSettings founding(String name, List<EtcdUrl> listen, List<EtcdUrl> advertise) {
-        requirePeerUrls("--initial-advertise-peer-urls", advertise);
         InitialCluster cluster = initialCluster(name, advertise);
-        cluster.peerUrlsByName().forEach((member, urls) -> requirePeerUrls("--initial-cluster " + member, urls));
-        requireOneScheme(listen.get(0), advertise);
-        requireOneScheme(listen.get(0), cluster.peerUrls());
+        for (EtcdUrl url : cluster.peerUrls()) {
+            if (!PeerUrls.isValid(url.text())) {
+                warnings.add("no member can connect to the peer URL " + url);
+            }
+        }
         // Peers know this member by its URLs in the initial cluster, so that spelling of an address wins.
         List<EtcdUrl> own = cluster.peerUrlsByName().getOrDefault(name, List.of());
+        if (isExisting()
+                && !own.isEmpty()
+                && (!hasData() || values.isSet("initial-cluster") && !values.isSet(ADVERTISE))) {
+            return peer(listen, own, cluster); // as in etcd, a member joins at the URLs with which it was added
+        }
         List<EtcdUrl> spelled = advertise.stream()
                 .map(url -> own.contains(url)
                         ? url
@@ -84,16 +86,6 @@ final class PeerReader {
         return values.text("initial-cluster-state").equals("existing");
     }
 
-    /** Akka remoting uses TLS with all peers or with none. */
-    private static void requireOneScheme(EtcdUrl listenUrl, List<EtcdUrl> urls) {
-        for (EtcdUrl url : urls) {
-            if (url.isTls() != listenUrl.isTls()) {
-                throw StartupException.settings("peer URLs " + listenUrl + " and " + url
-                        + ": http and https between members of one cluster are not supported");
-            }
-        }
-    }
-
     private InitialCluster initialCluster(String name, List<EtcdUrl> advertise) {
         ClusterDiscovery discovery = new ClusterDiscovery(values, service, name, advertise);
         if (discovery.isAskedFor()) {
@@ -104,12 +96,7 @@ final class PeerReader {
         return InitialCluster.parse(onlyNamed ? discovery.self() : values.text("initial-cluster"));
     }
 
-    /** Requires a TCP URL among them, because the Akka Cluster identifies a node by host and port. */
-    private static void requirePeerUrls(String where, List<EtcdUrl> urls) {
-        if (urls.stream().allMatch(EtcdUrl::isUnix)) {
-            throw StartupException.settings(where + "=" + String.join(",", EtcdUrl.texts(urls))
-                    + ": a member needs at least one http or https peer URL");
-        }
-        urls.stream().filter(url -> !url.isUnix()).forEach(url -> PeerAddress.ofUrl(url.text()));
+    private static List<EtcdUrl> defaults(String flag) {
+        return EtcdUrl.parseList(Flags.named(flag).fallback());
     }
 }

@@ -2,6 +2,7 @@ package dev.akkad.server.config;
 
 import dev.akkad.server.config.SecurityReader.Port;
 import dev.akkad.tls.Protocols;
+import dev.akkad.tls.TlsSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,7 @@ final class PeerSecurityReader {
                 listen,
                 url -> "cannot listen on TLS for " + url.address() + ": KeyFile and CertFile are not presented");
         if (listen.stream().noneMatch(EtcdUrl::isTls)) {
-            return null;
+            return forDialling(listen, protocols);
         }
         boolean asks =
                 common.isGiven("peer-trusted-ca-file") || common.hasFiles(PEER) && values.bool("peer-client-cert-auth");
@@ -35,5 +36,23 @@ final class PeerSecurityReader {
                     "ignoring --peer-client-cert-auth: the self-signed certificates of --peer-auto-tls have no CA");
         }
         return common.side(PEER, listen, asks, false, protocols);
+    }
+
+    /** Other members may have https URLs. A member that needs no TLS itself starts whatever these flags say. */
+    private TransportSecurity.@Nullable Side forDialling(List<EtcdUrl> listen, Protocols protocols) {
+        try {
+            if (common.hasCertificate(PEER)) {
+                TransportSecurity.Side side = common.side(PEER, listen, false, false, protocols);
+                return new TransportSecurity.Side(side.settings(), side.made(), true);
+            }
+            if (common.isGiven("peer-trusted-ca-file")) {
+                TlsSettings settings = new TlsSettings(
+                        common.files(PEER), false, false, common.allowed(PEER.allowedPrefix()), protocols, false);
+                return new TransportSecurity.Side(settings, null, true);
+            }
+        } catch (IllegalArgumentException e) {
+            warnings.add("cannot connect to peers with TLS: " + e.getMessage());
+        }
+        return null;
     }
 }

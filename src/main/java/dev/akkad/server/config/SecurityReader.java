@@ -92,7 +92,7 @@ final class SecurityReader {
         return hasFiles(port) || values.bool(port.flag("auto-tls"));
     }
 
-    private TlsSettings.Allowed allowed(String prefix) {
+    TlsSettings.Allowed allowed(String prefix) {
         List<String> names = values.list(prefix + "cn");
         List<String> hosts = values.list(prefix + "hostname");
         if (!names.isEmpty() && !hosts.isEmpty()) {
@@ -130,7 +130,7 @@ final class SecurityReader {
      * On the client port the client certificate is only validated: etcd's gateway uses it to call its own member, and
      * akkad's gateway needs no connection for that.
      */
-    private TlsFiles files(Port port) {
+    TlsFiles files(Port port) {
         String certificate = port.flag("client-cert-file");
         String key = port.flag("client-key-file");
         require(

@@ -16,8 +16,15 @@ public record TransportSecurity(
         @Nullable Side client, @Nullable Side peer, long selfSignedYears) {
     static final TransportSecurity NONE = new TransportSecurity(null, null, 1);
 
-    /** @param made the self-signed certificate to generate; null = the operator supplies the files */
-    public record Side(TlsSettings settings, @Nullable Made made) {}
+    /**
+     * @param made the self-signed certificate to generate; null = the operator supplies the files
+     * @param onlyDials whether no listener needs it
+     */
+    public record Side(TlsSettings settings, @Nullable Made made, boolean onlyDials) {
+        Side(TlsSettings settings, @Nullable Made made) {
+            this(settings, made, false);
+        }
+    }
 
     /**
      * A self-signed certificate and key, generated if they are missing.

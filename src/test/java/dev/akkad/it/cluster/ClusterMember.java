@@ -48,6 +48,9 @@ public final class ClusterMember implements AutoCloseable {
     /** An additional client URL, "" = none. */
     private String socketUrl = "";
 
+    /** Replaces its TCP peer URL, "" = none. */
+    private String peerSocketUrl = "";
+
     /** Further peer URLs, at which it listens as well. */
     private final List<String> morePeerUrls = new ArrayList<>();
 
@@ -96,7 +99,11 @@ public final class ClusterMember implements AutoCloseable {
     /** Where others reach it. */
     public String peerUrl() {
         String host = advertisedPeerHost.isEmpty() ? peerHost : advertisedPeerHost;
-        return peerScheme + "://" + host + ":" + (advertisedPeerPort == 0 ? peerPort : advertisedPeerPort);
+        return peerUrl(host, advertisedPeerPort == 0 ? peerPort : advertisedPeerPort);
+    }
+
+    private String peerUrl(String host, int port) {
+        return peerSocketUrl.isEmpty() ? peerScheme + "://" + host + ":" + port : peerSocketUrl;
     }
 
     /** All that it advertises. */
@@ -137,6 +144,17 @@ public final class ClusterMember implements AutoCloseable {
     /** TLS between members; needs flags that say with which certificates. */
     public ClusterMember peersOverTls() {
         peerScheme = "https";
+        return this;
+    }
+
+    public ClusterMember peersInPlainText() {
+        peerScheme = "http";
+        return this;
+    }
+
+    /** Leaves it without a TCP port for peers. */
+    public ClusterMember peersOverSocket(String url) {
+        peerSocketUrl = url;
         return this;
     }
 
@@ -193,7 +211,7 @@ public final class ClusterMember implements AutoCloseable {
                 "--data-dir=" + dataDirectory(),
                 "--listen-client-urls=" + clientUrl() + socketUrl,
                 "--advertise-client-urls=" + clientUrl(),
-                "--listen-peer-urls=" + String.join(",", withMore(peerScheme + "://" + peerHost + ":" + peerPort))));
+                "--listen-peer-urls=" + String.join(",", withMore(peerUrl(peerHost, peerPort)))));
         if (!initialCluster.isEmpty()) {
             command.add("--initial-advertise-peer-urls=" + String.join(",", peerUrls()));
             command.add("--initial-cluster=" + initialCluster);

@@ -287,6 +287,18 @@ final class PeerLinksTest {
     }
 
     @Test
+    void aPeerThatMovedToHttpsIsNotDialledAtThePlainUrlThatItNamedBefore() {
+        introduce(PEER, "http://a:1");
+        links.resolve(PEER, List.of("https://a:1"));
+
+        send(RAFT, "secret");
+        links.onEnded(last(), Connection.Ending.LOST, now);
+        pass(TIMING.tickMillis());
+
+        assertThat(done).containsExactly("dial 1 https://a:1", "dial 2 https://a:1");
+    }
+
+    @Test
     void strangersAreAnsweredWhereTheySayAndTheEldestIsForgotten() {
         for (int i = 0; i <= PeerLinks.STRANGERS_MAX; i++) {
             introduce(100 + i, "http://s:" + (100 + i));

@@ -544,8 +544,8 @@ final class PeerPortTest {
     private ArteryPeerTransport artery(Peer peer, long id, RemoteSettings settings) {
         ActorSystem<?> system = system(peer, settings);
         Supervision supervision = new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {});
-        ArteryPeerTransport artery =
-                ArteryPeerTransport.start(system, supervision, peer.port.traffic(), CLUSTER, id, 0);
+        ArteryPeerTransport artery = ArteryPeerTransport.start(
+                system, supervision, peer.port.traffic(), CLUSTER, id, 0, settings::arteryReaches);
         artery.receiver((from, payload) -> peer.received.add(payload));
         return artery;
     }

@@ -283,7 +283,8 @@ class ArteryPeerTransportTest {
                     new PeerTraffic(new Drops(), new SystemClock()),
                     Node.CLUSTER,
                     3,
-                    1L << 50);
+                    1L << 50,
+                    PeerUrls::isTcp);
             transport.receiver((from, payload) -> received.add(payload));
             one.transport.send(3, Lane.RAFT, Bytes.utf8("listening"));
             Eventually.holds(

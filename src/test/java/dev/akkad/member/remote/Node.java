@@ -49,7 +49,8 @@ final class Node implements AutoCloseable {
                 new PeerTraffic(new Drops(), new SystemClock()),
                 clusterId,
                 id,
-                NEXT_STREAM.getAndAdd(1L << 20));
+                NEXT_STREAM.getAndAdd(1L << 20),
+                PeerUrls::isTcp);
         transport.receiver((from, payload) -> received.add(new Received(from, payload)));
         RemoteListener listener = new RemoteListener() {
             @Override

@@ -50,7 +50,8 @@ class OwnAddressTest {
         OwnAddress stored = new OwnAddress(1, "http://m1:1");
         PeerAddress m1 = new PeerAddress("m1", 1);
 
-        assertThat(stored.atStart(flags("localhost:2380", "0.0.0.0:1"), false)).isEqualTo(flags("m1:1", "0.0.0.0:1"));
+        assertThat(stored.atStart(stored.registered(flags("localhost:2380", "0.0.0.0:1")), false))
+                .isEqualTo(flags("m1:1", "0.0.0.0:1"));
         assertThat(stored.atStart(flags("old:1", "0.0.0.0:1"), true))
                 .isEqualTo(flags("old:1", "0.0.0.0:1").withAdvertised(m1, new PeerAddress("old", 1)));
         assertThat(own.atStart(flags("m1:1", "0.0.0.0:1"), true)).isEqualTo(flags("m1:1", "0.0.0.0:1"));
@@ -76,7 +77,7 @@ class OwnAddressTest {
 
     @Test
     void thePeersAreAskedOnlyIfTheFlagsNameAnotherAddress() {
-        PeerAddress m2 = new PeerAddress("m2", 1);
+        String m2 = "http://m2:1";
         OwnAddress stored = new OwnAddress(1, "http://m1:1", m2);
 
         assertThat(stored.peersToAsk(flags("new:1", "0.0.0.0:1"), true)).containsExactly(m2);

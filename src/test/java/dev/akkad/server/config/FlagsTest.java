@@ -144,17 +144,8 @@ class FlagsTest {
                         + "--listen-client-urls is set explicitly",
                 "--listen-peer-urls http://host:1 | expected IP in URL for binding (http://host:1)",
                 "--listen-peer-urls http://1.2.3.400:1 | expected IP in URL for binding (http://1.2.3.400:1)",
-                "--listen-peer-urls http://127.0.0.1:1,unixs://x | peer URLs http://127.0.0.1:1 and unixs://x: "
-                        + "http and https between members of one cluster are not supported",
-                "--initial-advertise-peer-urls unix://x | --initial-advertise-peer-urls=unix://x: "
-                        + "a member needs at least one http or https peer URL",
-                "--initial-advertise-peer-urls http://[::::]:1 | host of a peer URL: [::::] "
-                        + "(expected: a name or an address)",
-                "--initial-advertise-peer-urls http://a_b:0 | port of a peer URL: 0 (expected: 1..65535)",
-                "--initial-advertise-peer-urls https://h:1 | peer URLs http://localhost:2380 and https://h:1: "
-                        + "http and https between members of one cluster are not supported",
-                "--initial-cluster default=unix://x | --initial-cluster default=unix://x: "
-                        + "a member needs at least one http or https peer URL",
+                "--listen-peer-urls http://127.0.0.1:1,unixs://x | cannot listen on TLS for x: "
+                        + "KeyFile and CertFile are not presented",
                 "--initial-cluster http://a:1 | empty URL given for \"http://a:1\"",
                 "--advertise-client-urls http://:1 | --advertise-client-urls \"http://:1\" must be \"host:port\" "
                         + "(unexpected empty host (http://:1))",
@@ -274,6 +265,19 @@ class FlagsTest {
                         .verifyBootstrap("n1"))
                 .hasMessage("--initial-advertise-peer-urls has http://10.1.0.1:2380 but missing from "
                         + "--initial-cluster=n1=http://10.0.0.1:2380");
+    }
+
+    @Test
+    void emptyPeerUrlsMeanTheDefaults() {
+        assertThat(of("--name n1 --listen-peer-urls= --initial-advertise-peer-urls=")
+                        .peer())
+                .isEqualTo(of("--name n1").peer());
+    }
+
+    @Test
+    void aPeerUrlThatCannotBeDialledIsWarnedOf() {
+        assertThat(of("--name n1 --initial-advertise-peer-urls http://a_b:0").warnings())
+                .containsExactly("no member can connect to the peer URL http://a_b:0");
     }
 
     @Test

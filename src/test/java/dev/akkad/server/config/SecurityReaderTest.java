@@ -49,7 +49,8 @@ final class SecurityReaderTest {
                         "scheme is HTTP while key and cert files are present; ignoring key and cert files: "
                                 + "http://localhost:2380",
                         "scheme is HTTP while --peer-client-cert-auth is enabled; ignoring client cert auth for "
-                                + "this URL: http://localhost:2380");
+                                + "this URL: http://localhost:2380",
+                        "cannot connect to peers with TLS: KeyFile and CertFile must both be present[key: , cert: c]");
     }
 
     @Test

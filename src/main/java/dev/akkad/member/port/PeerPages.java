@@ -1,0 +1,128 @@
+package dev.akkad.member.port;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.akkad.base.EtcdVersion;
+import dev.akkad.machine.MemberRecord;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+
+/** Answers {@code GET /version} and {@code GET /members} as etcd's peer port does, once per connection. */
+final class PeerPages {
+    static final String MEMBERS = "/members";
+    static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
+    /** The {@code Server} header, without which a member could try to join a cluster of etcd. */
+    static final String SERVER = "akkad";
+
+    private static final String VERSION = "/version";
+
+    private final PortContext port;
+    private volatile Supplier<List<MemberRecord>> members = List::of;
+    private volatile Supplier<String> clusterVersion = () -> "";
+
+    PeerPages(PortContext port) {
+        this.port = port;
+    }
+
+    void show(Supplier<List<MemberRecord>> members, Supplier<String> clusterVersion) {
+        this.members = members;
+        this.clusterVersion = clusterVersion;
+    }
+
+    /** For one connection, which stays within the limits of an unidentified one. */
+    ChannelHandler[] handlers() {
+        return new ChannelHandler[] {new HttpServerCodec(), new Exchange()};
+    }
+
+    private FullHttpResponse answer(HttpRequest request) {
+        if (request.decoderResult().isFailure()) {
+            return text(HttpResponseStatus.BAD_REQUEST, "400 Bad Request");
+        }
+        String path = new QueryStringDecoder(request.uri()).rawPath();
+        if (!path.equals(MEMBERS) && !path.equals(VERSION)) {
+            return text(HttpResponseStatus.NOT_FOUND, "404 page not found\n");
+        }
+        if (!request.method().equals(HttpMethod.GET)) {
+            FullHttpResponse refusal = text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Method Not Allowed\n");
+            refusal.headers().set("Allow", "GET");
+            return refusal;
+        }
+        return path.equals(MEMBERS) ? members() : json(EtcdVersion.json(EtcdVersion.RELEASE, clusterVersion.get()));
+    }
+
+    private FullHttpResponse members() {
+        List<MemberRecord> known = members.get();
+        if (known.isEmpty()) {
+            return text(HttpResponseStatus.SERVICE_UNAVAILABLE, "the member is starting\n");
+        }
+        FullHttpResponse response = json(MembersJson.encode(known));
+        response.headers().set(CLUSTER_ID, Long.toHexString(port.self().clusterId()));
+        return response;
+    }
+
+    private static FullHttpResponse json(String body) {
+        return response(HttpResponseStatus.OK, "application/json", body);
+    }
+
+    private static FullHttpResponse text(HttpResponseStatus status, String body) {
+        return response(status, "text/plain; charset=utf-8", body);
+    }
+
+    private static FullHttpResponse response(HttpResponseStatus status, String type, String body) {
+        byte[] bytes = body.getBytes(UTF_8);
+        FullHttpResponse response =
+                new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(bytes));
+        response.headers()
+                .set("Content-Type", type)
+                .set("Content-Length", bytes.length)
+                .set("Connection", "close")
+                .set("Server", SERVER);
+        return response;
+    }
+
+    private final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
+        private boolean isAsked;
+
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
+            if (message instanceof HttpRequest request && !isAsked) {
+                isAsked = true;
+                port.checkAddress(context.channel(), () -> respond(context.channel(), request));
+            }
+        }
+
+        /** The first answer loads Jackson, which would delay heartbeats. */
+        private void respond(Channel channel, HttpRequest request) {
+            port.offLoop(
+                    channel,
+                    port.handshakes(),
+                    () -> answer(request),
+                    response -> channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE));
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+            SSLException refusal = PortContext.tlsFailure(failure);
+            if (refusal != null && !isAsked) {
+                port.rejections().onInbound(context.channel().remoteAddress(), refusal);
+            }
+            port.fail(context.channel(), failure);
+        }
+    }
+}
