@@ -30,9 +30,19 @@ public final class GoParse {
 
     /** A Go integer literal: {@code 1_000}, {@code 0x1f}, {@code 0o17} or {@code 017}, {@code 0b11}. */
     public static long flagNumber(String text) {
+        BigInteger value = literal(text);
+        if (value.bitLength() >= Long.SIZE) {
+            throw new IllegalArgumentException(
+                    "strconv.ParseInt: parsing " + GoText.quote(text) + ": value out of range");
+        }
+        return value.longValue();
+    }
+
+    /** The same without the bounds of a {@code long}. */
+    public static BigInteger literal(String text) {
         Matcher literal = LITERAL.matcher(text.toLowerCase(Locale.ROOT));
         if (!literal.matches()) {
-            return decimal(text);
+            return BigInteger.valueOf(decimal(text));
         }
         int radix = switch (Objects.requireNonNullElse(literal.group(2), "").replace("_", "")) {
             case "" -> 10;
@@ -41,12 +51,10 @@ public final class GoParse {
             default -> 8;
         };
         try {
-            return new BigInteger(literal.group(1) + literal.group(3).replace("_", ""), radix).longValueExact();
-        } catch (NumberFormatException | ArithmeticException e) {
+            return new BigInteger(literal.group(1) + literal.group(3).replace("_", ""), radix);
+        } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    "strconv.ParseInt: parsing " + GoText.quote(text)
-                            + (e instanceof ArithmeticException ? ": value out of range" : ": invalid syntax"),
-                    e);
+                    "strconv.ParseInt: parsing " + GoText.quote(text) + ": invalid syntax", e);
         }
     }
 

@@ -13,7 +13,7 @@ public record MachineSettings(int maxTxnOps, long quotaBytes, int learnersMax) {
     public static final MachineSettings DEFAULT = new MachineSettings(128, 2L << 30, 1);
 
     public MachineSettings {
-        Checks.require(maxTxnOps > 0, "maxTxnOps: %d (expected: > 0)", maxTxnOps);
+        Checks.require(maxTxnOps >= 0, "maxTxnOps: %d (expected: >= 0)", maxTxnOps);
         Checks.require(quotaBytes >= 0, "quotaBytes: %d (expected: >= 0)", quotaBytes);
         Checks.require(learnersMax >= 0, "learnersMax: %d (expected: >= 0)", learnersMax);
     }

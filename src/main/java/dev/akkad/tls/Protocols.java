@@ -79,6 +79,12 @@ public record Protocols(List<String> versions, List<String> suites) {
         return new Protocols(versions, all(suiteNames.isEmpty() ? SUITES_12 : suites(suiteNames)));
     }
 
+    /** Whether Go has this suite, but akkad or this Java does not offer it. */
+    public static boolean isDisabled(String name) {
+        return name.matches("TLS_(ECDHE_)?(RSA|ECDSA)_WITH_(RC4_128|3DES_EDE_CBC)_SHA")
+                || WEAKER_12.contains(name) && !isEnabledInTheJdk(name);
+    }
+
     private static void requireVersion(String version) {
         if (!version.isEmpty() && !version.equals("TLS1.2") && !version.equals("TLS1.3")) {
             throw new IllegalArgumentException("unexpected TLS version \"" + version + "\"");

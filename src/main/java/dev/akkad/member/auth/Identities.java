@@ -57,6 +57,9 @@ public final class Identities {
                     ? Identity.NOBODY
                     : new Identity(new Principal(caller.commonName(), accounts.revision()), null);
         }
+        if (!settings.hasTokens()) {
+            return Identity.UNKNOWN;
+        }
         Principal principal =
                 settings.jwt().isPresent() ? ofJwt(settings.jwt().get(), token) : ofToken(token, accounts);
         return principal == null ? Identity.UNKNOWN : new Identity(principal, null);

@@ -147,6 +147,8 @@ final class Authenticator {
         User user = accounts.user(name);
         if (!accounts.isEnabled()) {
             reply.complete(new Outcome.Refused(EtcdError.AUTH_NOT_ENABLED));
+        } else if (!identities.settings().hasTokens()) {
+            reply.complete(new Outcome.Refused(EtcdError.AUTH_FAILED));
         } else if (user != null && user.noPassword()) {
             reply.complete(new Outcome.Refused(EtcdError.NO_PASSWORD_USER));
         } else {

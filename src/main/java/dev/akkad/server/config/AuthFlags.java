@@ -1,7 +1,5 @@
 package dev.akkad.server.config;
 
-import static dev.akkad.base.Checks.require;
-
 import dev.akkad.input.GoDuration;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.member.auth.AuthSettings;
@@ -34,15 +32,20 @@ final class AuthFlags {
             cost = AuthSettings.DEFAULT.bcryptCost();
         }
         long ttl = values.number("auth-token-ttl");
+        String spec = values.text("auth-token");
+        boolean hasTokens = !spec.split(",", -1)[0].isEmpty();
+        if (!hasTokens) {
+            warnings.add("--auth-token is empty: users can authenticate only by certificate");
+        }
         return new AuthSettings(
-                (int) cost, ttl == 0 ? AuthSettings.DEFAULT.tokenTtlSeconds() : ttl, jwt(values.text("auth-token")));
+                (int) cost, ttl == 0 ? AuthSettings.DEFAULT.tokenTtlSeconds() : ttl, jwt(spec, warnings), hasTokens);
     }
 
-    private static Optional<Jwt> jwt(String spec) {
+    private static Optional<Jwt> jwt(String spec, List<String> warnings) {
         String[] parts = spec.split(",", -1);
         return switch (parts[0]) {
-            case "simple" -> Optional.empty();
-            case "jwt" -> Optional.of(jwt(options(spec, parts)));
+            case "simple", "" -> Optional.empty();
+            case "jwt" -> Optional.of(jwt(options(spec, parts), warnings));
             default -> throw refused(spec, "not known (expected: simple, or jwt and its options)");
         };
     }
@@ -52,7 +55,7 @@ final class AuthFlags {
         for (int i = 1; i < parts.length; i++) {
             int equals = parts[i].indexOf('=');
             String name = equals < 0 ? parts[i] : parts[i].substring(0, equals);
-            if (equals < 0 || !JWT_OPTIONS.contains(name)) {
+            if (equals < 0) {
                 throw refused(
                         spec, "'" + parts[i] + "' is not an option (expected: sign-method, priv-key, pub-key, ttl)");
             }
@@ -66,13 +69,16 @@ final class AuthFlags {
         return options;
     }
 
-    private static Jwt jwt(Map<String, String> options) {
+    private static Jwt jwt(Map<String, String> options, List<String> warnings) {
+        options.keySet().stream()
+                .filter(name -> !JWT_OPTIONS.contains(name))
+                .forEach(name -> warnings.add("unknown JWT option " + name + " is ignored"));
         String method = options.getOrDefault("sign-method", "");
         String privateKey = options.getOrDefault("priv-key", "");
         String publicKey = options.getOrDefault("pub-key", "");
         long ttlSeconds;
         try {
-            ttlSeconds = ttlSeconds(options.get("ttl"));
+            ttlSeconds = ttlSeconds(options.getOrDefault("ttl", ""), warnings);
             JwtKeys.requireOptions(method, !privateKey.isEmpty(), !publicKey.isEmpty());
         } catch (IllegalArgumentException e) {
             throw StartupException.settings("--auth-token=jwt: " + e.getMessage());
@@ -84,9 +90,11 @@ final class AuthFlags {
         }
     }
 
-    private static long ttlSeconds(@Nullable String text) {
-        long seconds = (text == null ? JWT_TTL : GoDuration.parse(text)).toSeconds();
-        require(seconds > 0, "ttl=%s (expected: at least 1s)", text);
+    private static long ttlSeconds(String text, List<String> warnings) {
+        long seconds = (text.isEmpty() ? JWT_TTL : GoDuration.parse(text)).toSeconds();
+        if (seconds <= 0) {
+            warnings.add("--auth-token=jwt: with ttl=" + text + " tokens expire at once");
+        }
         return seconds;
     }
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 record ClusterDiscovery(FlagValues values, DiscoveryService service, String name, List<EtcdUrl> own) {
     /** @throws StartupException when the flags contradict each other */
     boolean isAskedFor() {
-        long ways = Stream.of("discovery", "discovery-srv", "discovery-endpoints")
+        long ways = Stream.of("discovery-srv", "discovery-endpoints")
                 .filter(this::isGiven)
                 .count();
         if (ways + (isGiven("initial-cluster") ? 1 : 0) > 1) {
@@ -21,7 +21,7 @@ record ClusterDiscovery(FlagValues values, DiscoveryService service, String name
         if (isGiven("discovery-endpoints") != isGiven("discovery-token") && !isGiven("initial-cluster")) {
             throw StartupException.settings("both --discovery-token and --discovery-endpoints must be set");
         }
-        return ways > 0 || isGiven("discovery-srv-name") && !isGiven("initial-cluster");
+        return ways > 0 || (isGiven("discovery") || isGiven("discovery-srv-name")) && !isGiven("initial-cluster");
     }
 
     private boolean isGiven(String flag) {

@@ -1,6 +1,7 @@
 package dev.akkad.server.config;
 
 import dev.akkad.input.Secrets;
+import dev.akkad.input.Suggestions;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -44,7 +45,7 @@ public record CommandLine(FlagValues values, SortedSet<String> variables, boolea
             String value;
             if (equals >= 0) {
                 value = body.substring(equals + 1);
-            } else if (flag.isBool()) {
+            } else if (flag.isBool() || isBare(flag, arguments.subList(next, arguments.size()))) {
                 value = "true";
             } else if (next < arguments.size()) {
                 value = arguments.get(next++);
@@ -61,9 +62,19 @@ public record CommandLine(FlagValues values, SortedSet<String> variables, boolea
         return new CommandLine(values, variables, false);
     }
 
+    /** A flag of etcd 2 may come with or without a value. */
+    private static boolean isBare(Flag flag, List<String> following) {
+        return flag.support() == Flag.Support.FORGOTTEN
+                && (following.isEmpty() || following.get(0).matches("(?s)-\\D.*"));
+    }
+
     private static StartupException unknown(String spelling) {
-        return StartupException.flags(
-                "flag provided but not defined: -" + Secrets.redactAssignment(spelling) + ". See 'akkad --help'.");
+        List<String> known = Flags.bySpellings().keySet().stream()
+                .filter(name -> Flags.named(name).support() != Flag.Support.FORGOTTEN)
+                .toList();
+        String nearest = Suggestions.of(spelling.replace('_', '-'), known);
+        return StartupException.flags("flag provided but not defined: -" + Secrets.redactAssignment(spelling) + ". "
+                + (nearest.isEmpty() ? "" : "Did you mean --" + nearest + "? ") + "See 'akkad --help'.");
     }
 
     private static void set(FlagValues values, Flag flag, String spelling, String value) {

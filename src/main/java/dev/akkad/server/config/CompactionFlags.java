@@ -5,11 +5,16 @@ import static dev.akkad.member.MemberSettings.AutoCompaction.Mode.REVISION;
 import static dev.akkad.member.MemberSettings.AutoCompaction.OFF;
 
 import dev.akkad.input.GoDuration;
+import dev.akkad.input.GoParse;
 import dev.akkad.member.MemberSettings.AutoCompaction;
-import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** Reads {@code --auto-compaction-mode} and {@code --auto-compaction-retention}. */
 final class CompactionFlags {
+    private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]+");
+
     private CompactionFlags() {}
 
     /**
@@ -17,7 +22,7 @@ final class CompactionFlags {
      * @param retention a Go duration, or a number of hours (periodic) or revisions (revision); 0 or empty = off
      * @throws IllegalArgumentException with etcd's text
      */
-    static AutoCompaction parse(String mode, String retention) {
+    static AutoCompaction parse(String mode, String retention, List<String> warnings) {
         if (mode.isEmpty()) {
             throw new IllegalArgumentException("undefined auto-compaction-mode");
         }
@@ -27,18 +32,33 @@ final class CompactionFlags {
         if (retention.isEmpty()) {
             return OFF;
         }
-        boolean plain = retention.chars().allMatch(c -> c >= '0' && c <= '9');
         try {
-            if (mode.equals("revision")) {
-                // etcd also accepts a duration here and uses its nanoseconds, which is never intended.
-                long revisions = Long.parseLong(retention);
-                return revisions > 0 ? new AutoCompaction(REVISION, revisions) : OFF;
-            }
-            Duration period = plain ? Duration.ofHours(Integer.parseInt(retention)) : GoDuration.parse(retention);
-            return period.isNegative() ? OFF : new AutoCompaction(PERIODIC, period.toMillis());
+            return mode.equals("revision") ? revisions(retention, warnings) : periodic(retention);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "error parsing CompactionRetention: " + mode + " \"" + retention + "\": " + e.getMessage(), e);
         }
+    }
+
+    private static AutoCompaction revisions(String retention, List<String> warnings) {
+        boolean isNumber = NUMBER.matcher(retention).matches();
+        long revisions = isNumber
+                ? GoParse.decimal(retention)
+                : GoDuration.parse(retention).toNanos();
+        if (revisions <= 0) {
+            return OFF;
+        }
+        if (!isNumber) {
+            warnings.add("--auto-compaction-retention=" + retention + " keeps " + revisions
+                    + " revisions, one per nanosecond; did you mean --auto-compaction-mode=periodic?");
+        }
+        return new AutoCompaction(REVISION, revisions);
+    }
+
+    private static AutoCompaction periodic(String retention) {
+        long nanos = NUMBER.matcher(retention).matches()
+                ? TimeUnit.HOURS.toNanos(GoParse.decimal(retention))
+                : GoDuration.parse(retention).toNanos();
+        return nanos > 0 ? new AutoCompaction(PERIODIC, Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos))) : OFF;
     }
 }

@@ -8,6 +8,7 @@ import dev.akkad.input.Suggestions;
 import java.io.IOException;
 import java.io.StringReader;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -71,6 +72,10 @@ final class ConfigFile {
     static FlagValues read(Path file, List<String> warnings) {
         ConfigFile config = new ConfigFile(file, warnings);
         config.addAll("", config.parse());
+        if (config.values.names().isEmpty()) {
+            warnings.add(file + " has no settings; using the defaults");
+        }
+        config.values.set(Flags.named(Flags.CONFIG_FILE), file.toString());
         return config.values;
     }
 
@@ -110,10 +115,10 @@ final class ConfigFile {
             String inner = section.isEmpty() ? key : section + "." + key;
             if (PREFIX_BY_SECTION.containsKey(inner)) {
                 addAll(inner, entry.getValueNode());
+            } else if (Flags.find(flagName(section, key)).isPresent()) {
+                addOrWarn(flagName(section, key), entry.getValueNode());
             } else {
-                Flags.find(flagName(section, key))
-                        .ifPresentOrElse(
-                                flag -> add(flag, entry.getValueNode()), () -> warn(section, key, entry.getKeyNode()));
+                warn(section, key, entry.getKeyNode());
             }
         }
     }
@@ -136,6 +141,17 @@ final class ConfigFile {
                 + (nearest.isEmpty() ? "" : "; did you mean " + nearest + "?"));
     }
 
+    private void addOrWarn(String spelling, Node node) {
+        try {
+            add(Flags.named(spelling), node);
+        } catch (StartupException e) {
+            if (!Flags.toleratesInvalid(spelling)) {
+                throw e;
+            }
+            warnings.add(file + ", " + line(node) + "the invalid value of " + spelling + " is ignored");
+        }
+    }
+
     private void add(Flag flag, Node node) {
         if (flag.support() == Flag.Support.FORGOTTEN || node.getTag().equals(Tag.NULL)) {
             return;
@@ -146,7 +162,7 @@ final class ConfigFile {
                         .collect(Collectors.joining(","))
                 : scalar(flag.name(), node);
         try {
-            if (!value.isEmpty()) {
+            if (!value.isEmpty() || flag.name().equals("auth-token")) { // there, empty turns tokens off
                 values.set(flag, asOnCommandLine(flag, node.getTag(), value));
             }
         } catch (IllegalArgumentException | ArithmeticException e) {
@@ -155,15 +171,15 @@ final class ConfigFile {
     }
 
     private static String asOnCommandLine(Flag flag, Tag tag, String value) {
-        if (flag.isBool() && tag.equals(Tag.BOOL)) {
-            return String.valueOf(value.matches("(?i)true|yes|on"));
+        if (flag.isBool() && (tag.equals(Tag.BOOL) || value.matches("[yYnN]"))) {
+            return String.valueOf(value.matches("(?i)true|yes|y|on"));
         }
         if (flag.kind() == FlagKind.TEXT || !(tag.equals(Tag.INT) || tag.equals(Tag.FLOAT))) {
             return value;
         }
-        long number = tag.equals(Tag.INT)
-                ? GoParse.flagNumber(value)
-                : BigDecimal.valueOf(GoParse.fraction(value)).longValueExact();
+        BigInteger number = tag.equals(Tag.INT)
+                ? GoParse.literal(value)
+                : BigDecimal.valueOf(GoParse.fraction(value)).toBigIntegerExact();
         return number + (flag.kind() == FlagKind.DURATION ? "ns" : "");
     }
 

@@ -21,6 +21,10 @@ final class Environment {
             if (!variable.startsWith("ETCD_") || value.isEmpty()) {
                 return;
             }
+            if (variable.equals("ETCD_VERSION")) { // images and playbooks name the release with it
+                warnings.add("cannot set special environment variable " + variable);
+                return;
+            }
             if (commandLine.variables().contains(variable)) {
                 throw StartupException.settings("conflicting environment variable " + variable
                         + " is shadowed by corresponding command-line flag"
@@ -30,16 +34,20 @@ final class Environment {
             if (spelling == null) {
                 warnings.add("unrecognized environment variable " + variable);
             } else {
-                set(commandLine.values(), spelling, variable, value);
+                set(commandLine.values(), spelling, variable, value, warnings);
             }
         });
     }
 
-    private static void set(FlagValues values, String spelling, String variable, String value) {
+    private static void set(FlagValues values, String spelling, String variable, String value, List<String> warnings) {
         try {
             values.set(Flags.named(spelling), value);
         } catch (IllegalArgumentException e) {
-            throw StartupException.settings("invalid value \"" + value + "\" for " + variable + ": " + e.getMessage());
+            if (!Flags.toleratesInvalid(spelling)) {
+                throw StartupException.settings(
+                        "invalid value \"" + value + "\" for " + variable + ": " + e.getMessage());
+            }
+            warnings.add("the invalid value of " + variable + " is ignored");
         }
     }
 }

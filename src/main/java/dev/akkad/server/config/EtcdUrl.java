@@ -20,14 +20,14 @@ import java.util.regex.Pattern;
  */
 public record EtcdUrl(String scheme, String host, int port) implements Comparable<EtcdUrl> {
     private static final Pattern WHOLE = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]*)://([^/?#]*)(.*)");
-    private static final Pattern ADDRESS = Pattern.compile("(?:\\[([^]]*)]|([^:@\\[\\]]*)):([0-9]{1,5})");
+    private static final Pattern ADDRESS = Pattern.compile("(?:\\[([^]]*)]|([^:@\\[\\]]*)):([0-9]{0,5})");
     private static final Pattern IPV4 = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
     private static final int PORT_MAX = 65_535;
 
     /** @throws IllegalArgumentException with etcd's text when it is not {@code scheme://host:port} */
     public static EtcdUrl parse(String text) {
         String trimmed = text.strip();
-        Matcher whole = WHOLE.matcher(trimmed);
+        Matcher whole = WHOLE.matcher(trimmed.replaceFirst("^(unixs?):(?!//)", "$1://"));
         String scheme = whole.matches() ? whole.group(1).toLowerCase(Locale.ROOT) : "";
         switch (scheme) {
             case "unix", "unixs" -> {
@@ -42,14 +42,15 @@ public record EtcdUrl(String scheme, String host, int port) implements Comparabl
 
     private static EtcdUrl parseAddress(String text, String scheme, String address, String rest) {
         Matcher matcher = ADDRESS.matcher(address);
-        if (!matcher.matches() || Integer.parseInt(matcher.group(3)) > PORT_MAX) {
+        int port = matcher.matches() ? Integer.parseInt("0" + matcher.group(3)) : -1; // Go reads an empty port as 0
+        if (port < 0 || port > PORT_MAX) {
             throw new IllegalArgumentException("URL address does not have the form \"host:port\": " + text);
         }
-        if (!rest.isEmpty()) {
+        if (rest.startsWith("/")) {
             throw new IllegalArgumentException("URL must not contain a path: " + text);
         }
         String host = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
-        return new EtcdUrl(scheme, host, Integer.parseInt(matcher.group(3)));
+        return new EtcdUrl(scheme, host, port);
     }
 
     /** Parses a comma-separated list, sorted and without duplicates as in etcd; empty for blank text. */

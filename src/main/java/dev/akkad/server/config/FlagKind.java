@@ -3,6 +3,7 @@ package dev.akkad.server.config;
 import dev.akkad.base.Checks;
 import dev.akkad.input.GoDuration;
 import dev.akkad.input.GoParse;
+import java.math.BigInteger;
 import java.util.function.Function;
 
 /** What values a flag takes; {@link #checked} refuses others with Go's error text. */
@@ -10,12 +11,12 @@ enum FlagKind {
     TEXT,
     BOOL,
     INT,
+    /** 64 bits; values above {@link Long#MAX_VALUE} are lowered to it. */
     UINT,
     DURATION,
     URLS,
     CLUSTER_STATE;
 
-    private static final long UINT_MAX = 0xffff_ffffL;
     private static final String OUT_OF_RANGE = "value out of range";
 
     /**
@@ -27,10 +28,13 @@ enum FlagKind {
         switch (this) {
             case TEXT -> {}
             case BOOL -> parseBool(value);
-            case INT, UINT -> {
-                long number = parse(value, GoParse::flagNumber);
-                Checks.require(this == INT || number >= 0 && number <= UINT_MAX, OUT_OF_RANGE);
-                return Long.toString(number);
+            case INT -> {
+                return Long.toString(parse(value, GoParse::flagNumber));
+            }
+            case UINT -> {
+                BigInteger number = parse(value, GoParse::literal);
+                Checks.require(number.signum() >= 0 && number.bitLength() <= Long.SIZE, OUT_OF_RANGE);
+                return number.min(BigInteger.valueOf(Long.MAX_VALUE)).toString();
             }
             case DURATION -> parse(value, GoDuration::parse);
             case URLS -> EtcdUrl.parseList(value);

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -21,15 +22,33 @@ import org.jspecify.annotations.Nullable;
 public final class FlagValues {
     private static final Pattern SIZE = Pattern.compile("(\\d{1,19}(?:\\.\\d{1,9})?) ?([kmgt])(i?)b?");
 
+    /** Longer durations are lowered to this, so that adding a clock reading or jitter in nanoseconds cannot overflow. */
+    private static final Duration DURATION_MAX = Duration.ofDays(36_500);
+
     private final SortedMap<String, String> values = new TreeMap<>();
     private final SortedMap<String, String> gates = new TreeMap<>();
 
     /** @throws IllegalArgumentException saying what is wrong with {@code value} */
     void set(Flag flag, String value) {
-        values.put(flag.name(), flag.kind().checked(flag.name().endsWith("-bytes") ? bytes(value) : value));
+        values.put(flag.name(), flag.kind().checked(expanded(flag, value)));
         if (!flag.gate().isEmpty()) {
             gates.put(flag.gate(), value);
         }
+    }
+
+    void unset(String name) {
+        values.remove(name);
+    }
+
+    /** As in etcd, an empty list of URLs means the default, and repeated feature gates add up. */
+    private String expanded(Flag flag, String value) {
+        if (flag.kind() == FlagKind.URLS && value.isBlank()) {
+            return flag.fallback();
+        }
+        if (flag.name().equals("feature-gates") && isSet(flag.name())) {
+            return text(flag.name()) + "," + value;
+        }
+        return flag.name().endsWith("-bytes") ? bytes(value) : value;
     }
 
     /** Expands a size suffix: {@code 2GB} uses powers of 1000, {@code 2GiB} powers of 1024. */
@@ -73,6 +92,7 @@ public final class FlagValues {
                             case DURATION -> GoText.duration(duration(flag.name()));
                             case TEXT, CLUSTER_STATE -> Secrets.redact(text(flag.name()));
                         }));
+        given(Flags.CONFIG_FILE).ifPresent(file -> shown.put(Flags.CONFIG_FILE, file));
         return shown;
     }
 
@@ -80,8 +100,18 @@ public final class FlagValues {
         return values.containsKey(Flags.named(name).name());
     }
 
+    /** Whether the flag has its default value, in any spelling. */
+    boolean isDefault(String name) {
+        Flag flag = Flags.named(name);
+        return switch (flag.kind()) {
+            case BOOL -> bool(name) == FlagKind.parseBool(flag.fallback());
+            case DURATION -> duration(name).equals(GoDuration.parse(flag.fallback()));
+            case TEXT, INT, UINT, URLS, CLUSTER_STATE -> text(name).equals(flag.fallback());
+        };
+    }
+
     /** Names of all flags that were set, sorted. */
-    Iterable<String> names() {
+    Set<String> names() {
         return values.keySet();
     }
 
@@ -97,8 +127,18 @@ public final class FlagValues {
         return Long.parseLong(text(name));
     }
 
+    /** Lowered to what an {@code int} holds. */
+    int count(String name) {
+        return (int) Math.min(number(name), Integer.MAX_VALUE);
+    }
+
     Duration duration(String name) {
-        return GoDuration.parse(text(name));
+        Duration value = GoDuration.parse(text(name));
+        return value.compareTo(DURATION_MAX) > 0 ? DURATION_MAX : value;
+    }
+
+    Duration durationAtLeast(String name, Duration min) {
+        return duration(name).compareTo(min) < 0 ? min : duration(name);
     }
 
     List<EtcdUrl> urls(String name) {

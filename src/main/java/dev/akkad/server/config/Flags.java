@@ -54,6 +54,16 @@ final class Flags {
         return Optional.ofNullable(BY_SPELLING.get(spelling));
     }
 
+    /**
+     * Whether an invalid value of this variable or key only gets a warning: it has no effect, or etcd 3.7 does not read
+     * it there.
+     */
+    static boolean toleratesInvalid(String spelling) {
+        return named(spelling).support() != Flag.Support.HONOURED
+                || spelling.startsWith(Flag.EXPERIMENTAL)
+                || spelling.equals("version");
+    }
+
     /** @throws IllegalArgumentException when etcd has no such flag: a spelling mistake in our own code */
     static Flag named(String name) {
         return find(name).orElseThrow(() -> new IllegalArgumentException("no flag " + name));
@@ -64,12 +74,12 @@ final class Flags {
                 honoured("name", TEXT, "default", "Name of this member."),
                 honoured("data-dir", TEXT, "", "Where the member keeps its data; ${name}.etcd if empty."),
                 honoured("wal-dir", TEXT, "", "Directory for the Raft journal, if not the data directory."),
-                honoured("snapshot-count", INT, "10000", "Log entries after which the log is compacted."),
+                honoured("snapshot-count", UINT, "10000", "Log entries after which the log is compacted."),
                 honoured(
                                 "snapshot-catchup-entries",
-                                INT,
+                                UINT,
                                 "5000",
-                                "Log entries kept for slow followers after a compaction.")
+                                "Log entries kept for slow followers; a member without peers keeps fewer.")
                         .orExperimental(),
                 honoured("keep-log", BOOL, "false", "Keep compacted log entries on disk, for akkadutl log dump."),
                 honoured("heartbeat-interval", UINT, "100", "Milliseconds between two heartbeats of a leader."),
@@ -96,7 +106,11 @@ final class Flags {
                 ignored("backend-batch-limit", INT, "0", "The store is written once a second."),
                 honoured("max-txn-ops", UINT, "128", "Operations allowed in one transaction."),
                 honoured("max-request-bytes", UINT, "1572864", "Bytes allowed in one request."),
-                honoured("max-concurrent-streams", UINT, "4294967295", "Streams allowed on one connection."),
+                honoured(
+                        "max-concurrent-streams",
+                        UINT,
+                        "4294967295",
+                        "Streams allowed on one connection; 0 = no limit."),
                 honoured("grpc-keepalive-min-time", DURATION, "5s", "Disconnect a client that pings more often."),
                 honoured(
                         "grpc-keepalive-interval",
@@ -212,7 +226,7 @@ final class Flags {
                         "auth-token",
                         TEXT,
                         "simple",
-                        "simple; or jwt,sign-method=RS256,priv-key=..,pub-key=..,ttl=5m."),
+                        "simple; or jwt,sign-method=RS256,priv-key=..,pub-key=..,ttl=5m; empty = no tokens."),
                 honoured("auth-token-ttl", UINT, "300", "Seconds from a simple token's last use to its expiry."),
                 honoured("bcrypt-cost", UINT, "10", "Cost of hashing a password, 4 to 31."));
     }
@@ -338,6 +352,8 @@ final class Flags {
                 forgotten("peer-election-timeout"),
                 forgotten("retry-interval"),
                 forgotten("snapshot"),
+                forgotten("test.coverprofile"),
+                forgotten("test.outputdir"),
                 forgotten("v"),
                 forgotten("vv"));
     }

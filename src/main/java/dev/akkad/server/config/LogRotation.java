@@ -41,7 +41,9 @@ public record LogRotation(long maxBytes, int maxAgeDays, int maxBackups, boolean
         LogRotation rotation = new LogRotation(MEGABYTES_DEFAULT * MEGABYTE, 0, 0, false, false);
         for (Iterator<Map.Entry<String, JsonNode>> fields = root.properties().iterator(); fields.hasNext(); ) {
             Map.Entry<String, JsonNode> field = fields.next();
-            rotation = rotation.with(field.getKey().toLowerCase(Locale.ROOT), field.getValue());
+            if (!field.getValue().isNull()) {
+                rotation = rotation.with(field.getKey().toLowerCase(Locale.ROOT), field.getValue());
+            }
         }
         return rotation;
     }
@@ -66,10 +68,10 @@ public record LogRotation(long maxBytes, int maxAgeDays, int maxBackups, boolean
     }
 
     private static int number(String key, JsonNode value) {
-        if (!value.canConvertToInt() || !value.isIntegralNumber() || value.asInt() < 0) {
-            throw invalid(key, value, "a number from 0 on");
+        if (!value.canConvertToLong() || !value.isIntegralNumber()) {
+            throw invalid(key, value, "a whole number");
         }
-        return value.asInt();
+        return (int) Math.max(0, Math.min(value.asLong(), Integer.MAX_VALUE));
     }
 
     private static boolean bool(String key, JsonNode value) {
@@ -84,10 +86,10 @@ public record LogRotation(long maxBytes, int maxAgeDays, int maxBackups, boolean
                 "invalid log rotation config: " + key + ": " + value + " (expected: " + expected + ")");
     }
 
-    /** Only one file can be rotated, and there must be one. */
+    /** Only one file can be rotated. As in etcd, both streams together pass without a file. */
     public static void requireOneFile(List<String> outputs) {
         long files = outputs.stream().filter(Predicate.not(STREAMS::contains)).count();
-        if (files != 1) {
+        if (files > 1 || files == 0 && outputs.size() == 1) {
             throw new IllegalArgumentException(
                     "--log-outputs requires a single file path when --log-rotate-config-json is defined");
         }

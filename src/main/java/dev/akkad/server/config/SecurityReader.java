@@ -27,6 +27,9 @@ final class SecurityReader {
 
     private static final Port CLIENT = new Port("client", "", "client-cert-allowed-", "http or unix");
 
+    /** The year in a certificate has four digits. */
+    private static final int VALIDITY_YEARS_MAX = 5000;
+
     private final FlagValues values;
     private final Path dataDir;
     private final List<String> warnings;
@@ -39,12 +42,23 @@ final class SecurityReader {
 
     /** @throws IllegalArgumentException with etcd's text */
     TransportSecurity read() {
-        Protocols protocols = Protocols.of(
-                values.text("tls-min-version"), values.text("tls-max-version"), values.list("cipher-suites"));
+        Protocols protocols =
+                Protocols.of(values.text("tls-min-version"), values.text("tls-max-version"), cipherSuites());
         return new TransportSecurity(
                 client(protocols),
                 new PeerSecurityReader(this, values, warnings).read(protocols),
-                values.number("self-signed-cert-validity"));
+                Math.min(values.number("self-signed-cert-validity"), VALIDITY_YEARS_MAX));
+    }
+
+    /** Leaves out disabled suites, unless none would remain: an empty list means the default suites. */
+    private List<String> cipherSuites() {
+        List<String> named = values.list("cipher-suites");
+        List<String> disabled = named.stream().filter(Protocols::isDisabled).toList();
+        if (disabled.equals(named)) {
+            return named;
+        }
+        disabled.forEach(name -> warnings.add("ignoring the disabled TLS cipher suite " + name));
+        return named.stream().filter(name -> !disabled.contains(name)).toList();
     }
 
     private TransportSecurity.@Nullable Side client(Protocols protocols) {

@@ -1,23 +1,20 @@
 package dev.akkad.server.config;
 
-import dev.akkad.base.SizeLimits;
 import dev.akkad.input.GoText;
 import dev.akkad.input.Secrets;
 import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.member.MemberSettings;
-import dev.akkad.member.QueueLimits;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Turns flag values into {@link ServerSettings} with etcd's checks, in etcd's order and words. */
 public final class SettingsReader {
-    private static final Duration WATCH_PROGRESS_MIN = Duration.ofMillis(100);
     private static final Map<String, String> DEPRECATED = Map.of(
             "max-snapshots",
             "is deprecated in 3.6 and will be decommissioned in 3.8.",
@@ -25,12 +22,14 @@ public final class SettingsReader {
             "is deprecated and scheduled for removal in v3.8."
                     + " The default value is enforced, ignoring user input.");
     private static final int ELECTION_MILLIS_MAX = 50_000;
-    private static final long REQUEST_BYTES_RECOMMENDED = 10L << 20;
-    private static final long QUOTA_BYTES_DEFAULT = 2L << 30;
-    private static final long LOG_BYTES_MIN = 16L << 20;
+    private static final long STREAMS_MAX = 0xffff_ffffL;
 
-    /** The in-memory log gets a sixteenth of the heap; the key index and clients need the rest. */
-    private static final int LOG_HEAP_SHARE = 16;
+    /** A faster timer would fill the mailbox of the corruption checks. */
+    private static final Duration CHECK_INTERVAL_MIN = Duration.ofMillis(10);
+
+    /** Where etcd 3.7 has another default than the flag table, which follows etcd 3.5. */
+    private static final Map<String, String> LATER_DEFAULTS =
+            Map.of("v2-deprecation", "write-only", "discovery-fallback", "exit", "backend-bbolt-freelist-type", "");
 
     private final FlagValues values;
     private final boolean isFile;
@@ -71,20 +70,26 @@ public final class SettingsReader {
             Environment.apply(environment, commandLine, warnings);
             return commandLine.values();
         }
-        warnings.add("loading server configuration from " + file
-                + "; other command line flags and environment variables are ignored");
+        boolean hasOthers = Flags.bySpellings().keySet().stream()
+                .filter(name -> !name.equals(Flags.CONFIG_FILE))
+                .map(Flag::variable)
+                .anyMatch(variable -> commandLine.variables().contains(variable) || environment.containsKey(variable));
+        if (hasOthers) {
+            warnings.add("loading server configuration from " + file
+                    + "; other command line flags and environment variables are ignored");
+        }
         return ConfigFile.read(TypedPaths.of(file), warnings);
     }
 
     private ServerSettings read(@Nullable LabFlags lab) {
         warnOfIgnored();
-        applyEtcdDefaults();
+        EtcdDefaults.apply(values, isFile, warnings);
         String name = Typed.name(values.text("name"));
         Timing timing = timing();
         List<EtcdUrl> listenPeer = bindable("listen-peer-urls");
         List<EtcdUrl> listenClient = bindable("listen-client-urls");
         List<EtcdUrl> advertisePeer = withHosts("initial-advertise-peer-urls");
-        List<EtcdUrl> advertiseClient = advertisedClientUrls();
+        List<EtcdUrl> advertiseClient = withHosts("advertise-client-urls");
         if (!isFile && values.isSet("listen-client-urls") && !values.isSet("advertise-client-urls")) {
             throw StartupException.settings(
                     "--advertise-client-urls is required when --listen-client-urls is set explicitly");
@@ -102,17 +107,18 @@ public final class SettingsReader {
                 values.bool("keep-log"),
                 peer,
                 client(listenClient, DefaultHost.replace(advertiseClient, listenClient, "advertise-client-urls")),
-                limits(),
+                new LimitFlags(values, warnings).read(),
                 new MemberSettings.Reconfiguration(
                         values.bool("strict-reconfig-check"),
-                        (int) inRange("max-learners", 0, Integer.MAX_VALUE),
+                        (int) Math.min(inRange("max-learners", 0, Long.MAX_VALUE), Integer.MAX_VALUE),
                         values.bool("force-new-cluster")),
                 timing,
-                CompactionFlags.parse(values.text("auto-compaction-mode"), values.text("auto-compaction-retention")),
+                CompactionFlags.parse(
+                        values.text("auto-compaction-mode"), values.text("auto-compaction-retention"), warnings),
                 upkeep(gates),
                 AuthFlags.read(values, warnings),
                 gates,
-                log(),
+                LogFlags.read(values),
                 security,
                 lab,
                 values.shown(),
@@ -121,23 +127,11 @@ public final class SettingsReader {
 
     private void warnOfIgnored() {
         for (String name : values.names()) {
-            if (Flags.named(name).support() == Flag.Support.IGNORED) {
+            if (Flags.named(name).support() == Flag.Support.IGNORED
+                    && !values.isDefault(name)
+                    && !values.text(name).equals(LATER_DEFAULTS.get(name))) {
                 warnings.add("--" + name + " " + DEPRECATED.getOrDefault(name, "is accepted and has no effect"));
             }
-        }
-    }
-
-    private void applyEtcdDefaults() {
-        Flag count = Flags.named("snapshot-count");
-        if (values.number(count.name()) == 0) {
-            values.set(count, count.fallback());
-        }
-        Flag progress = Flags.named("watch-progress-notify-interval");
-        if (values.duration(progress.name()).toNanos() <= 0) {
-            values.set(progress, progress.fallback());
-        } else if (values.duration(progress.name()).compareTo(WATCH_PROGRESS_MIN) < 0) {
-            values.set(progress, GoText.duration(WATCH_PROGRESS_MIN));
-            warnings.add("adjusting watch progress notify interval to minimum period");
         }
     }
 
@@ -159,7 +153,8 @@ public final class SettingsReader {
 
     private Path dataDir(String name) {
         String given = values.text("data-dir");
-        return TypedPaths.directory(given.isEmpty() ? name + ".etcd" : given);
+        Path directory = TypedPaths.directory(given.isEmpty() ? name + ".etcd" : given);
+        return Files.exists(directory) ? directory : directory.normalize(); // ".." may follow a missing directory
     }
 
     private Timing timing() {
@@ -171,7 +166,7 @@ public final class SettingsReader {
         if (election == 0) {
             throw StartupException.settings("--election-timeout must be >0 (set to 0ms)");
         }
-        if (5 * heartbeat > election) {
+        if (heartbeat > election / 5) {
             throw StartupException.settings("--election-timeout[" + election
                     + "ms] should be at least as 5 times as --heartbeat-interval[" + heartbeat + "ms]");
         }
@@ -189,12 +184,11 @@ public final class SettingsReader {
                 values.duration("warning-unary-request-duration"));
     }
 
-    private Duration positive(String name) {
+    private void requirePositive(String name) {
         Duration value = values.duration(name);
         if (value.isZero() || value.isNegative()) {
             throw StartupException.settings("--" + name + " must be >0 (set to " + GoText.duration(value) + ")");
         }
-        return value;
     }
 
     /** Checks that a listener can use the addresses as they are. */
@@ -206,12 +200,6 @@ public final class SettingsReader {
             }
         }
         return urls;
-    }
-
-    /** As in etcd, an empty list means the default. A member's client URLs are what tells that it has started. */
-    private List<EtcdUrl> advertisedClientUrls() {
-        List<EtcdUrl> urls = withHosts("advertise-client-urls");
-        return urls.isEmpty() ? EtcdUrl.parseList(Flags.CLIENT_URL_DEFAULT) : urls;
     }
 
     private List<EtcdUrl> withHosts(String name) {
@@ -244,7 +232,7 @@ public final class SettingsReader {
         }
         String metrics = values.text("metrics");
         if (!metrics.equals("basic") && !metrics.equals("extensive")) {
-            throw StartupException.settings("--metrics=" + metrics + " (expected: basic or extensive)");
+            warnings.add("--metrics=" + metrics + " (expected: basic or extensive): using basic instead");
         }
         return new ClientSettings(
                 listenUrls,
@@ -252,11 +240,11 @@ public final class SettingsReader {
                 advertiseUrls,
                 bindable("listen-metrics-urls"),
                 pageUrl(),
-                values.number("max-concurrent-streams"),
+                inRange("max-concurrent-streams", 0, STREAMS_MAX),
                 new ClientSettings.Keepalive(
-                        values.duration("grpc-keepalive-min-time"),
-                        values.duration("grpc-keepalive-interval"),
-                        values.duration("grpc-keepalive-timeout")),
+                        values.durationAtLeast("grpc-keepalive-min-time", Duration.ZERO),
+                        values.durationAtLeast("grpc-keepalive-interval", Duration.ZERO),
+                        values.durationAtLeast("grpc-keepalive-timeout", Duration.ZERO)),
                 values.bool("enable-grpc-gateway"),
                 values.list("cors"),
                 values.list("host-whitelist"),
@@ -264,52 +252,21 @@ public final class SettingsReader {
                 values.bool("socket-reuse-port"));
     }
 
-    private MemberSettings.Limits limits() {
-        long quota = values.number("quota-backend-bytes");
-        long requestBytes = values.number("max-request-bytes");
-        if (requestBytes > REQUEST_BYTES_RECOMMENDED) {
-            warnings.add("exceeded recommended request limit: --max-request-bytes=" + requestBytes);
-        }
-        long heapBytes = Runtime.getRuntime().maxMemory();
-        long logBytesMax = Math.max(LOG_BYTES_MIN, heapBytes / LOG_HEAP_SHARE);
-        SizeLimits sizes = SizeLimits.ofHeap(heapBytes);
-        return new MemberSettings.Limits(
-                quota == 0 ? QUOTA_BYTES_DEFAULT : Math.max(0, quota),
-                requestBytesMax(sizes, heapBytes),
-                (int) inRange("max-txn-ops", 1, Integer.MAX_VALUE),
-                inRange("snapshot-count", 1, Long.MAX_VALUE),
-                inRange("snapshot-catchup-entries", 0, Long.MAX_VALUE),
-                logBytesMax,
-                QueueLimits.forLog(logBytesMax),
-                sizes);
-    }
-
-    /** A generous flag is common and seldom used up, so it is lowered to what the heap allows, not refused. */
-    private int requestBytesMax(SizeLimits sizes, long heapBytes) {
-        long asked = inRange("max-request-bytes", 1, SizeLimits.REQUEST_BYTES_MAX);
-        if (asked > sizes.entryBytesMax()) {
-            warnings.add("--max-request-bytes=" + asked + " needs a heap of more than "
-                    + (asked * SizeLimits.HEAP_SHARE >> 20) + " MiB (-Xmx in AKKAD_JAVA_OPTS); requests above "
-                    + sizes.entryBytesMax() + " bytes are refused");
-        } else if (asked > Math.max(SizeLimits.ENTRY_BYTES_MIN, heapBytes / SizeLimits.CONCURRENT_HEAP_SHARE)) {
-            warnings.add("requests of --max-request-bytes=" + asked + " at several members at once need a heap of "
-                    + (asked * SizeLimits.CONCURRENT_HEAP_SHARE >> 20) + " MiB (-Xmx in AKKAD_JAVA_OPTS)");
-        }
-        return (int) Math.min(asked, sizes.entryBytesMax());
-    }
-
     private MemberSettings.Maintenance upkeep(Map<FeatureGate, Boolean> gates) {
-        Duration compareEvery = values.duration("corrupt-check-time");
-        Duration compactions = positive("compact-hash-check-time");
+        requirePositive("compact-hash-check-time");
+        Duration compactions = values.durationAtLeast("compact-hash-check-time", CHECK_INTERVAL_MIN);
+        boolean compares = values.duration("corrupt-check-time").toNanos() > 0;
         long batch = values.number("compaction-batch-limit");
         Duration pause = values.duration("compaction-sleep-interval");
         return new MemberSettings.Maintenance(
                 gates.getOrDefault(FeatureGate.INITIAL_CORRUPT_CHECK, false),
-                compareEvery.isNegative() ? Duration.ZERO : compareEvery,
+                compares ? values.durationAtLeast("corrupt-check-time", CHECK_INTERVAL_MIN) : Duration.ZERO,
                 gates.getOrDefault(FeatureGate.COMPACT_HASH_CHECK, false) ? compactions : Duration.ZERO,
                 batch > 0 ? (int) Math.min(batch, Integer.MAX_VALUE) : MemberSettings.Maintenance.COMPACTION_BATCH,
-                pause.isZero() || pause.isNegative() ? MemberSettings.Maintenance.COMPACTION_PAUSE : pause,
-                values.number("bootstrap-defrag-threshold-megabytes") << 20,
+                pause.isZero()
+                        ? MemberSettings.Maintenance.COMPACTION_PAUSE
+                        : values.durationAtLeast("compaction-sleep-interval", Duration.ZERO),
+                (long) values.count("bootstrap-defrag-threshold-megabytes") << 20,
                 gates.getOrDefault(FeatureGate.LEASE_CHECKPOINT, false)
                         ? MemberSettings.Maintenance.LEASE_CHECKPOINT_INTERVAL
                         : Duration.ZERO);
@@ -321,35 +278,5 @@ public final class SettingsReader {
             throw StartupException.settings("--" + name + "=" + value + " (expected: " + min + ".." + max + ")");
         }
         return value;
-    }
-
-    private LogSettings log() {
-        String level = values.text("log-level").toLowerCase(Locale.ROOT).replace("warning", "warn");
-        if (!LogSettings.LEVELS.contains(level)) {
-            throw StartupException.settings("unrecognized level: \"" + level + "\"");
-        }
-        String format = values.text("log-format");
-        if (!format.equals("json") && !format.equals("console")) {
-            throw StartupException.settings("unknown log format: \"" + format + "\"");
-        }
-        List<String> outputs = values.list("log-outputs");
-        if (outputs.size() > 1 && outputs.contains("default")) {
-            throw StartupException.settings("multi logoutput for \"default\" is not supported yet");
-        }
-        if (outputs.size() > 1 && outputs.contains(LogSettings.JOURNAL)) {
-            throw StartupException.settings(
-                    "running with systemd/journal but other '--log-outputs' values (" + outputs + ") are configured");
-        }
-        List<String> targets = outputs.isEmpty()
-                ? List.of("stderr")
-                : outputs.stream()
-                        .map(output -> output.equals("default") ? "stderr" : output)
-                        .toList();
-        LogRotation rotation = null;
-        if (values.bool("enable-log-rotation")) {
-            LogRotation.requireOneFile(targets);
-            rotation = LogRotation.parse(values.text("log-rotation-config-json"));
-        }
-        return new LogSettings(level, targets, format.equals("console"), rotation);
     }
 }

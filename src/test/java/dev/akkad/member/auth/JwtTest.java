@@ -219,4 +219,13 @@ final class JwtTest {
                 Damage.utf8(List.of("{\"alg\":\"HS256\",\"a\":[{\"b\":1}]}")),
                 header -> jwt.verify(Base64.getUrlEncoder().encodeToString(header) + ".e30.AA", NOW));
     }
+
+    @Test
+    void aMemberWithoutTokensRefusesAValidOne() {
+        Jwt jwt = signing("HS256");
+        Identities identities = new Identities(new AuthSettings(4, 300, Optional.of(jwt), false), () -> 0, () -> NOW);
+        Credentials caller = Credentials.of(jwt.sign(ALICE, NOW), "");
+
+        assertThat(identities.of(caller, accounts()).error()).isEqualTo(EtcdError.INVALID_TOKEN);
+    }
 }

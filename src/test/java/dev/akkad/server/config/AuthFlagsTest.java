@@ -126,7 +126,6 @@ final class AuthFlagsTest {
                 "jwt,sign-method=RS256,pub-key=/nowhere",
                 "jwt,sign-method=RS256,pub-key=/dev/null",
                 "jwt,sign-method=HS256,priv-key=/etc/hostname,ttl=never",
-                "jwt,sign-method=HS256,priv-key=/etc/hostname,ttl=0s",
                 "jwt,sign-method=HS256,sign-method=HS256",
                 "jwt,colour=blue,sign-method=HS256",
             })
@@ -145,7 +144,7 @@ final class AuthFlagsTest {
                 "sign-method=RS256 | 2",
                 "sign-method=HS256 | 2",
                 "sign-method=HS256,priv-key=/nowhere,ttl=never | 2",
-                "sign-method=HS256,priv-key=/nowhere,ttl=0s | 2",
+                "sign-method=HS256,priv-key=/nowhere,ttl | 2",
                 "sign-method=HS256,priv-key=/nowhere | 1",
                 "sign-method=HS256,priv-key=/dev/null | 1",
                 "sign-method=RS256,pub-key=/dev/null | 1",
@@ -154,5 +153,17 @@ final class AuthFlagsTest {
         assertThatThrownBy(() -> auth("--auth-token=jwt," + options))
                 .isInstanceOfSatisfying(
                         StartupException.class, e -> assertThat(e.exitCode()).isEqualTo(exitCode));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ttl=0s", "ttl=-1h", "colour=blue"})
+    void uselessOptionsGetAWarning(String option) throws IOException {
+        Path secret = Files.writeString(directory.resolve("secret"), "a secret");
+
+        assertThat(settings("--auth-token=jwt,sign-method=HS256,priv-key=" + secret + "," + option)
+                        .warnings())
+                .singleElement()
+                .asString()
+                .contains(option.split("=", 2)[0]);
     }
 }

@@ -132,12 +132,12 @@ class ConfigFileTest {
 
     @Test
     void etcdsOwnSampleIsUnderstood() throws IOException {
-        ServerSettings settings = read(SAMPLE);
+        Path file = Files.writeString(directory.resolve("sample.yaml"), SAMPLE);
+        ServerSettings settings = ServerSettings.of(List.of("--config-file=" + file), Map.of());
 
         assertThat(settings.log()).isEqualTo(new LogSettings("debug", List.of("stderr"), false, null));
         assertThat(settings.autoCompaction()).isEqualTo(new AutoCompaction(Mode.PERIODIC, 3_600_000));
-        assertThat(settings.warnings())
-                .contains("--enable-pprof is accepted and has no effect", "--max-wals is accepted and has no effect");
+        assertThat(settings.warnings()).containsExactly("--enable-pprof is accepted and has no effect");
         assertThat(SAMPLE.lines()
                         .filter(line -> line.matches("[a-z].*:.*"))
                         .map(line -> line.substring(0, line.indexOf(':')))
@@ -209,6 +209,18 @@ class ConfigFileTest {
     @Test
     void anEmptyFileMeansTheDefaults() throws IOException {
         assertThat(read("").name()).isEqualTo("default");
+        for (String text : List.of("", "# name: a", "{}")) {
+            assertThat(read(text).warnings()).anyMatch(line -> line.endsWith("has no settings; using the defaults"));
+        }
+    }
+
+    @Test
+    void invalidKeysThatEtcdDoesNotReadAndIgnoredVariablesGetWarnings() throws IOException {
+        assertThat(read("name: a\nversion: 3.7.4\nproxy: {a: b}\npre-vote: n").warnings())
+                .satisfiesExactly(
+                        line -> assertThat(line).endsWith("environment variables are ignored"),
+                        line -> assertThat(line).endsWith("line 2: the invalid value of version is ignored"),
+                        line -> assertThat(line).endsWith("line 3: the invalid value of proxy is ignored"));
     }
 
     @Test

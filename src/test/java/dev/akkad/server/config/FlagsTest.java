@@ -107,6 +107,7 @@ class FlagsTest {
                 "--foo | flag provided but not defined: -foo. See 'akkad --help'.",
                 "-foo=1 | flag provided but not defined: -foo. See 'akkad --help'.",
                 "--experimental-name x | flag provided but not defined: -experimental-name. See 'akkad --help'.",
+                "--dat-dir=x | flag provided but not defined: -dat-dir. Did you mean --data-dir? See 'akkad --help'.",
                 "--name | flag needs an argument: -name",
                 "---name x | bad flag syntax: ---name",
                 "--=x | bad flag syntax: --=x",
@@ -160,8 +161,8 @@ class FlagsTest {
                 "--feature-gates LeaseCheckpointPersist=true | enabling feature gate LeaseCheckpointPersist "
                         + "requires LeaseCheckpoint",
                 "--log-level loud | unrecognized level: \"loud\"",
-                "--max-request-bytes 0 | --max-request-bytes=0 (expected: 1..1073741824)",
-                "--discovery http://d/1 --initial-cluster default=http://localhost:2380 | "
+                "--max-request-bytes 0 | --max-request-bytes=0 (expected: at least 1)",
+                "--discovery-srv d --initial-cluster default=http://localhost:2380 | "
                         + "multiple discovery or bootstrap flags are set. Choose one of \"initial-cluster\", "
                         + "\"discovery-endpoints\" or \"discovery-srv\"",
             })
