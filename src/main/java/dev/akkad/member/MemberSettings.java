@@ -64,6 +64,7 @@ public record MemberSettings(
      * @param slowApply requests that take longer to apply are logged
      * @param preVote whether a pre-vote precedes each election
      * @param tickAdvance whether the first election after a start comes sooner
+     * @param peerSilence a silent peer connection is kept at least this long
      */
     public record Timing(
             Duration tick,
@@ -72,10 +73,11 @@ public record MemberSettings(
             Duration watchProgress,
             Duration slowApply,
             boolean preVote,
-            boolean tickAdvance) {
+            boolean tickAdvance,
+            Duration peerSilence) {
         public Timing(
                 Duration tick, int heartbeatTicks, int electionTicks, Duration watchProgress, Duration slowApply) {
-            this(tick, heartbeatTicks, electionTicks, watchProgress, slowApply, true, true);
+            this(tick, heartbeatTicks, electionTicks, watchProgress, slowApply, true, true, Duration.ZERO);
         }
 
         public Duration electionTimeout() {

@@ -119,6 +119,7 @@ public final class MemberWiring {
                 timing.watchProgressNotify(),
                 timing.slowApply(),
                 timing.preVote(),
-                timing.tickAdvance());
+                timing.tickAdvance(),
+                timing.peerSilence());
     }
 }

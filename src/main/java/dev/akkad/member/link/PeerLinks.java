@@ -41,8 +41,17 @@ public final class PeerLinks {
     /**
      * @param dialMillis how long a dial may take until the greeting, and how long a payload waits for one
      * @param askAgainMillis the pause before a peer of a former release is dialled again
+     * @param silenceMillis how long a ping may stay unanswered; at least an election time-out
      */
-    public record Timing(long electionMillis, long dialMillis, long askAgainMillis) {
+    public record Timing(long electionMillis, long dialMillis, long askAgainMillis, long silenceMillis) {
+        public Timing(long electionMillis, long dialMillis, long askAgainMillis) {
+            this(electionMillis, dialMillis, askAgainMillis, electionMillis);
+        }
+
+        public Timing withSilence(long millis) {
+            return new Timing(electionMillis, dialMillis, askAgainMillis, Math.max(electionMillis, millis));
+        }
+
         /** A young JVM on a busy machine needs seconds for its first TLS handshake. */
         public static Timing of(long electionMillis) {
             return new Timing(electionMillis, Math.max(5_000, 2 * electionMillis), 10_000);
@@ -230,7 +239,7 @@ public final class PeerLinks {
     }
 
     private boolean isSilent(Link link, long nowMillis) {
-        return link.open != null && link.pingMillis <= nowMillis - timing.electionMillis();
+        return link.open != null && link.pingMillis <= nowMillis - timing.silenceMillis();
     }
 
     private void dialIfNeeded(Peer peer, Link link, long nowMillis) {

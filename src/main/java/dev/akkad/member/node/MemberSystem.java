@@ -82,7 +82,8 @@ public final class MemberSystem {
         this.peerPort = PeerPort.open(
                 new Greeting(settings.clusterId(), settings.memberId()),
                 remote,
-                PeerLinks.Timing.of(settings.timing().electionTimeout().toMillis()),
+                PeerLinks.Timing.of(settings.timing().electionTimeout().toMillis())
+                        .withSilence(settings.timing().peerSilence().toMillis()),
                 settings.limits().sizes(),
                 member.env().meters().peers().drops,
                 this::portFailed);

@@ -125,8 +125,8 @@ final class Flags {
                 honoured("socket-reuse-port", BOOL, "false", "Let other processes listen on the client ports too."),
                 honoured("socket-reuse-address", BOOL, "false", "Addresses in TIME_WAIT are always reused."),
                 honoured("enable-grpc-gateway", BOOL, "true", "Serve the API as JSON under /v3/ too."),
-                ignored("raft-read-timeout", DURATION, "5s", "Members find dead connections by heartbeats."),
-                ignored("raft-write-timeout", DURATION, "5s", "Members find dead connections by heartbeats."),
+                honoured("raft-read-timeout", DURATION, "5s", "Above 5s: how long a silent peer connection is kept."),
+                honoured("raft-write-timeout", DURATION, "5s", "The same; the longer of the two counts."),
                 honoured("feature-gates", TEXT, "", "Switches: Name=true,Name2=false; or AllAlpha, AllBeta."));
     }
 

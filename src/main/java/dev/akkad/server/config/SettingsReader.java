@@ -22,6 +22,7 @@ public final class SettingsReader {
             "is deprecated and scheduled for removal in v3.8."
                     + " The default value is enforced, ignoring user input.");
     private static final int ELECTION_MILLIS_MAX = 50_000;
+    private static final Duration RAFT_TIMEOUT_MIN = Duration.ofSeconds(5);
     private static final long STREAMS_MAX = 0xffff_ffffL;
 
     /** A faster timer would fill the mailbox of the corruption checks. */
@@ -181,7 +182,14 @@ public final class SettingsReader {
                 values.bool("initial-election-tick-advance"),
                 values.duration("watch-progress-notify-interval"),
                 values.duration("warning-apply-duration"),
-                values.duration("warning-unary-request-duration"));
+                values.duration("warning-unary-request-duration"),
+                peerSilence());
+    }
+
+    /** As in etcd, these flags can only lengthen the time-out. */
+    private Duration peerSilence() {
+        Duration longer = values.durationAtLeast("raft-read-timeout", values.duration("raft-write-timeout"));
+        return longer.compareTo(RAFT_TIMEOUT_MIN) > 0 ? longer : Duration.ZERO;
     }
 
     private void requirePositive(String name) {

@@ -12,6 +12,7 @@ import java.time.Duration;
  * @param watchProgressNotify between two progress messages of an idle watch that wants them
  * @param slowApply an apply that takes longer is logged as a warning
  * @param slowRequest a unary request that takes longer is logged as a warning
+ * @param peerSilence a silent peer connection is kept at least this long
  */
 public record Timing(
         int heartbeatMillis,
@@ -20,4 +21,5 @@ public record Timing(
         boolean tickAdvance,
         Duration watchProgressNotify,
         Duration slowApply,
-        Duration slowRequest) {}
+        Duration slowRequest,
+        Duration peerSilence) {}

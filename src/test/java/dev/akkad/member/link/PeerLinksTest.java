@@ -27,8 +27,7 @@ final class PeerLinksTest {
 
     private final List<String> done = new ArrayList<>();
     private final List<Connection> dialled = new ArrayList<>();
-    private final PeerLinks links =
-            new PeerLinks(new Greeting(CLUSTER, SELF), TIMING, SizeLimits.FORMER, new Recorder());
+    private PeerLinks links = new PeerLinks(new Greeting(CLUSTER, SELF), TIMING, SizeLimits.FORMER, new Recorder());
     private final List<Long> disconnected = new ArrayList<>();
     private long now;
     private long queued;
@@ -149,6 +148,21 @@ final class PeerLinksTest {
             send(RAFT, "beat");
             assertThat(now).isLessThanOrEqualTo(2 * TIMING.electionMillis());
         }
+    }
+
+    @Test
+    void aLongerTimeOutKeepsASilentConnection() {
+        links = new PeerLinks(
+                new Greeting(CLUSTER, SELF), TIMING.withSilence(20_000), SizeLimits.FORMER, new Recorder());
+        meet();
+        connect(RAFT);
+        pass(500);
+        send(RAFT, "unanswered");
+
+        pass(19_999);
+        assertThat(dialled).hasSize(1);
+        pass(1);
+        assertThat(dialled).hasSize(2);
     }
 
     @Test

@@ -113,4 +113,13 @@ final class EdgeValuesTest {
                 .doesNotContain(weak);
         assertThat(settings.warnings()).singleElement().asString().contains(weak);
     }
+
+    @Test
+    void raftTimeOutsCountAboveFiveSeconds() {
+        assertThat(of("--raft-read-timeout=1s").timing().peerSilence()).isZero();
+        assertThat(of("--raft-read-timeout=9s --raft-write-timeout=20s")
+                        .timing()
+                        .peerSilence())
+                .hasSeconds(20);
+    }
 }
