@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class FlagValues {
     private static final Pattern SIZE = Pattern.compile("(\\d{1,19}(?:\\.\\d{1,9})?) ?([kmgt])(i?)b?");
 
-    /** Longer durations are lowered to this, so that adding a clock reading or jitter in nanoseconds cannot overflow. */
+    /** An upper bound, so that adding a clock reading or jitter in nanoseconds cannot overflow. */
     private static final Duration DURATION_MAX = Duration.ofDays(36_500);
 
     private final SortedMap<String, String> values = new TreeMap<>();

@@ -39,7 +39,7 @@ final class StartComparisonIT {
     private static final Pattern ONLY = Pattern.compile(System.getProperty("akkad.starts.only", ""));
     private static final int ADDED_MAX = 3;
 
-    /** The rows of the manual, each with a pattern for akkad's error. */
+    /** The refusals in the manual, each with a pattern for akkad's error. */
     private static final Map<String, String> PERMITTED = Map.of(
             "lost log, damaged `member` directory", "damaged",
             "v2 discovery", "initial cluster unset",
@@ -56,10 +56,11 @@ final class StartComparisonIT {
     void theManualListsThePermittedRefusals() {
         assertThat(Manual.read(Path.of("docs/COMPATIBILITY.md"))
                         .lines()
-                        .dropWhile(line -> !line.startsWith("| refused start |"))
-                        .skip(2)
-                        .takeWhile(line -> line.startsWith("|"))
-                        .map(line -> line.split("\\|", -1)[1].strip()))
+                        .dropWhile(line -> !line.equals("## Starting"))
+                        .skip(1)
+                        .takeWhile(line -> !line.startsWith("## "))
+                        .filter(line -> line.startsWith("- "))
+                        .map(line -> line.substring(2)))
                 .containsExactlyInAnyOrderElementsOf(PERMITTED.keySet());
     }
 
