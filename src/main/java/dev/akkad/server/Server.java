@@ -71,6 +71,7 @@ public final class Server {
     private RunningMember start(ServerSettings settings) {
         RunningMember member = factory.start(settings);
         settings.warnings().forEach(LOG::warn);
+        warnOfOtherFiles(settings.dataDir());
         Map<String, Object> shown = new LinkedHashMap<>();
         shown.put("etcd-version", Version.ETCD);
         shown.put("akkad-version", Version.AKKAD);
@@ -94,6 +95,16 @@ public final class Server {
         line.log("starting an etcd server");
         var unusedReady = member.ready().thenRun(() -> announce(settings, member));
         return member;
+    }
+
+    private static void warnOfOtherFiles(Path directory) {
+        String[] others = directory.toFile().list((parent, name) -> !name.equals("member"));
+        for (String name : others == null ? new String[0] : others) {
+            LOG.atWarn()
+                    .addKeyValue("filename", name)
+                    .addKeyValue("data-dir", directory.toString())
+                    .log("found invalid file under data directory");
+        }
     }
 
     private static void announce(ServerSettings settings, RunningMember member) {

@@ -82,7 +82,8 @@ final class DataDirLayout {
      * data, which looks like total loss. Format 1 had an empty {@code proxy} for that.
      */
     void keepEtcdOut() throws IOException {
-        if (!Files.exists(member.resolve("snap"))) {
+        if (!Files.isRegularFile(member.resolve("snap"))) {
+            Files.deleteIfExists(member.resolve("snap")); // an empty directory that a script made
             Files.createFile(member.resolve("snap"));
             Directories.sync(member);
         }
@@ -96,7 +97,9 @@ final class DataDirLayout {
     /** Whether etcd or etcdutl wrote {@code member}. */
     boolean isEtcds() {
         String[] logs = member.resolve("wal").toFile().list((directory, name) -> name.endsWith(".wal"));
-        return Files.isDirectory(member.resolve("snap")) || logs != null && logs.length > 0;
+        String[] snap = member.resolve("snap").toFile().list();
+        boolean hasSnap = snap == null ? Files.isDirectory(member.resolve("snap")) : snap.length > 0;
+        return hasSnap || logs != null && logs.length > 0;
     }
 
     /** Whether the journal has never held a record. */
@@ -220,7 +223,7 @@ final class DataDirLayout {
         return Directories.named(member, pattern);
     }
 
-    /** Throws if the directory holds anything that is not akkad's. Writes nothing. */
+    /** Throws if {@code member} holds anything that is not akkad's. Writes nothing. */
     void inspect() throws IOException {
         if (!Files.exists(root)) {
             return;
@@ -232,11 +235,6 @@ final class DataDirLayout {
             if (Files.exists(restoring())) {
                 throw new IOException("data directory " + root + " holds a restore that did not finish: restore again,"
                         + " or remove " + restoring());
-            }
-            for (Path path : Directories.list(root)) {
-                if (!isHarmless(path)) {
-                    throw foreign("it holds " + path.getFileName());
-                }
             }
             return;
         }

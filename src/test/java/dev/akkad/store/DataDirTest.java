@@ -164,7 +164,22 @@ final class DataDirTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"member/wal/0.wal", "member/snap/db", "notes.txt", "member/other", "proxy/x"})
+    @ValueSource(strings = {"name", "certs/ca.pem", "member.bak/snap/db", "proxy/x", "backup.tmp"})
+    void otherFilesAndAnEmptySnapDoNotPreventAStart(String file) throws IOException {
+        Path root = temp.resolve("data");
+        Files.createDirectories(root.resolve(file).getParent());
+        Files.writeString(root.resolve(file), "not ours");
+        DataDir.inspect(root);
+        Files.createDirectories(root.resolve("member/snap"));
+
+        open(used(root)).close();
+
+        assertThat(root.resolve(file)).hasContent("not ours");
+        assertThat(root.resolve("member/snap")).isRegularFile();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"member/wal/0.wal", "member/snap/db", "member/other"})
     void directoryOfSomethingElseIsRefusedAndUntouched(String file) throws IOException {
         Path root = temp.resolve("data");
         Files.createDirectories(root.resolve(file).getParent());

@@ -98,12 +98,14 @@ final class RefusedStartIT {
         assumeTrue(Program.underTest() == Program.AKKAD, "etcd does not look");
         try (TestCluster cluster = TestCluster.create(1)) {
             Path directory = cluster.member(0).dataDirectory();
-            Files.createDirectories(directory);
-            Files.writeString(directory.resolve("notes.txt"), "mine");
+            Files.createDirectories(directory.resolve("member"));
+            Files.writeString(directory.resolve("member/notes.txt"), "mine");
 
             SortedMap<Path, String> before = FileTree.hashes(directory);
             assertRefused(
-                    cluster, ExitCode.STARTUP, "data directory " + directory + " is not akkad's: it holds notes.txt");
+                    cluster,
+                    ExitCode.STARTUP,
+                    "data directory " + directory + " is not akkad's: it holds member/notes.txt");
             assertThat(FileTree.hashes(directory)).isEqualTo(before);
         }
     }
