@@ -98,7 +98,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
         } else if (path.startsWith("/debug/pprof") || path.equals("/debug/requests") || path.equals("/debug/events")) {
             text(request, NOT_FOUND, "404 page not found\nakkad runs on the JVM: try jcmd PID JFR.start\n");
         } else if (path.equals("/health")) {
-            onGet(request, this::health);
+            onGetOrHead(request, this::health);
         } else if (path.equals("/metrics")) {
             metrics.serve(request); // whatever the method, as in etcd
         } else if (!routeChecks(request, path, "/livez", HealthCheckNames.LIVEZ)
@@ -140,7 +140,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
     /** {@code /readyz} and {@code /readyz/} run all checks, {@code /readyz/name} that one. */
     private boolean routeChecks(HttpServerRequest request, String path, String root, List<String> names) {
         if (path.equals(root) || path.equals(root + "/")) {
-            onGet(request, get -> new CheckRun(get, root.substring(1), names).start());
+            onGetOrHead(request, get -> new CheckRun(get, root.substring(1), names).start());
             return true;
         }
         if (!path.startsWith(root + "/")) {
@@ -148,11 +148,20 @@ public final class HttpPages implements Handler<HttpServerRequest> {
         }
         String name = path.substring(root.length() + 1);
         if (names.contains(name)) {
-            onGet(request, get -> new CheckRun(get, root.substring(1), List.of(name)).start());
+            onGetOrHead(request, get -> new CheckRun(get, root.substring(1), List.of(name)).start());
         } else {
             notFound(request);
         }
         return true;
+    }
+
+    /** For probes such as {@code wget --spider}. Vert.x omits the body. */
+    private static void onGetOrHead(HttpServerRequest request, Handler<HttpServerRequest> page) {
+        if (HttpMethod.HEAD.equals(request.method())) {
+            page.handle(request);
+        } else {
+            onGet(request, page);
+        }
     }
 
     private static void onGet(HttpServerRequest request, Handler<HttpServerRequest> page) {

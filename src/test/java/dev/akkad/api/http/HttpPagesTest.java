@@ -158,6 +158,14 @@ final class HttpPagesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"/health", "/livez", "/readyz", "/readyz/non_learner"})
+    void headHasTheStatusOfGet(String path) {
+        PortFixture.Page page = fixture.page(HttpMethod.HEAD, path, fixture.vertx.createHttpClient());
+
+        assertThat(page.status()).isEqualTo(fixture.get(path).status());
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"/version", "/health", "/livez", "/readyz", "/debug/vars"})
     void onlyGetIsAllowed(String path) {
         PortFixture.Page page = fixture.page(HttpMethod.POST, path, fixture.vertx.createHttpClient());
