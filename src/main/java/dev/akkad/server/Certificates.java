@@ -1,5 +1,6 @@
 package dev.akkad.server;
 
+import dev.akkad.member.system.FreshThread;
 import dev.akkad.server.config.StartupException;
 import dev.akkad.server.config.TransportSecurity;
 import dev.akkad.tls.SelfSigned;
@@ -36,7 +37,7 @@ public record Certificates(
             TlsSettings settings = side.settings();
             settings = made == null ? settings : settings.withFiles(files(settings.files(), made, years));
             TlsContext tls = isForPeers ? TlsContext.openForPeers(settings) : TlsContext.open(settings);
-            tls.prepareOn(Certificates::runAside);
+            tls.prepareOn(new FreshThread("akkad-tls-start"));
             return tls;
         } catch (TlsException e) {
             return unusable(side, e.text());
@@ -51,12 +52,6 @@ public record Certificates(
         }
         LoggerFactory.getLogger(Certificates.class).warn("cannot connect to peers with TLS: {}", reason);
         return null;
-    }
-
-    private static void runAside(Runnable work) {
-        Thread thread = new Thread(work, "akkad-tls-start");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     private static TlsFiles files(TlsFiles given, TransportSecurity.Made made, long years) throws IOException {
