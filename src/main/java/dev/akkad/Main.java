@@ -42,6 +42,9 @@ public final class Main {
         if (isGuide(program, all)) {
             System.exit(GuideProgram.run(all));
         }
+        if (program.equals("local") && all.stream().anyMatch(List.of("-h", "-help", "--help")::contains)) {
+            System.exit(GuideProgram.run(List.of("help", "local")));
+        }
         Preload.start();
         TlsContext.configureProcess();
         // A restarted pod has a new address behind its name, and the JDK would cache the old one for 30 s.

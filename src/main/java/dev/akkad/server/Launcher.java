@@ -74,10 +74,6 @@ public final class Launcher {
     }
 
     private int runLocal(List<String> arguments) throws InterruptedException {
-        if (arguments.stream().anyMatch(List.of("-h", "-help", "--help")::contains)) {
-            out.print(Help.text());
-            return ExitCode.STOPPED;
-        }
         return new LocalProgram(factory, LocalOptions.parse(arguments), out).run(Stopper.install());
     }
 
@@ -101,10 +97,13 @@ public final class Launcher {
         Stopper.end(exitCode);
     }
 
-    /** Prints one line: plain text for a flag syntax error, as Go does, otherwise a JSON log line. */
+    /** Prints plain text at a terminal and for a flag syntax error, as Go does, otherwise a JSON log line. */
     private int refuse(StartupException refusal) {
         if (refusal.isPlain()) {
             err.println(refusal.text());
+        } else if (Boolean.getBoolean("akkad.terminal")) {
+            err.println("akkad: cannot start: " + refusal.text());
+            Remedies.of(refusal.text(), Remedies.user()).ifPresent(err::println);
         } else {
             String caller = JsonLine.caller(Launcher.class.getName());
             JsonLine line = new JsonLine("fatal", Instant.now(), caller, "cannot start").field("error", refusal.text());

@@ -48,7 +48,7 @@ class LauncherScriptTest {
         assertThat(run(SCRIPT, 0, "--help")).isEqualTo(Help.text());
         assertThat(run(SCRIPT, 0, "-h")).isEqualTo(Help.text());
         assertThat(run(SCRIPT, 0, "help")).isEqualTo(Help.text());
-        assertThat(run(SCRIPT, 0, "local", "--help")).isEqualTo(Help.text());
+        assertThat(run(echoingLauncher(), 0, "local", "--help")).endsWith(" local --help\n");
     }
 
     @Test
