@@ -57,6 +57,7 @@ public final class Launcher {
             out.print(Version.text());
             return ExitCode.STOPPED;
         }
+        Hangup.install(arguments, environment);
         ServerSettings settings = SettingsReader.read(commandLine, environment, discovery);
         Logging.apply(settings.log());
         ServiceManager manager = ServiceManager.of(environment);

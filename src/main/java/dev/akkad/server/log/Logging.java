@@ -55,14 +55,22 @@ public final class Logging {
         }
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.detachAndStopAllAppenders();
-        Level level = level(settings.level());
-        root.setLevel(level);
+        setLevel(context, level(settings.level()));
+        appenders.forEach(root::addAppender);
+    }
+
+    /** Changes the level and keeps the outputs. */
+    public static void setLevel(String level) {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            setLevel(context, level(level));
+        }
+    }
+
+    private static void setLevel(LoggerContext context, Level level) {
+        context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(level);
         Level quiet = level.isGreaterOrEqual(Level.WARN) || level.equals(Level.DEBUG) ? level : Level.WARN;
         QUIET.forEach(name -> context.getLogger(name).setLevel(quiet));
-        if (quiet.equals(Level.WARN)) {
-            context.getLogger(PER_CONNECTION).setLevel(Level.ERROR);
-        }
-        appenders.forEach(root::addAppender);
+        context.getLogger(PER_CONNECTION).setLevel(quiet.equals(Level.WARN) ? Level.ERROR : quiet);
     }
 
     private static OutputStream open(String output, @Nullable LogRotation rotation) throws IOException {
