@@ -3,6 +3,7 @@ package dev.akkad.ctl;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Completion;
 import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.cli.Parser;
 import dev.akkad.ctl.command.Io;
 import dev.akkad.input.Suggestions;
 import dev.akkad.server.config.FlagText;
@@ -26,7 +27,16 @@ public final class GuideProgram {
 
     /** Runs a command line that begins with the name of a command; returns the exit code. */
     public static int run(List<String> arguments, Io io) throws InterruptedException {
+        // The parser would take an abbreviation for a program that cannot be run from here.
+        if (!arguments.isEmpty() && isAbbreviatedProgram(arguments.get(0))) {
+            return Runner.report(io, Parser.unknownCommand(arguments.get(0), "akkad", NAMES));
+        }
         return Runner.run(tree(), List.of(), arguments, io, (action, line) -> action.run(io));
+    }
+
+    private static boolean isAbbreviatedProgram(String word) {
+        return NAMES.stream()
+                .anyMatch(name -> name.startsWith(word) && !name.equals(word) && !name.equals("completion"));
     }
 
     /** Runs with the standard streams of the process. */

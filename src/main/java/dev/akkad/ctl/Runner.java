@@ -6,23 +6,17 @@ import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Help;
 import dev.akkad.ctl.cli.Parsed;
 import dev.akkad.ctl.cli.Parser;
+import dev.akkad.ctl.cli.StandardOutput;
 import dev.akkad.ctl.cli.Ticker;
 import dev.akkad.ctl.command.Io;
 import dev.akkad.input.FileText;
-import dev.akkad.input.Typed;
-import java.io.BufferedOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Parses a command line, runs the command and returns its exit code, for akkadctl and akkadutl. */
 final class Runner {
-    private static final int OUTPUT_BYTES = 1 << 16;
     /** Commands that wait by design, or draw their own progress. All others show the elapsed time when slow. */
     private static final Set<String> WITHOUT_TICKER =
             Set.of("watch", "lock", "elect", "keep-alive", "make-mirror", "txn", "save", "restore", "import", "export");
@@ -37,14 +31,7 @@ final class Runner {
 
     /** The standard streams. Output is buffered until the program ends or a command flushes it. */
     static Io standardIo() {
-        PrintStream out =
-                new PrintStream(
-                        new BufferedOutputStream(new StandardOutput(), OUTPUT_BYTES), false, StandardCharsets.UTF_8) {
-                    @Override
-                    public void print(@Nullable String text) {
-                        writeBytes(Typed.bytes(String.valueOf(text)));
-                    }
-                };
+        PrintStream out = new StandardOutput();
         // Child processes inherit stdout only if the command's output is System.out.
         System.setOut(out);
         return new Io(System.in, out, System.err, Boolean.getBoolean("akkad.terminal"));
@@ -67,11 +54,10 @@ final class Runner {
                     Ticker.stop();
                 }
             }
+            StandardOutput.requireWritten(io.out());
             return 0;
         } catch (Failure e) {
-            io.out().flush();
-            printError(io, e.text(), e.hint());
-            return e.exitCode();
+            return report(io, e);
         } catch (IOException | RuntimeException e) {
             io.out().flush();
             printError(io, FileText.of(e).replaceAll("\\R+", " "), "");
@@ -84,24 +70,19 @@ final class Runner {
         }
     }
 
+    /** Prints a failure and returns its exit code. */
+    static int report(Io io, Failure failure) {
+        io.out().flush();
+        printError(io, failure.text(), failure.hint());
+        return failure.exitCode();
+    }
+
     private static void printError(Io io, String text, String hint) {
         if (!text.isEmpty()) {
             io.err().println("Error: " + text);
         }
         if (!hint.isEmpty()) {
             io.err().println(hint);
-        }
-    }
-
-    private static final class StandardOutput extends FileOutputStream {
-        StandardOutput() {
-            super(FileDescriptor.out);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
-            Ticker.stop();
-            super.write(bytes, offset, length);
         }
     }
 }

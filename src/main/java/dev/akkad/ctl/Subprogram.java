@@ -7,10 +7,10 @@ import dev.akkad.ctl.cli.Help;
 import dev.akkad.ctl.cli.Invocation;
 import dev.akkad.ctl.cli.Parsed;
 import dev.akkad.ctl.cli.Parser;
+import dev.akkad.ctl.cli.StandardOutput;
 import dev.akkad.ctl.cli.Ticker;
 import dev.akkad.input.FileText;
 import dev.akkad.input.GoText;
-import dev.akkad.input.Suggestions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -46,7 +46,7 @@ record Subprogram(Command<Invocation> root, int usage, int failed, String exitCo
             } else {
                 action(line).run(new Invocation(line.values(), line.words(), out, err));
             }
-            return 0;
+            return out.checkError() ? printError(err, StandardOutput.FAILED, "", failed) : 0;
         } catch (Failure e) {
             return e.exitCode() == Failure.BAD_ARGUMENTS
                     ? printError(err, e.text(), e.hint() + advice, usage)
@@ -74,14 +74,7 @@ record Subprogram(Command<Invocation> root, int usage, int failed, String exitCo
         Command<Invocation> command = line.command();
         List<String> words = line.words();
         if (command.action() == null) {
-            if (words.isEmpty()) {
-                throw Failure.arguments("no command given");
-            }
-            String meant = Suggestions.of(
-                    words.get(0), command.children().stream().map(Command::name).toList());
-            throw Failure.arguments(
-                            "unknown command " + GoText.quote(words.get(0)) + " for " + GoText.quote(line.title()))
-                    .withHint(meant.isEmpty() ? "" : "Did you mean " + meant + "? ");
+            throw Failure.arguments("no command given");
         }
         int wanted = (int) command.synopsis().chars().filter(c -> c == '<').count();
         if (words.size() != wanted) {

@@ -61,6 +61,9 @@ public final class Parser<C> {
                 words.add(argument);
             }
         }
+        if (isGroup(command()) && !words.isEmpty()) {
+            throw unknownCommand(words.get(0));
+        }
         return new Parsed<>(path, values, words, dash);
     }
 
@@ -70,7 +73,7 @@ public final class Parser<C> {
         Command<C> at = root;
         List<String> rest = new ArrayList<>(arguments);
         int i = 0;
-        while (i < rest.size() && at.action() == null) {
+        while (i < rest.size() && isGroup(at)) {
             String argument = rest.get(i);
             if (argument.equals("--")) {
                 break;
@@ -79,17 +82,14 @@ public final class Parser<C> {
                 i += takesNext(argument, at) ? 2 : 1;
                 continue;
             }
-            if (path.size() == 1 && !isHelp && argument.equals("help")) {
+            if (!isHelp && argument.equals("help")) {
                 isHelp = true; // `help lease grant` is `lease grant --help`
                 rest.remove(i);
                 continue;
             }
             Command<C> child = at.child(argument).orElse(null);
             if (child == null) {
-                if (path.size() == 1) {
-                    throw unknownCommand(argument);
-                }
-                break;
+                throw unknownCommand(argument);
             }
             rest.remove(i);
             path.add(child);
@@ -98,29 +98,60 @@ public final class Parser<C> {
         return rest;
     }
 
+    private static boolean isGroup(Command<?> command) {
+        return command.action() == null && !command.children().isEmpty();
+    }
+
+    private Command<C> command() {
+        return path.get(path.size() - 1);
+    }
+
+    private String title() {
+        return String.join(" ", path.stream().map(Command::name).toList());
+    }
+
     private Failure unknownCommand(String word) {
-        String hint =
-                Suggestions.of(word, root.children().stream().map(Command::name).toList());
-        return new Failure(Failure.ERROR, "unknown command " + GoText.quote(word) + " for " + GoText.quote(root.name()))
-                .withHint((hint.isEmpty() ? "" : "Did you mean " + hint + "? ") + "Run '" + root.name()
+        return unknownCommand(
+                word, title(), command().children().stream().map(Command::name).toList());
+    }
+
+    /** The error for a word that is none of the commands of {@code group}. */
+    public static Failure unknownCommand(String word, String group, List<String> commands) {
+        String meant = Suggestions.of(word, commands);
+        return new Failure(Failure.ERROR, "unknown command " + GoText.quote(word) + " for " + GoText.quote(group))
+                .withHint((meant.isEmpty() ? "" : "Did you mean " + meant + "? ") + "Run '" + group
                         + " --help' for usage.");
     }
 
-    /** Whether a flag before the command's name takes the next argument as its value. */
+    /**
+     * Whether a flag before the command's name takes the next argument as its value: only if it does so in every
+     * command that may follow.
+     */
     private boolean takesNext(String argument, Command<C> at) {
         if (argument.contains("=")) {
             return false;
         }
         List<Flag> known = new ArrayList<>(globals);
-        known.addAll(at.flags());
+        addFlags(at, known);
+        boolean isKnown = false;
         for (Flag flag : known) {
             boolean isLong = argument.equals("--" + flag.name());
             boolean isShort = flag.letter() != 0 && argument.equals("-" + flag.letter());
             if (isLong || isShort) {
-                return flag.kind() != Flag.Kind.BOOL;
+                if (flag.kind() == Flag.Kind.BOOL) {
+                    return false;
+                }
+                isKnown = true;
             }
         }
-        return false;
+        return isKnown;
+    }
+
+    private static void addFlags(Command<?> command, List<Flag> all) {
+        all.addAll(command.flags());
+        for (Command<?> child : command.children()) {
+            addFlags(child, all);
+        }
     }
 
     /** Parses a long flag; returns how many further arguments were consumed. */
@@ -210,8 +241,6 @@ public final class Parser<C> {
     }
 
     private Failure bad(String text, String hint) {
-        StringBuilder title = new StringBuilder();
-        path.forEach(command -> title.append(command.name()).append(' '));
-        return new Failure(Failure.ERROR, text).withHint(hint + "Run '" + title + "--help' for usage.");
+        return new Failure(Failure.ERROR, text).withHint(hint + "Run '" + title() + " --help' for usage.");
     }
 }

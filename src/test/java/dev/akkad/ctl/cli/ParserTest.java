@@ -76,7 +76,15 @@ final class ParserTest {
     void commandsMayBeShortened() throws Failure {
         assertThat(parse("le", "g", "5").title()).isEqualTo("tool lease grant");
         assertThat(parse("lease").command().action()).isNull();
-        assertThat(parse("lease", "unknown").command().name()).isEqualTo("lease");
+        assertThat(complaint("le", "unknown")).isEqualTo("unknown command \"unknown\" for \"tool lease\"");
+    }
+
+    @Test
+    void aCommandsOwnFlagsMayPrecedeIt() throws Failure {
+        Parsed<Object> line = parse("--limit", "7", "--prefix", "get", "a");
+
+        assertThat(line.values().number("limit")).isEqualTo(7);
+        assertThat(line.words()).containsExactly("a");
     }
 
     @Test
