@@ -34,6 +34,8 @@ public final class Client implements AutoCloseable {
     private final Loops loops;
     private final Dialer dialer;
     private String token;
+    private Consumer<String> warnings = warning -> {};
+    private String reported = "";
 
     /** @param loops not closed by the client */
     public Client(ClientSettings settings, Loops loops) {
@@ -51,6 +53,20 @@ public final class Client implements AutoCloseable {
     /** Returns a new client with the same settings but other endpoints. */
     public Client at(List<Address> addresses) {
         return new Client(settings.at(addresses), loops);
+    }
+
+    /** Makes this client, but not its copies, warn as soon as no endpoint can be reached; returns it. */
+    public Client reportingTo(Consumer<String> listener) {
+        warnings = listener;
+        return this;
+    }
+
+    /** Warns of the unreachable endpoints, unless the last warning said the same. */
+    void reportUnreachable() {
+        if (!reported.equals(dialer.tried())) {
+            reported = dialer.tried();
+            warnings.accept("no connection, retrying: " + reported);
+        }
     }
 
     public ClientSettings settings() {
@@ -172,6 +188,7 @@ public final class Client implements AutoCloseable {
         while (true) {
             Connection connection = dialer.connection(deadline);
             if (connection != null) {
+                reported = "";
                 boolean mustAuthenticate = !settings.user().isEmpty() && token.isEmpty();
                 if (mustAuthenticate && !rpc.path().equals(AuthCalls.AUTHENTICATE.path())) {
                     authenticate(deadline);
@@ -180,6 +197,9 @@ public final class Client implements AutoCloseable {
             }
             if (deadline.isOver()) {
                 throw RpcException.timedOut(dialer.tried());
+            }
+            if (reported.isEmpty()) {
+                reportUnreachable();
             }
             pause = pause(pause, deadline);
         }

@@ -18,6 +18,8 @@ final class FrameReader {
     private static final int CONTINUATIONS_MAX = 64;
 
     private static final int PAYLOAD_BYTES_MAX = (1 << 24) - 1;
+    /** The beginning of an HTTP/1 response, read as a frame's length. */
+    private static final int HTTP_1 = 'H' << 16 | 'T' << 8 | 'T';
 
     private final Connection connection;
     private final ResponseHeaders headers = new ResponseHeaders();
@@ -46,6 +48,7 @@ final class FrameReader {
                 int start = data.readerIndex();
                 int length = data.getUnsignedMedium(start);
                 if (length > Frame.DEFAULT_PAYLOAD_BYTES) {
+                    expect(length != HTTP_1, "this port speaks HTTP/1, not gRPC: use the member's client URL");
                     throw Http2Exception.connectionError(Http2Error.FRAME_SIZE_ERROR, "frame of %d bytes", length);
                 }
                 if (data.readableBytes() < Frame.HEADER_BYTES + length) {

@@ -98,6 +98,11 @@ public final class RpcException extends Exception {
         return inLogin;
     }
 
+    /** Whether connecting or logging in failed, so that any other call would fail too. */
+    public boolean isUnconnected() {
+        return inLogin || !tried.isEmpty();
+    }
+
     /** The unreachable endpoints with their reasons; empty for other failures. */
     public String tried() {
         return tried;

@@ -29,7 +29,6 @@ public final class WatchStream implements AutoCloseable {
     private final Client client;
     private final Consumer<WatchResponse> events;
     private final Consumer<RpcException> failed;
-    private final Consumer<String> warnings;
     private final ExecutorService worker = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "watch");
         thread.setDaemon(true);
@@ -41,12 +40,10 @@ public final class WatchStream implements AutoCloseable {
     private volatile boolean closed;
     private long timeoutSeconds = 2;
 
-    private WatchStream(
-            Client client, Consumer<WatchResponse> events, Consumer<RpcException> failed, Consumer<String> warnings) {
+    private WatchStream(Client client, Consumer<WatchResponse> events, Consumer<RpcException> failed) {
         this.client = client;
         this.events = events;
         this.failed = failed;
-        this.warnings = warnings;
     }
 
     /**
@@ -57,7 +54,7 @@ public final class WatchStream implements AutoCloseable {
      */
     public static WatchStream open(
             Client client, Consumer<WatchResponse> events, Consumer<RpcException> failed, Consumer<String> warnings) {
-        return new WatchStream(client.copy(), events, failed, warnings);
+        return new WatchStream(client.copy().reportingTo(warnings), events, failed);
     }
 
     public void create(WatchCreateRequest request) {
@@ -91,7 +88,6 @@ public final class WatchStream implements AutoCloseable {
     }
 
     private void reopen() {
-        String lastWarning = "";
         while (!closed && stream == null && !watches.isEmpty()) {
             try {
                 stream = client.open(
@@ -112,10 +108,7 @@ public final class WatchStream implements AutoCloseable {
                     later(() -> lost(e));
                     return;
                 }
-                if (!lastWarning.equals(e.tried())) {
-                    lastWarning = e.tried();
-                    warnings.accept("no connection, retrying: " + e.tried());
-                }
+                client.reportUnreachable();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;

@@ -7,7 +7,6 @@ import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
-import dev.akkad.input.GoParse;
 import dev.akkad.input.GoText;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
@@ -41,7 +40,7 @@ final class MaintenanceCommands {
 
     static final Command<Session> MOVE_LEADER = Command.<Session>of(
                     "move-leader",
-                    "<transferee-member-id>",
+                    "<transferee-member-id or name>",
                     "Transfers leadership to another etcd cluster member.",
                     MaintenanceCommands::moveLeader)
             .examples("move-leader 8e9e05c52164694d", "needs the leader among the endpoints");
@@ -118,12 +117,7 @@ final class MaintenanceCommands {
 
     private static void moveLeader(Session session) throws Failure, InterruptedException {
         session.requireWords(1, "move-leader command needs 1 argument");
-        long target;
-        try {
-            target = GoParse.hex(session.word(0));
-        } catch (IllegalArgumentException e) {
-            throw Failure.arguments(String.valueOf(e.getMessage()));
-        }
+        long target = MemberArgument.resolve(session, "%s");
         List<Address> addresses = session.client().settings().addresses();
         Deadline deadline = session.deadline();
         try {

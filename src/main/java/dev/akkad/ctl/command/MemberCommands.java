@@ -23,6 +23,7 @@ import java.util.Locale;
 
 /** member add, remove, update, list, promote. */
 final class MemberCommands {
+    private static final String BAD_ID = "bad member ID arg (%s), expecting ID in Hex";
     private static final Flag PEER_URLS = Flag.text("peer-urls", "", "comma separated peer URLs of the member");
 
     static final Command<Session> MEMBER = Command.group(
@@ -40,11 +41,14 @@ final class MemberCommands {
                                     "member add m4 --peer-urls=http://10.0.0.4:2380 --learner",
                                     "a member without a vote"),
                     Command.<Session>of(
-                                    "remove", "<memberID>", "Removes a member from the cluster", MemberCommands::remove)
+                                    "remove",
+                                    "<memberID or name>",
+                                    "Removes a member from the cluster",
+                                    MemberCommands::remove)
                             .examples("member remove 8e9e05c52164694d", "the member shuts down"),
                     Command.<Session>of(
                                     "update",
-                                    "<memberID> [options]",
+                                    "<memberID or name> [options]",
                                     "Updates a member in the cluster",
                                     MemberCommands::update,
                                     PEER_URLS)
@@ -60,7 +64,7 @@ final class MemberCommands {
                             .examples("member list -w table", "list all"),
                     Command.<Session>of(
                                     "promote",
-                                    "<memberID>",
+                                    "<memberID or name>",
                                     "Promotes a non-voting member in the cluster",
                                     MemberCommands::promote)
                             .examples("member promote 8e9e05c52164694d", "make a learner a voter")));
@@ -144,7 +148,7 @@ final class MemberCommands {
 
     private static void remove(Session session) throws Failure, InterruptedException {
         session.requireWords(1, "member ID is not provided");
-        long id = session.member(0);
+        long id = MemberArgument.resolve(session, BAD_ID);
         var removed = session.call(
                 ClusterCalls.REMOVE, MemberRemoveRequest.newBuilder().setID(id).build());
         print(session, id, "removed from", removed.getHeader(), removed);
@@ -152,7 +156,7 @@ final class MemberCommands {
 
     private static void update(Session session) throws Failure, InterruptedException {
         session.requireWords(1, "member ID is not provided");
-        long id = session.member(0);
+        long id = MemberArgument.resolve(session, BAD_ID);
         MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
                 .setID(id)
                 .addAllPeerURLs(peerUrls(session))
@@ -163,7 +167,7 @@ final class MemberCommands {
 
     private static void promote(Session session) throws Failure, InterruptedException {
         session.requireWords(1, "member ID is not provided");
-        long id = session.member(0);
+        long id = MemberArgument.resolve(session, BAD_ID);
         var promoted = session.call(
                 ClusterCalls.PROMOTE,
                 MemberPromoteRequest.newBuilder().setID(id).build());

@@ -78,7 +78,8 @@ final class MirrorCommand {
             throw Failure.arguments(
                     "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one");
         }
-        Client target = session.newClient(new Client(targetSettings(session), session.loops()));
+        Client target =
+                session.newClient(new Client(targetSettings(session), session.loops()).reportingTo(session::warn));
         new MirrorCommand(session, target).run();
     }
 

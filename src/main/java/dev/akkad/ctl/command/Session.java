@@ -5,6 +5,7 @@ import com.google.protobuf.MessageLite;
 import dev.akkad.ctl.cli.Environment;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Parsed;
+import dev.akkad.ctl.cli.StandardOutput;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
@@ -78,14 +79,15 @@ public final class Session implements AutoCloseable {
             readEnvironment();
             // Reject an unknown output format before any request can take effect.
             Printer unused = printer();
-            client = newClient(new Client(GlobalFlags.settings(flags(), new Passwords(io)), loops()));
+            client = newClient(
+                    new Client(GlobalFlags.settings(flags(), new Passwords(io)), loops()).reportingTo(this::warn));
         }
         return client;
     }
 
     /** A client for one endpoint, closed with the session. */
     Client at(Address address) throws Failure {
-        return newClient(client().at(List.of(address)));
+        return newClient(client().at(List.of(address)).reportingTo(this::warn));
     }
 
     Client newClient(Client fresh) {
@@ -116,11 +118,9 @@ public final class Session implements AutoCloseable {
         return printer;
     }
 
-    /** Flushes the output. Ends the command, as SIGPIPE would, if the reader has closed the pipe. */
+    /** Flushes the output, and ends the command if it cannot be written. */
     void flush() throws Failure {
-        if (io.out().checkError()) {
-            throw Failure.silent(Failure.BROKEN_PIPE);
-        }
+        StandardOutput.requireWritten(io.out());
     }
 
     /** A deadline {@code --command-timeout} from now. */
@@ -208,6 +208,9 @@ public final class Session implements AutoCloseable {
         Failure failure = e.isLoginFailure()
                 ? new Failure(Failure.BAD_CONNECTION, String.valueOf(e.getMessage()))
                 : new Failure(exitCode, text);
+        if (e.isLoginFailure() && e.isTransient() && e.tried().isEmpty()) {
+            return failure.withHint("akkadctl: the login did not complete; it needs a majority of the members");
+        }
         return e.tried().isEmpty() ? failure : failure.withHint("akkadctl: no connection: " + e.tried());
     }
 
@@ -224,15 +227,6 @@ public final class Session implements AutoCloseable {
             return GoParse.signedHex(word(index));
         } catch (IllegalArgumentException e) {
             throw Failure.arguments("bad lease ID arg (" + e.getMessage() + "), expecting ID in Hex");
-        }
-    }
-
-    /** Parses an argument as a member id. */
-    long member(int index) throws Failure {
-        try {
-            return GoParse.hex(word(index));
-        } catch (IllegalArgumentException e) {
-            throw Failure.arguments("bad member ID arg (" + e.getMessage() + "), expecting ID in Hex");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.akkad.ctl.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -132,5 +133,14 @@ final class DialerTest {
         assertThat(pingsWithin(1)).isZero();
 
         assertThat(errors).containsExactly("keepalive ping failed to receive ACK within timeout");
+    }
+
+    @Test
+    void aPortThatAnswersInHttp1IsNamedAsSuch() {
+        connection.open(call);
+
+        channel.writeInbound(Unpooled.copiedBuffer("HTTP/1.1 400 Bad Request\r\n\r\n", UTF_8));
+
+        assertThat(errors).containsExactly("this port speaks HTTP/1, not gRPC: use the member's client URL");
     }
 }

@@ -32,19 +32,29 @@ enum ParityRule {
             (line, judge) -> judge.stderr().contains("unknown command"),
             judge -> judge.withStderr(once(withoutLines(judge.stderr(), "(Run '|Did you mean|\\t).*"))),
             ParityRule::withoutHint),
+    UNKNOWN_SUBCOMMAND(
+            "An unknown subcommand exits 1",
+            (line, judge) -> line.isOf("endpoint foo") && judge.exit() == 0,
+            judge -> new ParityRun(1, "", "Error: unknown command \"foo\" for \"etcdctl endpoint\"\n"),
+            ParityRule::withoutHint),
+    MEMBER_NAMES(
+            "Member commands also take names",
+            (line, judge) -> judge.stderr().contains("strconv.ParseUint"),
+            UnaryOperator.identity(),
+            ours -> ours.withStderr(withoutLines(ours.stderr(), "akkadctl: no member is named .*"))),
     HELP(
             "Help has a different layout",
             (line, judge) -> judge.exit() == 0
                     && (judge.stdout().startsWith("NAME:")
                             || judge.stdout().contains("\nUsage:\n")
                             || judge.stdout().startsWith("Generate the auto")),
-            judge -> judge.withStdout("help\n"),
+            judge -> judge.exit() == 0 ? judge.withStdout("help\n") : judge,
             ours -> ours.withStdout(ours.stdout().startsWith("NAME:") ? "help\n" : ours.stdout())),
     NO_CONNECTION(
-            "Connection errors name the endpoint and the cause",
+            "Connection errors name the endpoint and the cause at once",
             (line, judge) -> judge.stderr().contains("context deadline exceeded"),
             UnaryOperator.identity(),
-            ours -> ours.withStderr(withoutLines(ours.stderr(), "akkadctl: no connection: .*"))),
+            ours -> ours.withStderr(withoutLines(ours.stderr(), "akkadctl: no connection(, retrying)?: .*"))),
     VARIABLE_AND_FLAG(
             "A conflict between a variable and its flag is worded differently",
             (line, judge) -> line.text().startsWith("ETCDCTL_ENDPOINTS"),

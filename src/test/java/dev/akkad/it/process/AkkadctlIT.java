@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** akkadctl as a process: long-running commands, commands on files, and commands that etcdctl lacks. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
@@ -338,9 +339,22 @@ final class AkkadctlIT {
 
         assertThat(ended.exit()).isEqualTo(1);
         assertThat(ended.stderr()).isEqualTo("""
+            akkadctl: no connection, retrying: 127.0.0.1:1: connection refused; 127.0.0.1:2: connection refused
             Error: context deadline exceeded
             akkadctl: no connection: 127.0.0.1:1: connection refused; 127.0.0.1:2: connection refused
             """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"get a", "endpoint status", "watch a", "lock a", "lease keep-alive 1"})
+    void aRefusedConnectionIsReportedWhileItIsRetried(String command) {
+        try (TestCluster stopped = TestCluster.create(1);
+                Etcdctl.Running waiting = new Etcdctl(stopped.member(0).clientUrl())
+                        .akkadctl()
+                        .start((command + " --command-timeout=1h").split(" ", -1))) {
+            Eventually.holds("it is reported", LIMIT, () -> waiting.output().contains("connection refused"));
+            assertThat(waiting.isAlive()).isTrue();
+        }
     }
 
     @Test
