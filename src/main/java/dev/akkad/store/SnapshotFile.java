@@ -85,7 +85,7 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    private static boolean hasHash(long bytes) {
+    public static boolean hasHash(long bytes) {
         return bytes % BLOCK_BYTES == HASH_BYTES;
     }
 
