@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -187,5 +188,27 @@ final class AkkadutlTest {
 
         assertThat(run("snapshot", "restore", file.toString()).err()).startsWith("Error: expected sha256 ");
         assertThat(run("snapshot", "status", file.toString()).exit()).isEqualTo(1);
+    }
+
+    @Test
+    void statusFailsOnAWrongHashAndWarnsOfAMissingOne() throws IOException, InterruptedException {
+        Path file = RealFiles.ETCD_3_5_30.copyTo(root);
+        Ended intact = run("snapshot", "status", file.toString());
+        assertThat(intact.err()).isEmpty();
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[1000] ^= 1; // unused space, which only the hash covers
+        Files.write(file, bytes);
+
+        Ended wrong = run("snapshot", "status", file.toString());
+        assertThat(wrong.exit()).isOne();
+        assertThat(wrong.err()).startsWith("Error: expected sha256 ");
+        assertThat(run("snapshot", "status", file.toString(), "--skip-hash-check"))
+                .isEqualTo(intact);
+
+        Files.write(file, Arrays.copyOf(bytes, bytes.length - 32));
+        Ended missing = run("snapshot", "status", file.toString());
+        assertThat(missing.exit()).isZero();
+        assertThat(missing.out()).isEqualTo(intact.out());
+        assertThat(missing.err()).contains("has no SHA-256");
     }
 }

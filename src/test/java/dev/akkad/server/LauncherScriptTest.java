@@ -78,6 +78,21 @@ class LauncherScriptTest {
     }
 
     @Test
+    void akkadctlGetsTheWholeClassPathOnlyForSnapshotFiles() throws Exception {
+        Path link = Files.createSymbolicLink(directory.resolve("etcdctl"), echoingLauncher());
+
+        for (String line : List.of("snapshot restore f", "--user s snap -w json st f", "--debug snapshot status")) {
+            assertThat(run(link, 0, line.split(" ", -1)))
+                    .contains("/akkad.jar ")
+                    .doesNotContain("TieredStopAtLevel");
+        }
+        for (String line :
+                List.of("get a", "--user=u get snapshot status", "snapshot save restore", "endpoint status")) {
+            assertThat(run(link, 0, line.split(" ", -1))).contains("/akkad-ctl.jar:", "TieredStopAtLevel");
+        }
+    }
+
+    @Test
     void aLinkWithOneOfEtcdsNamesIsThatProgram() throws Exception {
         Path script = echoingLauncher();
 

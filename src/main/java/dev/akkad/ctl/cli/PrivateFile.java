@@ -26,6 +26,9 @@ public final class PrivateFile implements Closeable {
     private final String inode;
 
     public PrivateFile(Path file) throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) { // the rename would replace a device or a named pipe
+            throw new IOException(file + " is not a regular file");
+        }
         this.file = file;
         this.part = file.resolveSibling(file.getFileName() + ".part");
         requireAbandoned(part);
@@ -73,10 +76,6 @@ public final class PrivateFile implements Closeable {
         while (bytes.hasRemaining()) {
             channel.write(bytes);
         }
-    }
-
-    public long size() throws IOException {
-        return channel.size();
     }
 
     /** Syncs the file and durably renames it to its final name. */

@@ -2,19 +2,19 @@ package dev.akkad.ctl.command;
 
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.PrivateFile;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.input.FileText;
-import dev.akkad.input.TypedPaths;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotRequest;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
+import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
+import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -25,18 +25,43 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotCommand {
     private static final int PAGE_BYTES = 512;
     private static final int HASH_BYTES = 32;
+    private static final Duration LAST_STATUS_TIMEOUT = Duration.ofSeconds(5);
 
     static final Command<Session> SNAPSHOT = Command.group(
             "snapshot",
             "Manages etcd node snapshots",
-            List.of(Command.<Session>of(
-                            "save",
-                            "<filename>",
-                            "Stores an etcd node backend snapshot to a given file",
-                            SnapshotCommand::save)
-                    .examples("snapshot save backup.db", "of one endpoint; akkadutl restores it")));
+            List.of(
+                    Command.<Session>of(
+                                    "save",
+                                    "<filename or ->",
+                                    "Stores an etcd node backend snapshot to a given file",
+                                    SnapshotCommand::save)
+                            .examples(
+                                    "snapshot save backup.db",
+                                    "of one endpoint",
+                                    "snapshot save - | gzip > backup.db.gz",
+                                    "to standard output"),
+                    Command.<Session>of(
+                                    "status",
+                                    "<filename>",
+                                    "Verifies and summarizes a snapshot file",
+                                    SnapshotCommand::offline)
+                            .with(SnapshotFlags.STATUS)
+                            .examples("snapshot status backup.db -w table", "as akkadutl does"),
+                    Command.<Session>of(
+                                    "restore",
+                                    "<filename> [options]",
+                                    "Restores an etcd member snapshot to an etcd directory",
+                                    SnapshotCommand::offline)
+                            .with(SnapshotFlags.RESTORE)
+                            .examples("snapshot restore backup.db --data-dir new.etcd", "as akkadutl does")));
 
     private SnapshotCommand() {}
+
+    /** Reached only without the launcher, which starts {@code OfflineAkkadctl} for these commands. */
+    private static void offline(Session session) throws Failure {
+        throw new Failure(Failure.ERROR, session.line().title() + " needs the akkadctl script; or use akkadutl");
+    }
 
     private static void save(Session session) throws Failure, InterruptedException {
         session.requireWords(1, "snapshot save expects one argument <filename>");
@@ -48,33 +73,69 @@ final class SnapshotCommand {
                             + String.join(
                                     " ", addresses.stream().map(Address::text).toList()) + "]");
         }
-        Path file = TypedPaths.of(session.word(0));
-        try (PrivateFile part = new PrivateFile(file)) {
-            Receiver receiver = new Receiver(part, new Progress(session.io(), "snapshot"));
+        try (SnapshotTarget target = new SnapshotTarget(session.word(0), session.io())) {
+            Optional<StatusResponse> before = status(session, session.deadline());
+            Receiver receiver = new Receiver(target, new Progress(session.io(), "snapshot"));
             receiver.receive(session);
-            if (part.size() % PAGE_BYTES != HASH_BYTES) {
-                throw new Failure(Failure.INTERRUPTED, "sha256 checksum not found [bytes: " + part.size() + "]");
+            if (target.size() % PAGE_BYTES != HASH_BYTES) {
+                throw new Failure(Failure.INTERRUPTED, "sha256 checksum not found [bytes: " + target.size() + "]");
             }
-            part.publish();
-            session.io().out().println("Snapshot saved at " + session.word(0));
+            target.publish();
             if (!receiver.version.isEmpty()) {
-                session.io().out().println("Server version " + receiver.version);
+                target.messages().println("Server version " + receiver.version);
             }
+            target.messages().flush();
+            describe(before, statusAfterwards(session)).forEach(session::warn);
         } catch (IOException e) {
-            throw new Failure(Failure.INTERRUPTED, "could not open " + file + ".part (" + FileText.of(e) + ")");
+            throw new Failure(
+                    Failure.INTERRUPTED, "could not open " + session.word(0) + ".part (" + FileText.of(e) + ")");
         }
+    }
+
+    /** Empty if the member gives none: it may still give a snapshot. */
+    private static Optional<StatusResponse> status(Session session, Deadline deadline)
+            throws Failure, InterruptedException {
+        try {
+            return Optional.of(
+                    session.client().call(MaintenanceCalls.STATUS, StatusRequest.getDefaultInstance(), deadline));
+        } catch (RpcException e) {
+            if (e.isUnconnected()) {
+                throw Session.failure(Failure.INTERRUPTED, e);
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<StatusResponse> statusAfterwards(Session session) throws InterruptedException {
+        try {
+            return status(session, session.deadline().within(LAST_STATUS_TIMEOUT));
+        } catch (Failure e) {
+            return Optional.empty(); // the snapshot is saved, whatever has become of the member
+        }
+    }
+
+    /** The stream carries no revision, so the member's status before and after it gives the bounds. */
+    static List<String> describe(Optional<StatusResponse> before, Optional<StatusResponse> after) {
+        if (before.isEmpty()) {
+            return List.of("warning: the member gave no status; the snapshot may be stale");
+        }
+        long first = before.get().getHeader().getRevision();
+        boolean isExact = after.isPresent() && after.get().getHeader().getRevision() == first;
+        String revision = "the snapshot is at revision " + first + (isExact ? "" : " or later");
+        return before.get().getLeader() == 0 || after.orElseGet(before::get).getLeader() == 0
+                ? List.of(revision, "warning: the member has no leader; the snapshot may be stale")
+                : List.of(revision);
     }
 
     /** Writes on the event loop, so that a slow disk slows the server instead of filling memory. */
     private static final class Receiver {
-        private final PrivateFile part;
+        private final SnapshotTarget target;
         private final Progress progress;
         private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
         private String version = "";
-        private long written;
 
-        private Receiver(PrivateFile part, Progress progress) {
-            this.part = part;
+        private Receiver(SnapshotTarget target, Progress progress) {
+            this.target = target;
             this.progress = progress;
         }
 
@@ -106,11 +167,9 @@ final class SnapshotCommand {
 
         private void piece(SnapshotResponse piece) {
             try {
-                ByteBuffer blob = piece.getBlob().asReadOnlyByteBuffer();
-                written += blob.remaining();
-                part.write(blob);
+                target.write(piece.getBlob().asReadOnlyByteBuffer());
                 version = piece.getVersion().isEmpty() ? version : piece.getVersion();
-                progress.at(written, written + piece.getRemainingBytes());
+                progress.at(target.size(), target.size() + piece.getRemainingBytes());
             } catch (IOException e) {
                 ended.completeExceptionally(e);
             }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** The streams and the parsed command line of one akkadutl command. */
-public record Job(Io io, Parsed<Job> line) {
+public record Job(Io io, Parsed<?> line) {
     Values flags() {
         return line.values();
     }
@@ -40,7 +40,10 @@ public record Job(Io io, Parsed<Job> line) {
     }
 
     String format() throws Failure {
-        String format = flags().text("write-out");
+        return requireFormat(flags().text("write-out"));
+    }
+
+    static String requireFormat(String format) throws Failure {
         return switch (format) {
             case "simple", "json", "fields", "table", "protobuf" -> format;
             default -> throw new Failure(Failure.BAD_FEATURE, "unsupported output format");

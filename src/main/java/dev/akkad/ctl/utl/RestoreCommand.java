@@ -2,10 +2,10 @@ package dev.akkad.ctl.utl;
 
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Invocation;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.command.Io;
+import dev.akkad.ctl.command.SnapshotFlags;
 import dev.akkad.input.FileText;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.server.Restore;
@@ -14,23 +14,10 @@ import dev.akkad.store.DataDir;
 import dev.akkad.store.Ownership;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.function.Consumer;
 
-/** {@code snapshot restore} of both akkad and akkadutl: creates the data directory of one member of a new cluster. */
+/** {@code snapshot restore} of every program: creates the data directory of one member of a new cluster. */
 public final class RestoreCommand {
-    static final List<Flag> FLAGS = List.of(
-            Flag.text("data-dir", "", "data directory to create; must be new or empty (default NAME.etcd)"),
-            Flag.text("name", "default", "human-readable name for this member"),
-            Flag.text("initial-cluster", "default=http://localhost:2380", "all members, as comma-separated NAME=URL"),
-            Flag.text("initial-cluster-token", "etcd-cluster", "token of the new cluster; use a new one"),
-            Flag.text("initial-advertise-peer-urls", "http://localhost:2380", "list of this member's peer URLs"),
-            Flag.bool("skip-hash-check", "accept a missing or wrong hash, as in a file copied from a data directory"),
-            Flag.integer("bump-revision", 0, "add this to the revision, to get ahead of any that clients have seen"),
-            Flag.bool("mark-compacted", "mark the bumped revision as compacted, which cancels older watches"),
-            Flag.text("wal-dir", "", "ignored: a member started with --wal-dir moves its journal there"),
-            Flag.integer("initial-memory-map-size", 0, "ignored"));
-
     public static final Command<Invocation> COMMAND = Command.<Invocation>of(
                     "restore",
                     "<file>",
@@ -39,7 +26,7 @@ public final class RestoreCommand {
                         Io io = new Io(System.in, System.out, System.err, Boolean.getBoolean("akkad.terminal"));
                         restore(call.words().get(0), call.flags(), io, call.err()::println);
                     })
-            .with(FLAGS)
+            .with(SnapshotFlags.RESTORE)
             .examples("snapshot restore backup.db --data-dir new.etcd", "a member of a new cluster");
 
     private RestoreCommand() {}

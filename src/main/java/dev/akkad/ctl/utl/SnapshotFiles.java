@@ -3,8 +3,8 @@ package dev.akkad.ctl.utl;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.EtcdVersion;
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.PrivateFile;
 import dev.akkad.ctl.command.Progress;
+import dev.akkad.ctl.command.SnapshotTarget;
 import dev.akkad.ctl.print.Sizes;
 import dev.akkad.ctl.print.Table;
 import dev.akkad.input.TypedPaths;
@@ -25,24 +25,32 @@ import java.security.MessageDigest;
 import java.util.List;
 
 /** The actions of akkadutl's commands, except {@code log dump}. */
-final class SnapshotFiles {
+public final class SnapshotFiles {
     private static final int PIECE_BYTES = 1 << 20;
 
     private SnapshotFiles() {}
 
     static void status(Job job) throws Failure, IOException {
+        status(job, job.flags().text("write-out"));
+    }
+
+    public static void status(Job job, String format) throws Failure, IOException {
         Path file = job.onlyFile("snapshot status");
         if (!Files.exists(file)) {
             throw new Failure(Failure.ERROR, "stat " + file + ": no such file or directory");
         }
         job.io()
                 .out()
-                .print(StatusCommand.text(file, job.format())
+                .print(StatusCommand.text(
+                                file,
+                                Job.requireFormat(format),
+                                job.flags(),
+                                job.io().err()::println)
                         .orElseThrow(
                                 () -> new Failure(Failure.BAD_FEATURE, "protobuf not supported as output format")));
     }
 
-    static void restore(Job job) throws Failure, IOException {
+    public static void restore(Job job) throws Failure, IOException {
         job.onlyFile("snapshot restore");
         RestoreCommand.restore(
                 job.words().get(0), job.flags(), job.io(), job.io().err()::println);
@@ -53,17 +61,15 @@ final class SnapshotFiles {
             throw Failure.arguments("snapshot save requires a data directory and a file name");
         }
         Path directory = TypedPaths.of(job.words().get(0));
-        Path file = TypedPaths.of(job.words().get(1));
         String version = job.flags().text("cluster-version");
         if (!version.matches("(3\\.[5-7])?")) {
             throw Failure.arguments("--cluster-version=" + version + " (expected: 3.5, 3.6 or 3.7)");
         }
         requireDataDir(directory);
-        try (PrivateFile part = new PrivateFile(file);
+        try (SnapshotTarget target = new SnapshotTarget(job.words().get(1), job.io());
                 OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory))) {
-            copy(offline, version.isEmpty() ? "" : version + ".0", part, new Progress(job.io(), "snapshot"));
-            part.publish();
-            job.io().out().println("Snapshot saved at " + file);
+            copy(offline, version.isEmpty() ? "" : version + ".0", target, new Progress(job.io(), "snapshot"));
+            target.publish();
             job.io()
                     .err()
                     .println("it holds the log up to index " + offline.index()
@@ -71,7 +77,7 @@ final class SnapshotFiles {
         }
     }
 
-    private static void copy(OfflineStore offline, String version, PrivateFile to, Progress progress)
+    private static void copy(OfflineStore offline, String version, SnapshotTarget to, Progress progress)
             throws IOException {
         MessageDigest sha = SnapshotFile.sha256();
         try (CheckpointStore.EtcdFile copy = offline.etcdFile(version)) {

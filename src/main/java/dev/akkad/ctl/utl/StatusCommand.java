@@ -4,25 +4,31 @@ import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Invocation;
+import dev.akkad.ctl.cli.Values;
+import dev.akkad.ctl.command.SnapshotFlags;
 import dev.akkad.ctl.print.Sizes;
 import dev.akkad.ctl.print.Table;
 import dev.akkad.input.FileText;
 import dev.akkad.input.TypedPaths;
+import dev.akkad.store.ReadProgress;
 import dev.akkad.store.SnapshotFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** {@code snapshot status} of both akkad and akkadutl: checks a file's structure and prints a summary. */
+/** {@code snapshot status} of every program: checks a file's hash and structure and prints a summary. */
 public final class StatusCommand {
     public static final Command<Invocation> COMMAND = Command.<Invocation>of(
                     "status",
                     "<file>",
-                    "Summarizes a snapshot file or an etcd member's database; only restore verifies the SHA-256",
+                    "Verifies and summarizes a snapshot file or an etcd member's database",
                     StatusCommand::status,
                     Flag.text("write-out", "simple", "set the output format (fields, json, simple, table)")
                             .or('w'))
+            .with(SnapshotFlags.STATUS)
             .examples("snapshot status backup.db -w table", "hash, revision, keys and size");
 
     private StatusCommand() {}
@@ -30,7 +36,7 @@ public final class StatusCommand {
     private static void status(Invocation call) throws Failure, IOException {
         String format = call.flags().text("write-out");
         try {
-            String text = text(TypedPaths.of(call.words().get(0)), format)
+            String text = text(TypedPaths.of(call.words().get(0)), format, call.flags(), call.err()::println)
                     .orElseThrow(() -> new Failure(
                             Failure.ERROR,
                             "unsupported output format: " + format + " (expected: fields, json, simple or table)"));
@@ -41,11 +47,8 @@ public final class StatusCommand {
     }
 
     /** Empty for an unknown format, which the two programs report differently. */
-    static Optional<String> text(Path file, String format) throws IOException {
-        SnapshotFile.Status status;
-        try (SnapshotFile snapshot = SnapshotFile.open(file)) {
-            status = snapshot.status();
-        }
+    static Optional<String> text(Path file, String format, Values flags, Consumer<String> warnings) throws IOException {
+        SnapshotFile.Status status = read(file, !flags.isSet("skip-hash-check"), warnings);
         return Optional.ofNullable(
                 switch (format) {
                     case "simple" -> String.join(", ", cells(status)) + "\n";
@@ -65,6 +68,19 @@ public final class StatusCommand {
                                 + "\n\"Version\" : " + status.version() + "\n";
                     default -> null;
                 });
+    }
+
+    private static SnapshotFile.Status read(Path file, boolean checksHash, Consumer<String> warnings)
+            throws IOException {
+        boolean hasHash = Files.isRegularFile(file) && SnapshotFile.hasHash(Files.size(file));
+        try (SnapshotFile snapshot =
+                checksHash && hasHash ? SnapshotFile.openVerified(file, ReadProgress.NONE) : SnapshotFile.open(file)) {
+            if (checksHash && !hasHash) {
+                warnings.accept("Warning: " + file + " has no SHA-256: it is truncated or was copied from a data"
+                        + " directory. Only its structure is checked; restore needs --skip-hash-check.");
+            }
+            return snapshot.status();
+        }
     }
 
     private static List<String> cells(SnapshotFile.Status status) {

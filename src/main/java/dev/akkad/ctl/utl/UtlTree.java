@@ -3,6 +3,7 @@ package dev.akkad.ctl.utl;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Completion;
 import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.command.SnapshotFlags;
 import java.util.List;
 
 /** All commands of {@code akkadutl}. */
@@ -79,10 +80,11 @@ public final class UtlTree {
                                         "<filename>",
                                         "Gets backend snapshot status of a given file",
                                         SnapshotFiles::status)
-                                .examples("snapshot status backup.db -w table", "does not verify the SHA-256"),
+                                .with(SnapshotFlags.STATUS)
+                                .examples("snapshot status backup.db -w table", "also verifies the SHA-256"),
                         Command.<Job>of(
                                         "save",
-                                        "<data directory> <filename>",
+                                        "<data directory> <filename or ->",
                                         "Saves a snapshot of a stopped member, even if its journal is damaged",
                                         SnapshotFiles::save,
                                         Flag.text(
@@ -95,7 +97,7 @@ public final class UtlTree {
                                         "<filename> [options]",
                                         "Restores an etcd member snapshot to an etcd directory",
                                         SnapshotFiles::restore)
-                                .with(RestoreCommand.FLAGS)
+                                .with(SnapshotFlags.RESTORE)
                                 .examples(
                                         "snapshot restore backup.db --data-dir new.etcd", "a member of a new cluster"),
                         Command.<Job>of(

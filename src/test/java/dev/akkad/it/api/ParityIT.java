@@ -37,6 +37,8 @@ final class ParityIT {
             "check perf",
             "check datascale",
             "snapshot save",
+            "snapshot status",
+            "snapshot restore",
             "top",
             "history",
             "diff",

@@ -176,6 +176,10 @@ final class DeployIT {
             cluster.startAll();
             List<String> put = List.of(home + "/bin/akkadctl", "--endpoints=" + cluster.endpoints(), "put", "k", "v");
             assertThat(Shell.run(LIMIT, environment(), put).ok()).isEqualTo("OK");
+            String backup = "cd \"$0\"; bin/akkadctl $1 snapshot save b.db; bin/akkadctl $1 snapshot restore b.db";
+            Shell.run(LIMIT, environment(), List.of("sh", "-ec", backup, home.toString(), put.get(1)))
+                    .ok();
+            assertThat(home.resolve("default.etcd")).isNotEmptyDirectory();
             assertThat(new Curl(cluster.member(0).clientUrl()).run("/metrics").body())
                     .contains("akkad_build_info{version=\"" + Build.VERSION + "\"} 1");
         }
