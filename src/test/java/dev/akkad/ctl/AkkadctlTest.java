@@ -9,10 +9,12 @@ import dev.akkad.input.Typed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import javax.net.ServerSocketFactory;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,5 +43,18 @@ final class AkkadctlTest {
             assertThat(output.toString(UTF_8)).endsWith("Error: names and passwords must be valid UTF-8\n");
             assertThat(exitCode).isEqualTo(128);
         }
+    }
+
+    @Test
+    void theHelpOfDelSpeaksOfDeleting() throws InterruptedException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, UTF_8);
+        Io io = new Io(InputStream.nullInputStream(), out, out, false);
+
+        assertThat(Akkadctl.run("akkadctl", List.of("del", "--help"), Map.of(), io))
+                .isZero();
+        assertThat(output.toString(UTF_8))
+                .contains("delete keys with matching prefix")
+                .doesNotContain("get keys");
     }
 }

@@ -1,5 +1,6 @@
 package dev.akkad.ctl.command;
 
+import dev.akkad.ctl.cli.Ticker;
 import java.io.InputStream;
 import java.io.PrintStream;
 
@@ -8,4 +9,12 @@ import java.io.PrintStream;
  *
  * @param isTerminal whether {@code out} is a terminal
  */
-public record Io(InputStream in, PrintStream out, PrintStream err, boolean isTerminal) {}
+public record Io(InputStream in, PrintStream out, PrintStream err, boolean isTerminal) {
+    /** Says what the command waits for, if standard input is a terminal. */
+    void askFor(String input) {
+        Ticker.stop();
+        if (in == System.in && Boolean.getBoolean("akkad.keyboard")) {
+            err.println("akkadctl: type " + input);
+        }
+    }
+}

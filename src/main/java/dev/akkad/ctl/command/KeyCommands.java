@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
-import dev.akkad.ctl.cli.Ticker;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
@@ -237,7 +236,7 @@ final class KeyCommands {
         if (words.size() > 1) {
             return Arguments.bytes(words.get(1));
         }
-        Ticker.stop(); // the user may be typing
+        io.askFor("the value; Ctrl-D ends it, Ctrl-C cancels");
         ByteString input = ByteString.copyFrom(io.in().readAllBytes());
         if (input.isEmpty()) {
             throw Failure.arguments("put command needs 1 argument and input from stdin or 2 arguments");

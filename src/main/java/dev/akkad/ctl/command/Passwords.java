@@ -42,9 +42,9 @@ final class Passwords {
     }
 
     /** Reads a new password from the next line. */
-    static String line(InputStream in) throws Failure {
-        Ticker.stop();
-        return requireText(readLine(in));
+    String line() throws Failure {
+        io.askFor("the password; it will be visible");
+        return requireText(readLine(io.in()));
     }
 
     private static String readLine(InputStream in) throws Failure {

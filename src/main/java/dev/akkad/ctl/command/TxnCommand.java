@@ -31,6 +31,9 @@ final class TxnCommand {
     private static void txn(Session session) throws Failure, InterruptedException, IOException {
         session.requireWords(0, "txn command does not accept argument");
         boolean isInteractive = session.flags().isSet("interactive");
+        if (!isInteractive) {
+            session.io().askFor("compares, success requests and failure requests; an empty line ends each list");
+        }
         BufferedReader in =
                 new BufferedReader(new InputStreamReader(session.io().in(), StandardCharsets.ISO_8859_1));
         TxnRequest.Builder request = TxnRequest.newBuilder();
@@ -68,6 +71,7 @@ final class TxnCommand {
     private static void prompt(Session session, boolean isInteractive, String text) {
         if (isInteractive) {
             session.io().out().println(text);
+            session.io().out().flush();
         }
     }
 }

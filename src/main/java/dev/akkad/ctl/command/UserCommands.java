@@ -95,7 +95,7 @@ final class UserCommands {
     private static String askPassword(Session session, String user) throws Failure {
         return session.flags().isSet("interactive")
                 ? new Passwords(session.io()).askTwice(user)
-                : Passwords.line(session.io().in()).strip();
+                : new Passwords(session.io()).line().strip();
     }
 
     private static void delete(Session session) throws Failure, InterruptedException {
