@@ -57,11 +57,15 @@ final class EndpointCommands {
 
     /** The configured endpoints, or with {@code --cluster} the client URLs of all members. */
     static List<Address> addresses(Session session) throws Failure, InterruptedException {
+        return addresses(session, true);
+    }
+
+    static List<Address> addresses(Session session, boolean isLinearizable) throws Failure, InterruptedException {
         if (!session.flags().isSet("cluster")) {
             return session.client().settings().addresses();
         }
         try {
-            return MemberCommands.members(session, true).getMembersList().stream()
+            return MemberCommands.members(session, isLinearizable).getMembersList().stream()
                     .flatMap(member -> member.getClientURLsList().stream())
                     .distinct()
                     .map(Address::parse)

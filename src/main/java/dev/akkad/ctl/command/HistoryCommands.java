@@ -16,8 +16,11 @@ import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -32,8 +35,8 @@ final class HistoryCommands {
                     "[options] <key>",
                     "Shows the changes of a key, newest first",
                     HistoryCommands::history,
-                    Flag.integer("limit", 0, "maximum number of revisions"))
-            .examples("history foo", "back to its latest creation or the last compaction");
+                    Flag.integer("limit", 0, "maximum number of values"))
+            .examples("history foo", "across deletions, back to the last compaction");
 
     static final Command<Session> DIFF = Command.<Session>of(
                     "diff",
@@ -50,42 +53,43 @@ final class HistoryCommands {
         ByteString key = session.bytes(0);
         long limit = session.flags().number("limit");
         Colours colours = new Colours(session.io());
-        KeyValue shown = null;
-        long revision = 0;
-        RangeResponse now = at(session, key, 0);
-        if (now != null && now.getKvsCount() == 0) {
-            revision = lastDeletion(session, key, 1) - 1;
-            if (revision < 0) {
-                throw new Failure(Failure.ERROR, "no key " + session.word(0) + " at the current revision");
-            }
-            session.io().out().println(colours.bold("revision " + (revision + 1)) + ", deleted");
-        }
-        boolean isOver = false;
-        long count = 0;
-        for (; !isOver && (limit <= 0 || count <= limit); count++) {
-            RangeResponse response = at(session, key, revision);
-            KeyValue found = response == null || response.getKvsCount() == 0 ? null : response.getKvs(0);
-            if (shown != null) {
-                change(session.io().out(), colours, shown, found, response == null);
-            } else if (response == null) {
-                session.io().out().println("what was before is compacted");
-            }
-            isOver = found == null;
-            if (found != null) {
-                shown = found;
-                revision = found.getModRevision() - 1;
-                isOver = revision <= 0;
-                if (isOver) {
-                    change(session.io().out(), colours, found, null, false);
+        PrintStream out = session.io().out();
+        NavigableSet<Long> deletions = null; // read only if needed: the server scans all of its history for them
+        RangeResponse state = Objects.requireNonNull(at(session, key, 0));
+        long revision = state.getHeader().getRevision();
+        long values = 0;
+        while (state != null && revision > 0 && (limit <= 0 || values < limit)) {
+            if (state.getKvsCount() > 0) {
+                KeyValue value = state.getKvs(0);
+                revision = value.getModRevision() - 1;
+                state = revision > 0 ? at(session, key, revision) : RangeResponse.getDefaultInstance();
+                change(session.io(), value, state);
+                values++;
+            } else {
+                deletions = deletions == null ? deletions(session, key, 1) : deletions;
+                Long deleted = deletions.floor(revision);
+                if (deleted == null) {
+                    if (values == 0) {
+                        throw new Failure(Failure.ERROR, "no key " + session.word(0) + " at the current revision");
+                    }
+                    return;
+                }
+                out.println(colours.bold("revision " + deleted) + ", deleted");
+                revision = deleted - 1;
+                state = at(session, key, revision);
+                if (state == null) {
+                    out.println("what was before is compacted");
                 }
             }
+            session.flush();
         }
     }
 
-    /** The revision of the key's last deletion, which only a watch reveals; 0 if there is none since compaction. */
-    private static long lastDeletion(Session session, ByteString key, long from) throws Failure, InterruptedException {
+    /** The revisions since the last compaction at which the key was deleted, which only a watch reveals. */
+    private static NavigableSet<Long> deletions(Session session, ByteString key, long from)
+            throws Failure, InterruptedException {
         BlockingQueue<Object> received = new LinkedBlockingQueue<>();
-        long last = 0;
+        NavigableSet<Long> found = new TreeSet<>();
         try (WatchStream watch = WatchStream.open(session.client(), received::add, received::add, warning -> {})) {
             watch.create(WatchCreateRequest.newBuilder()
                     .setKey(key)
@@ -93,23 +97,27 @@ final class HistoryCommands {
                     .addFilters(WatchCreateRequest.FilterType.NOPUT)
                     .build());
             for (Deadline deadline = session.deadline(); !deadline.isOver(); watch.requestProgress()) {
-                Object next = received.poll(200, TimeUnit.MILLISECONDS);
+                Object next = received.poll(50, TimeUnit.MILLISECONDS);
                 if (next instanceof RpcException failure) {
                     throw Session.failure(Failure.ERROR, failure);
                 }
                 if (next instanceof WatchResponse response) {
-                    if (response.getEventsCount() == 0) {
-                        return response.getCompactRevision() > from
-                                ? lastDeletion(session, key, response.getCompactRevision())
-                                : last;
+                    if (response.getCompactRevision() > from) {
+                        return deletions(session, key, response.getCompactRevision());
                     }
-                    last = response.getEvents(response.getEventsCount() - 1)
-                            .getKv()
-                            .getModRevision();
+                    if (response.getCanceled()) {
+                        throw new Failure(Failure.ERROR, "watch was canceled (" + response.getCancelReason() + ")");
+                    }
+                    if (response.getEventsCount() == 0) {
+                        return found;
+                    }
+                    response.getEventsList()
+                            .forEach(event -> found.add(event.getKv().getModRevision()));
                 }
             }
         }
-        throw new Failure(Failure.ERROR, "context deadline exceeded");
+        throw new Failure(Failure.ERROR, "context deadline exceeded")
+                .withHint("akkadctl: the search for deletions needs a longer --command-timeout");
     }
 
     /** Null if the revision has been compacted. */
@@ -127,12 +135,19 @@ final class HistoryCommands {
         }
     }
 
-    private static void change(
-            PrintStream out, Colours colours, KeyValue now, @Nullable KeyValue before, boolean isCompacted) {
+    /** @param previous the key one revision earlier; null if that is compacted */
+    private static void change(Io io, KeyValue now, @Nullable RangeResponse previous) {
+        PrintStream out = io.out();
+        Colours colours = new Colours(io);
+        KeyValue before = previous == null || previous.getKvsCount() == 0 ? null : previous.getKvs(0);
         String lease = now.getLease() == 0 ? "" : ", lease " + Long.toHexString(now.getLease());
         out.println(colours.bold("revision " + now.getModRevision()) + " (version " + now.getVersion() + lease + ")"
-                + (isCompacted ? ", what was before is compacted" : before == null ? ", created" : ""));
-        lines(out, colours, before == null ? List.of() : lines(before.getValue()), lines(now.getValue()));
+                + (previous == null ? ", what was before is compacted" : before == null ? ", created" : ""));
+        lines(
+                out,
+                colours,
+                before == null ? List.of() : Visible.lines(io, before.getValue()),
+                Visible.lines(io, now.getValue()));
     }
 
     private static void diff(Session session) throws Failure, InterruptedException {
@@ -158,11 +173,11 @@ final class HistoryCommands {
         keys.keySet().forEach(key -> {
             KeyValue old = before.get(key);
             KeyValue fresh = now.get(key);
-            List<String> oldLines = old == null ? List.of() : lines(old.getValue());
-            List<String> freshLines = fresh == null ? List.of() : lines(fresh.getValue());
+            List<String> oldLines = old == null ? List.of() : Visible.lines(session.io(), old.getValue());
+            List<String> freshLines = fresh == null ? List.of() : Visible.lines(session.io(), fresh.getValue());
             if (old == null || fresh == null || !old.getValue().equals(fresh.getValue())) {
                 String what = old == null ? "added" : fresh == null ? "deleted" : "changed";
-                out.println(colours.bold(key) + " (" + what + ")");
+                out.println(colours.bold(Visible.text(session.io(), key)) + " (" + what + ")");
                 lines(out, colours, oldLines, freshLines);
             }
         });
@@ -177,11 +192,6 @@ final class HistoryCommands {
                 revision,
                 (keyValue, unused) -> found.put(Arguments.text(keyValue.getKey()), keyValue));
         return found;
-    }
-
-    private static List<String> lines(ByteString value) {
-        String text = Arguments.text(value);
-        return text.isEmpty() ? List.of("") : text.lines().toList();
     }
 
     /** Prints the differing lines, omitting the common leading and trailing ones. */

@@ -6,7 +6,9 @@ import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
+import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.ctl.client.WatchStream;
@@ -21,6 +23,7 @@ import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.wire.pb.mvccpb.Event;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,7 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-/** top: a live view of members, prefixes, leases and watchers. */
+/** top: a live view of members, prefixes, leases and watchers. Its reads need no majority. */
 final class TopCommand {
     private static final int ROWS = 10;
 
@@ -39,6 +42,7 @@ final class TopCommand {
     private static final int COLUMNS = 80;
     private static final int ENDPOINT_WIDTH = 21;
     private static final int NAME_WIDTH = 40;
+    private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(2);
 
     static final Command<Session> TOP = Command.<Session>of(
                     "top",
@@ -80,18 +84,21 @@ final class TopCommand {
     }
 
     private void run() throws Failure, InterruptedException {
-        List<Address> addresses = EndpointCommands.addresses(session);
+        List<Address> addresses = EndpointCommands.addresses(session, false);
         for (Address address : addresses) {
-            clients.put(address, session.at(address));
+            clients.put(address, session.at(address).reportingTo(warning -> {}));
         }
-        long revision = Pages.each(
-                session,
+        long revision = Pages.after(
+                request -> session.call(
+                        KvCalls.RANGE, request.toBuilder().setSerializable(true).build()),
+                ByteString.EMPTY,
                 ByteString.EMPTY,
                 0,
                 (keyValue, unused) -> put(
                         keyValue.getKey(),
                         keyValue.getKey().size() + keyValue.getValue().size(),
                         0));
+        session.client().reportingTo(warning -> {}); // from now on the table shows who is unreachable
         long refreshes = session.flags().number("count");
         refreshes = refreshes == 0 && !session.io().isTerminal() ? 1 : refreshes;
         long millis = session.flags().duration("interval").toMillis();
@@ -152,12 +159,28 @@ final class TopCommand {
             out.print("\u001b[H\u001b[2J");
         }
         members(out, addresses);
-        int leases = session.call(LeaseCalls.LEASES, LeaseLeasesRequest.getDefaultInstance())
-                .getLeasesCount();
-        out.println("leases " + leases);
+        out.println("leases " + leases());
         out.println();
         prefixes(out, millis);
-        out.flush();
+        session.flush();
+    }
+
+    /** Short by default, so that a dead member does not hold up the view of the others. */
+    private Deadline deadline() throws Failure {
+        return session.flags().isGiven("command-timeout") ? session.deadline() : Deadline.after(REFRESH_TIMEOUT);
+    }
+
+    private String leases() throws Failure, InterruptedException {
+        try {
+            return Integer.toString(session.client()
+                    .call(LeaseCalls.LEASES, LeaseLeasesRequest.getDefaultInstance(), deadline())
+                    .getLeasesCount());
+        } catch (RpcException e) {
+            if (!e.isTransient()) {
+                throw Session.failure(Failure.ERROR, e);
+            }
+            return "-";
+        }
     }
 
     private void members(PrintStream out, List<Address> addresses) throws Failure, InterruptedException {
@@ -165,17 +188,20 @@ final class TopCommand {
         out.println(colours.bold(String.format(
                 "%-21s %-16s %-8s %7s %10s %4s %8s",
                 "ENDPOINT", "MEMBER", "ROLE", "DB SIZE", "RAFT INDEX", "LAG", "WATCHERS")));
-        List<String> unreachable = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         Map<Address, StatusResponse> statuses = new HashMap<>();
         long newest = 0;
         for (Address address : addresses) {
             try {
                 StatusResponse status = Objects.requireNonNull(clients.get(address))
-                        .call(MaintenanceCalls.STATUS, StatusRequest.getDefaultInstance(), session.deadline());
+                        .call(MaintenanceCalls.STATUS, StatusRequest.getDefaultInstance(), deadline());
                 statuses.put(address, status);
+                if (status.getLeader() == 0) {
+                    problems.add(address.text() + " has no leader: its data may be stale");
+                }
                 newest = Math.max(newest, status.getRaftIndex());
             } catch (RpcException e) {
-                unreachable.add(address.text() + " " + (e.tried().isEmpty() ? e.getMessage() : e.tried()));
+                problems.add(e.tried().isEmpty() ? address.text() + " " + e.getMessage() : e.tried());
             }
         }
         for (Address address : addresses) {
@@ -195,8 +221,7 @@ final class TopCommand {
                         watchers(address)));
             }
         }
-        unreachable.forEach(
-                line -> out.println(colours.red(session.io().isTerminal() ? shortened(line, COLUMNS) : line)));
+        problems.forEach(line -> out.println(colours.red(session.io().isTerminal() ? shortened(line, COLUMNS) : line)));
     }
 
     private String watchers(Address address) throws Failure {
@@ -214,7 +239,7 @@ final class TopCommand {
         top(Comparator.comparingLong((Prefix prefix) -> prefix.bytes), prefix -> prefix.bytes > 0)
                 .forEach(entry -> out.println(String.format(
                         "%-40s %10d %10s",
-                        shortened(entry.getKey(), NAME_WIDTH),
+                        shortened(Visible.text(session.io(), entry.getKey()), NAME_WIDTH),
                         entry.getValue().keys,
                         Sizes.text(entry.getValue().bytes))));
         out.println();
@@ -222,7 +247,7 @@ final class TopCommand {
         top(Comparator.comparingLong((Prefix prefix) -> prefix.changes), prefix -> prefix.changes > 0)
                 .forEach(entry -> out.println(String.format(
                         "%-40s %10.1f",
-                        shortened(entry.getKey(), NAME_WIDTH),
+                        shortened(Visible.text(session.io(), entry.getKey()), NAME_WIDTH),
                         entry.getValue().changes * 1000.0 / Math.max(1, millis))));
         prefixes.values().forEach(prefix -> prefix.changes = 0);
     }

@@ -52,8 +52,8 @@ final class TreeCommand {
             add(root, rest, separator, depth <= 0 ? Integer.MAX_VALUE : (int) depth, size);
         });
         PrintStream out = session.io().out();
-        out.println((prefix.isEmpty() ? "(all keys)" : prefix) + " " + sum(root));
-        print(out, root, "");
+        out.println((prefix.isEmpty() ? "(all keys)" : Visible.text(session.io(), prefix)) + " " + sum(root));
+        print(session.io(), root, "");
         out.println("total " + sum(root));
     }
 
@@ -71,15 +71,16 @@ final class TreeCommand {
         }
     }
 
-    private static void print(PrintStream out, Node node, String before) {
+    private static void print(Io io, Node node, String before) {
         int left = node.children.size();
         for (var child : node.children.entrySet()) {
             left--;
             Node below = child.getValue();
             boolean isLeaf = below.children.isEmpty() && below.keys == 1;
-            out.println(before + (left == 0 ? "\u2514\u2500 " : "\u251c\u2500 ") + child.getKey() + " "
-                    + (isLeaf ? "(" + Sizes.text(below.bytes) + ")" : sum(below)));
-            print(out, below, before + (left == 0 ? "   " : "\u2502  "));
+            io.out()
+                    .println(before + (left == 0 ? "\u2514\u2500 " : "\u251c\u2500 ") + Visible.text(io, child.getKey())
+                            + " " + (isLeaf ? "(" + Sizes.text(below.bytes) + ")" : sum(below)));
+            print(io, below, before + (left == 0 ? "   " : "\u2502  "));
         }
     }
 
