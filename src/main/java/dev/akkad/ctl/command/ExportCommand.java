@@ -78,6 +78,11 @@ final class ExportCommand {
             channel.force(true);
             progress.end();
             session.io().out().println("exported " + (keys - before) + " keys at revision " + read + " to " + file);
+        } catch (Failure e) {
+            if (!exists && !hasHeader) {
+                Files.deleteIfExists(file); // empty, and in the way of the next attempt
+            }
+            throw e;
         }
     }
 
@@ -111,6 +116,11 @@ final class ExportCommand {
         }
         if (size > 0 && !hasHeader) {
             throw new Failure(Failure.INVALID_INPUT, file + " is not an export of this prefix");
+        }
+        long wanted = session.flags().number("rev");
+        if (wanted > 0 && wanted != revision) {
+            throw new Failure(
+                    Failure.INVALID_INPUT, file + " is an export of revision " + revision + ", not " + wanted);
         }
         return whole;
     }

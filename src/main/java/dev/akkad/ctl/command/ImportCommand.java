@@ -11,7 +11,9 @@ import dev.akkad.input.TypedPaths;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
+import dev.akkad.wire.pb.etcdserverpb.ResponseOp;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /** import: puts the keys of an export in transactions. A regular file is validated in full before the first. */
@@ -32,6 +35,7 @@ final class ImportCommand {
                     "[options] <file>",
                     "Imports the keys and values of an export file",
                     ImportCommand::importAll,
+                    Flag.bool("dry-run", "write nothing; list the existing keys that would be overwritten"),
                     Flag.bool("resume", "continue an interrupted import"),
                     Flag.bool("with-leased-keys", "also import leased keys, without their leases"),
                     Flag.integer("max-txn-ops", 128, "maximum number of operations permitted in a transaction"))
@@ -46,16 +50,18 @@ final class ImportCommand {
     private final Path file;
     private final Path checkpointFile;
     private final ImportCheckpoint checkpoint;
+    private final boolean isDryRun;
     private final Progress progress;
     private final CRC32C checksum = new CRC32C();
     private final Map<ByteString, PutRequest> batch = new LinkedHashMap<>();
     private long batchBytes;
     private long batchLine;
     private long batchChecksum;
-    private boolean writesCheckpoint = true;
+    private boolean writesCheckpoint;
     private boolean isResumed;
     private long total;
     private long imported;
+    private long overwritten;
     private long leftOut;
 
     private ImportCommand(Session session) throws IOException {
@@ -65,6 +71,8 @@ final class ImportCommand {
         this.checkpoint =
                 session.flags().isSet("resume") ? ImportCheckpoint.read(checkpointFile) : ImportCheckpoint.NONE;
         this.isResumed = checkpoint.line() == 0;
+        this.isDryRun = session.flags().isSet("dry-run");
+        this.writesCheckpoint = !isDryRun;
         this.progress = new Progress(session.io(), "import");
     }
 
@@ -86,9 +94,13 @@ final class ImportCommand {
         if (writesCheckpoint && Files.exists(checkpointFile)) {
             Files.delete(checkpointFile);
         }
-        session.io().out().println("imported " + imported + " keys from " + file);
+        String keys = imported + " keys from " + file;
+        session.io()
+                .out()
+                .println(isDryRun ? "would import " + keys + ", overwriting " + overwritten : "imported " + keys);
         if (leftOut > 0) {
-            session.warn(leftOut + " leased keys were skipped (--with-leased-keys imports them without leases)");
+            session.warn(leftOut + " leased keys " + (isDryRun ? "would be" : "were")
+                    + " skipped (--with-leased-keys imports them without leases)");
         }
         if (!isCounted) {
             session.warn(file + " does not end with a key count and may be incomplete");
@@ -101,12 +113,14 @@ final class ImportCommand {
         long keys = 0;
         long count = -1;
         boolean isCountDue = false;
+        boolean isEmpty = true;
         try (BufferedReader in = open()) {
             for (String text = in.readLine(); text != null; text = in.readLine()) {
                 number++;
                 if (text.isBlank()) {
                     continue;
                 }
+                isEmpty = false;
                 ExportLine line = ExportLine.parse(TextFiles.withoutMark(text));
                 if (line.isKey()) {
                     keys++;
@@ -125,6 +139,9 @@ final class ImportCommand {
             }
         } catch (IllegalArgumentException e) {
             throw new Failure(Failure.INVALID_INPUT, file + ", line " + number + ": " + e.getMessage());
+        }
+        if (isEmpty) {
+            throw new Failure(Failure.INVALID_INPUT, file + " is empty, so it is not an export");
         }
         if (count < 0 ? isCountDue : count != keys) {
             throw new Failure(
@@ -187,16 +204,42 @@ final class ImportCommand {
         if (batch.isEmpty()) {
             return;
         }
+        if (isDryRun) {
+            listExisting();
+        } else {
+            write();
+        }
+        imported += batch.size();
+        batch.clear();
+        batchBytes = 0;
+        progress.at(imported, total);
+    }
+
+    private void listExisting() throws Failure, InterruptedException {
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        batch.keySet()
+                .forEach(key -> txn.addSuccessBuilder().getRequestRangeBuilder().setKey(key));
+        for (ResponseOp response : session.call(KvCalls.TXN, txn.build()).getResponsesList()) {
+            for (KeyValue stored : response.getResponseRange().getKvsList()) {
+                boolean isSame = Objects.requireNonNull(batch.get(stored.getKey()))
+                        .getValue()
+                        .equals(stored.getValue());
+                String key = Visible.text(session.io(), Arguments.text(stored.getKey()));
+                progress.end();
+                session.io().out().println("would overwrite " + key + (isSame ? " (same value)" : ""));
+                overwritten++;
+            }
+        }
+        session.flush();
+    }
+
+    private void write() throws Failure, InterruptedException {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         batch.values().forEach(put -> txn.addSuccessBuilder().setRequestPut(put));
         // A single key goes as a Put: the largest allowed value would not fit inside a Txn.
         var header = batch.size() == 1
                 ? session.call(KvCalls.PUT, txn.getSuccess(0).getRequestPut()).getHeader()
                 : session.call(KvCalls.TXN, txn.build()).getHeader();
-        imported += batch.size();
-        batch.clear();
-        batchBytes = 0;
-        progress.at(imported, total);
         try {
             if (writesCheckpoint) {
                 new ImportCheckpoint(batchLine, batchChecksum, header.getClusterId(), header.getRevision())

@@ -130,7 +130,9 @@ final class LogDump {
     private static String command(Bytes data) {
         try {
             EntryCodec.Decoded decoded = EntryCodec.decode(data);
-            return "\"request\":" + JsonStrings.quote(RequestText.of(decoded.requestId(), decoded.request()));
+            String user = decoded.principal().user();
+            return "\"request\":" + JsonStrings.quote(RequestText.of(decoded.requestId(), decoded.request()))
+                    + (user.isEmpty() ? "" : ",\"user\":" + JsonStrings.quote(user));
         } catch (IllegalArgumentException e) {
             return "\"bytes\":\"" + HexFormat.of().formatHex(data.unsafeArray()) + "\"";
         }

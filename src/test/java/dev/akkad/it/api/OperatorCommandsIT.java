@@ -1,0 +1,232 @@
+package dev.akkad.it.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.Eventually;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
+import dev.akkad.ctl.Akkadctl;
+import dev.akkad.ctl.Akkadutl;
+import dev.akkad.ctl.command.Io;
+import dev.akkad.it.cluster.Etcdctl;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What akkadctl does beyond etcdctl, run in this JVM. */
+@Timeout(120)
+@SharesTheMachine
+final class OperatorCommandsIT {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    private static TestCluster cluster;
+
+    @TempDir
+    Path directory;
+
+    @BeforeAll
+    static void start() {
+        cluster = TestCluster.of(1);
+    }
+
+    private static Shell.Result run(String line) {
+        return run(cluster.endpoints(), false, line);
+    }
+
+    private static Shell.Result run(String endpoints, boolean isTerminal, String line) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        Io io = new Io(
+                InputStream.nullInputStream(),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(err, true, UTF_8),
+                isTerminal);
+        List<String> words = List.of((Etcdctl.PATIENT + " " + line).split(" ", -1));
+        try {
+            int exit = Akkadctl.run("akkadctl", words, Map.of("ETCDCTL_ENDPOINTS", endpoints), io);
+            return new Shell.Result(words, exit, out.toString(UTF_8), err.toString(UTF_8), Duration.ZERO);
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private static String revisionOf(String write) {
+        return run(write + " -w json").ok().replaceAll(".*\"revision\":(\\d+).*", "$1");
+    }
+
+    @Test
+    void historyGoesOnAcrossDeletionsUpToTheCompaction() {
+        List<String> at = Stream.of("put h 1", "del h", "put other 1", "put h 2", "put h 3", "del h")
+                .map(OperatorCommandsIT::revisionOf)
+                .toList();
+        List<String> all = List.of(
+                "revision " + at.get(5) + ", deleted",
+                "revision " + at.get(4) + " (version 2)",
+                "- 2",
+                "+ 3",
+                "revision " + at.get(3) + " (version 1), created",
+                "+ 2",
+                "revision " + at.get(1) + ", deleted",
+                "revision " + at.get(0) + " (version 1), created",
+                "+ 1");
+
+        assertThat(run("history h").lines()).isEqualTo(all);
+        assertThat(run("history h --limit=1").lines()).isEqualTo(all.subList(0, 4));
+        assertThat(run("history never").exit()).isOne();
+        run("compaction --physical " + at.get(0)).ok();
+        assertThat(run("history h").ok()).endsWith("(version 1), what was before is compacted\n+ 1");
+        run("compaction --physical " + at.get(2)).ok();
+        assertThat(run("history h").lines()).isEqualTo(all.subList(0, 6));
+    }
+
+    @Test
+    void onlyATerminalGetsControlCharactersAsText() {
+        String stored = "\u001b]0;\u0007\r\u009b\u202e\udcff\u00e4";
+        String before = revisionOf("put other 1");
+        run("put c" + stored + " " + stored).ok();
+
+        for (String line :
+                List.of("history c" + stored, "diff c --rev=" + before, "tree c", "top --count=1 --interval=1ms")) {
+            assertThat(run(cluster.endpoints(), true, line).ok())
+                    .contains("␛]0;␇␍⟨U+009B⟩⟨U+202E⟩\\xffä")
+                    .doesNotContain("\u001b]");
+            assertThat(run(line).ok()).contains("\u001b]0;\u0007");
+        }
+    }
+
+    @Test
+    void aDryRunListsTheKeysThatExistAndWritesNothing() throws IOException {
+        Path file = directory.resolve("keys");
+        Stream.of("put i/1 a", "put i/2 b", "put i/3 c", "export " + file + " i/", "del i/1")
+                .forEach(line -> run(line).ok());
+        String revision = revisionOf("put i/3 newer");
+        Path checkpoint = Files.writeString(directory.resolve("keys.done"), "kept");
+
+        assertThat(run("import --dry-run --max-txn-ops=2 " + file).lines())
+                .containsExactly(
+                        "would overwrite i/2 (same value)",
+                        "would overwrite i/3",
+                        "would import 3 keys from " + file + ", overwriting 2");
+        assertThat(revisionOf("get i/1")).isEqualTo(revision);
+        assertThat(checkpoint).hasContent("kept");
+    }
+
+    @Test
+    void anEmptyFileIsNoExportButOneWithoutKeysIs() throws IOException {
+        Path file = directory.resolve("keys");
+        for (String content : List.of("", "\n \n")) {
+            assertThat(run("import " + Files.writeString(directory.resolve("empty"), content))
+                            .exit())
+                    .isEqualTo(3);
+        }
+        assertThat(run("export --rev=999999 " + file).exit()).isOne();
+        assertThat(file).doesNotExist();
+
+        run("export " + file + " nothing/").ok();
+        assertThat(run("import " + file).ok()).startsWith("imported 0 keys");
+    }
+
+    @Test
+    void anExportIsNotResumedAtAnotherRevision() {
+        String export = "export --resume " + directory.resolve("keys") + " --rev=";
+        run(export + revisionOf("put other 1")).ok();
+
+        assertThat(run(export + revisionOf("put other 2")).exit()).isEqualTo(3);
+    }
+
+    @Test
+    void aSavedSnapshotNamesItsRevision() {
+        String revision = revisionOf("put other 1");
+        Shell.Result saved = run("snapshot save " + directory.resolve("b.db"));
+
+        assertThat(saved.lines()).hasSize(2);
+        assertThat(saved.stderr()).isEqualTo("akkadctl: the snapshot is at revision " + revision + "\n");
+    }
+
+    @Test
+    @Tier.Judges
+    void membersAreAddressedByName() {
+        try (TestCluster three = TestCluster.of(3, "--strict-reconfig-check=false")) {
+            int follower = three.follower();
+            String name = three.name(follower);
+            run(three.endpoints(), false, "move-leader " + name).ok();
+            Eventually.holds("it leads", LIMIT, () -> three.leader() == follower);
+            String leader = three.member(follower).clientUrl();
+            String other = three.name(three.follower());
+
+            run(
+                            leader,
+                            false,
+                            "member update " + name + " --peer-urls="
+                                    + three.member(follower).peerUrl())
+                    .ok();
+            assertThat(run(leader, false, "member promote " + name).stderr()).contains("can only promote a learner");
+            run(leader, false, "member remove " + other).ok();
+            assertThat(run(leader, false, "member list").lines())
+                    .hasSize(2)
+                    .noneMatch(row -> row.contains(", " + other + ", "));
+        }
+    }
+
+    @Test
+    @Tier.Judges
+    void withoutAMajorityTopWorksAndASnapshotWarns() {
+        try (TestCluster two = TestCluster.of(2)) {
+            String left = two.member(0).clientUrl();
+            run(left, false, "put app/a 1").ok();
+            two.member(1).kill();
+            Eventually.holds(
+                    "no leader",
+                    LIMIT,
+                    () -> run(left, false, "endpoint status").ok().contains("no leader"));
+
+            assertThat(run(left, false, "top --cluster --interval=1ms --command-timeout=3s")
+                            .ok())
+                    .contains(left + " has no leader", "connection refused", "app/");
+            assertThat(run(left, false, "top --user=root:pw --command-timeout=3s")
+                            .stderr())
+                    .contains("needs a majority");
+            Shell.Result saved = run(left, false, "snapshot save " + directory.resolve("b.db"));
+            assertThat(saved.exit()).isZero();
+            assertThat(saved.stderr()).contains("at revision 2", "has no leader");
+        }
+    }
+
+    @Test
+    @Tier.Judges
+    void theLogNamesWhoDeletedAKey() throws InterruptedException {
+        try (TestCluster own = TestCluster.of(Program.AKKAD, 1)) {
+            Stream.of("put k v", "user add root:pw", "auth enable", "del k --user=root:pw")
+                    .forEach(line -> run(own.endpoints(), false, line).ok());
+            own.member(0).kill();
+            ByteArrayOutputStream dump = new ByteArrayOutputStream();
+            Io io = new Io(InputStream.nullInputStream(), new PrintStream(dump, true, UTF_8), System.err, false);
+
+            assertThat(Akkadutl.run(
+                            "akkadutl",
+                            List.of("log", "dump", own.member(0).dataDirectory().toString()),
+                            io))
+                    .isZero();
+            assertThat(dump.toString(UTF_8).lines().filter(line -> line.contains("\"user\":")))
+                    .singleElement()
+                    .asString()
+                    .contains("delete_range")
+                    .endsWith(",\"user\":\"root\"}");
+        }
+    }
+}
