@@ -122,7 +122,8 @@ class ServerTest {
     @Test
     void aCommandLineThatCannotBeParsedIsOnePlainLine() throws Exception {
         assertThat(refusal(List.of("--nope"), ExitCode.FLAGS))
-                .isEqualTo("flag provided but not defined: -nope. See 'akkad --help'." + System.lineSeparator());
+                .isEqualTo("flag provided but not defined: -nope. Did you mean --name? See 'akkad --help'."
+                        + System.lineSeparator());
     }
 
     @Test

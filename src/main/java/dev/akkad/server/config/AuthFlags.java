@@ -1,5 +1,6 @@
 package dev.akkad.server.config;
 
+import dev.akkad.input.FileText;
 import dev.akkad.input.GoDuration;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.member.auth.AuthSettings;
@@ -102,7 +103,7 @@ final class AuthFlags {
         try {
             return path.isEmpty() ? null : Files.readAllBytes(TypedPaths.of(path));
         } catch (IOException e) {
-            throw new IOException("cannot read " + path + ": " + e, e);
+            throw new IOException("cannot read " + path + ": " + FileText.of(e), e);
         }
     }
 

@@ -41,13 +41,20 @@ final class StartComparisonIT {
 
     /** The refusals in the manual, each with a pattern for akkad's error. */
     private static final Map<String, String> PERMITTED = Map.of(
-            "lost log, damaged `member` directory", "damaged",
-            "v2 discovery", "initial cluster unset",
+            "lost log; damaged, foreign or mixed files in `member`",
+            "damaged|it holds member/",
+            "file in a directory's place",
+            "[Nn]ot a directory|plain: file exists",
+            "v2 discovery",
+            "initial cluster unset",
             "unusable CA, CRL, token key or log file",
-                    "(open|read) \\S+\\.crl|malformed crl|find any certificate|curve of|cannot open --log-outputs",
-            "only disabled cipher suites", "TLS cipher suite",
-            "URL with a password or impossible port; name not in UTF-8", "xxxxx@|:99999|not valid UTF-8",
-            "invalid setting that only akkad reads", "--lab|(?i:keep.log|listen.page.url)");
+            "(open|read) \\S+\\.crl|malformed crl|find any certificate|curve of|cannot open --log-outputs",
+            "only disabled cipher suites",
+            "TLS cipher suite",
+            "URL with a password or impossible port; name not in UTF-8",
+            "xxxxx@|:99999|not valid UTF-8",
+            "invalid setting that only akkad reads",
+            "--lab|(?i:keep.log|listen.page.url)");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
