@@ -11,12 +11,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import javax.net.ServerSocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(30)
@@ -43,6 +46,28 @@ final class AkkadctlTest {
             assertThat(output.toString(UTF_8)).endsWith("Error: names and passwords must be valid UTF-8\n");
             assertThat(exitCode).isEqualTo(128);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "member remove xyz, 128, cannot look up the name",
+        "member promote xyz, 128, bad member ID arg",
+        "member update xyz, 128, bad member ID arg",
+        "move-leader xyz, 128, invalid syntax",
+        "member update 123, 128, member peer urls not provided",
+        "member remove 123, 1, context deadline exceeded"
+    })
+    void withoutAServerMemberCommandsExitAsEtcdctlDoes(String line, int exitCode, String error, @TempDir Path empty)
+            throws InterruptedException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, UTF_8);
+        Io io = new Io(InputStream.nullInputStream(), out, out, false);
+        Map<String, String> variables =
+                Map.of("ETCDCTL_ENDPOINTS", "unix://" + empty.resolve("s"), "ETCDCTL_COMMAND_TIMEOUT", "50ms");
+
+        assertThat(Akkadctl.run("akkadctl", List.of(line.split(" ", -1)), variables, io))
+                .isEqualTo(exitCode);
+        assertThat(output.toString(UTF_8)).contains(error);
     }
 
     @Test

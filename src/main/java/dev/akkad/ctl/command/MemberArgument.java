@@ -21,11 +21,25 @@ final class MemberArgument {
         try {
             id = GoParse.hex(word);
         } catch (IllegalArgumentException e) {
-            return named(word, MemberCommands.members(session, true).getMembersList())
-                    .orElseThrow(() -> Failure.arguments(wording.replace("%s", String.valueOf(e.getMessage())))
-                            .withHint("akkadctl: no member is named " + GoText.quote(word)));
+            return lookUp(session, word, Failure.arguments(wording.replace("%s", String.valueOf(e.getMessage()))));
         }
         return idOrNamed(id, word, localMembers(session));
+    }
+
+    static boolean mayBeId(String word) {
+        return word.matches("\\p{XDigit}{1,16}");
+    }
+
+    /** Unless the name is found, fails as etcdctl does, whatever the state of the server. */
+    private static long lookUp(Session session, String name, Failure malformed) throws Failure, InterruptedException {
+        List<Member> members;
+        try {
+            members = MemberCommands.members(session, true).getMembersList();
+        } catch (Failure e) {
+            throw malformed.withHint("akkadctl: cannot look up the name " + GoText.quote(name) + ": " + e.text());
+        }
+        return named(name, members)
+                .orElseThrow(() -> malformed.withHint("akkadctl: no member is named " + GoText.quote(name)));
     }
 
     /** Needs no majority, and is empty if the server refuses: an id must work without the list. */

@@ -156,6 +156,10 @@ final class MemberCommands {
 
     private static void update(Session session) throws Failure, InterruptedException {
         session.requireWords(1, "member ID is not provided");
+        if (MemberArgument.mayBeId(session.word(0))) {
+            // etcdctl reports a malformed id, then missing URLs, and only then connects.
+            var unused = peerUrls(session);
+        }
         long id = MemberArgument.resolve(session, BAD_ID);
         MemberUpdateRequest request = MemberUpdateRequest.newBuilder()
                 .setID(id)
