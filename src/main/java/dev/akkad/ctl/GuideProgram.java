@@ -59,6 +59,7 @@ public final class GuideProgram {
         List<Command<Io>> children = new ArrayList<>();
         children.add(new Command<Io>(
                         "local",
+                        "local",
                         "",
                         "Starts a whole cluster on loopback in one process",
                         local,

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A command, or a group of commands.
  *
  * @param name the last word of the command's path
+ * @param alias selects it even if other names begin the same way; by default the name
  * @param synopsis what follows the name, such as {@code <key> [range_end]}
  * @param about a one-line description
  * @param flags its own flags; those of its parent groups are accepted too
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Command<C>(
         String name,
+        String alias,
         String synopsis,
         String about,
         List<Flag> flags,
@@ -39,22 +41,28 @@ public record Command<C>(
     }
 
     public static <C> Command<C> of(String name, String synopsis, String about, Action<C> action, Flag... flags) {
-        return new Command<>(name, synopsis, about, List.of(flags), List.of(), List.of(), action);
+        return new Command<>(name, name, synopsis, about, List.of(flags), List.of(), List.of(), action);
     }
 
     public static <C> Command<C> group(String name, String about, List<Command<C>> children, Flag... flags) {
-        return new Command<>(name, "<subcommand>", about, List.of(flags), List.of(), children, null);
+        return new Command<>(name, name, "<subcommand>", about, List.of(flags), List.of(), children, null);
     }
 
     /** Returns a copy with examples: alternating command lines and their explanations. */
     public Command<C> examples(String... more) {
-        return new Command<>(name, synopsis, about, flags, List.of(more), children, action);
+        return new Command<>(name, alias, synopsis, about, flags, List.of(more), children, action);
+    }
+
+    /** Returns a copy with an alias. */
+    public Command<C> or(String word) {
+        return new Command<>(name, word, synopsis, about, flags, examples, children, action);
     }
 
     /** Returns a copy with additional flags. */
     public Command<C> with(List<Flag> more) {
         return new Command<>(
                 name,
+                alias,
                 synopsis,
                 about,
                 Stream.concat(flags.stream(), more.stream()).toList(),
@@ -67,6 +75,7 @@ public record Command<C>(
     public <D> Command<D> described() {
         return new Command<>(
                 name,
+                alias,
                 synopsis,
                 about,
                 flags,
@@ -75,11 +84,11 @@ public record Command<C>(
                 null);
     }
 
-    /** Finds a subcommand by its name or by an unambiguous prefix of it. */
+    /** Finds a subcommand by its name, its alias or an unambiguous prefix of its name. */
     Optional<Command<C>> child(String word) {
         List<Command<C>> found = new ArrayList<>();
         for (Command<C> child : children) {
-            if (child.name.equals(word)) {
+            if (child.name.equals(word) || child.alias.equals(word)) {
                 return Optional.of(child);
             }
             if (child.name.startsWith(word)) {

@@ -36,6 +36,7 @@ final class SnapshotCommand {
                                     "<filename or ->",
                                     "Stores an etcd node backend snapshot to a given file",
                                     SnapshotCommand::save)
+                            .or("s") // unambiguous in etcdctl, which has no status
                             .examples(
                                     "snapshot save backup.db",
                                     "of one endpoint",

@@ -159,6 +159,11 @@ final class OperatorCommandsIT {
     }
 
     @Test
+    void saveKeepsItsShortestAbbreviation() {
+        assertThat(run("snapshot s " + directory.resolve("b.db")).ok()).startsWith("Snapshot saved");
+    }
+
+    @Test
     @Tier.Judges
     void membersAreAddressedByName() {
         try (TestCluster three = TestCluster.of(3, "--strict-reconfig-check=false")) {
