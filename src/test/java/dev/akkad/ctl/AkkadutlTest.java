@@ -191,6 +191,16 @@ final class AkkadutlTest {
     }
 
     @Test
+    void aPipeOrDeviceIsNotCalledADamagedSnapshot() throws InterruptedException {
+        for (Ended refused : List.of(
+                run("snapshot", "status", "/dev/null"),
+                run("snapshot", "restore", "/dev/null", "--data-dir=" + root.resolve("new")))) {
+            assertThat(refused.exit()).isOne();
+            assertThat(refused.err()).contains("/dev/null is not a regular file");
+        }
+    }
+
+    @Test
     void statusFailsOnAWrongHashAndWarnsOfAMissingOne() throws IOException, InterruptedException {
         Path file = RealFiles.ETCD_3_5_30.copyTo(root);
         Ended intact = run("snapshot", "status", file.toString());

@@ -55,6 +55,7 @@ public final class RestoreCommand {
                     flags.text("initial-cluster-token"),
                     flags.text("initial-advertise-peer-urls"));
             Path source = TypedPaths.of(file);
+            SnapshotFiles.requireSeekable(source);
             if (DataDir.isFounded(source)) {
                 throw new Failure(Failure.ERROR, "read " + file + ": is a directory")
                         .withHint("Save it as a file first: akkadutl snapshot save " + file + " backup.db");

@@ -50,6 +50,13 @@ public final class SnapshotFiles {
                                 () -> new Failure(Failure.BAD_FEATURE, "protobuf not supported as output format")));
     }
 
+    /** A snapshot is read at random offsets, so an intact one from a pipe would look damaged. */
+    static void requireSeekable(Path file) throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
+            throw new IOException(file + " is not a regular file; write the snapshot to one first");
+        }
+    }
+
     public static void restore(Job job) throws Failure, IOException {
         job.onlyFile("snapshot restore");
         RestoreCommand.restore(

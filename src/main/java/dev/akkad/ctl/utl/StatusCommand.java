@@ -72,6 +72,7 @@ public final class StatusCommand {
 
     private static SnapshotFile.Status read(Path file, boolean checksHash, Consumer<String> warnings)
             throws IOException {
+        SnapshotFiles.requireSeekable(file);
         boolean hasHash = Files.isRegularFile(file) && SnapshotFile.hasHash(Files.size(file));
         try (SnapshotFile snapshot =
                 checksHash && hasHash ? SnapshotFile.openVerified(file, ReadProgress.NONE) : SnapshotFile.open(file)) {
