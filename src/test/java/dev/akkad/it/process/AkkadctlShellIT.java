@@ -92,7 +92,6 @@ final class AkkadctlShellIT {
     @ParameterizedTest
     @CsvSource({
         "akkadctl member list >/dev/full, 6",
-        "akkadctl member list >&-, 6",
         "akkadctl snapshot save - >/dev/full, 5",
         "akkadutl version >/dev/full, 6",
         "akkad completion bash >/dev/full, 6",
@@ -103,6 +102,11 @@ final class AkkadctlShellIT {
 
         assertThat(ended.exit()).isEqualTo(exitCode);
         assertThat(ended.stderr()).contains("cannot write to standard output");
+    }
+
+    @Test
+    void aClosedOutputDiscardsAsEtcdctlsDoes() {
+        assertThat(bash("akkadctl put quiet v >&-; akkadctl get quiet").lines()).containsExactly("quiet", "v");
     }
 
     @Test
