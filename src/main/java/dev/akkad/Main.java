@@ -13,6 +13,7 @@ import dev.akkad.server.ActorMember;
 import dev.akkad.server.Launcher;
 import dev.akkad.server.Preload;
 import dev.akkad.server.SmallHeap;
+import dev.akkad.server.Stopper;
 import dev.akkad.server.log.LogProvider;
 import dev.akkad.tls.TlsContext;
 import java.io.PrintWriter;
@@ -45,18 +46,19 @@ public final class Main {
         if (program.equals("local") && all.stream().anyMatch(List.of("-h", "-help", "--help")::contains)) {
             System.exit(GuideProgram.run(List.of("help", "local")));
         }
+        Stopper stopper = Stopper.install();
         Preload.start();
         TlsContext.configureProcess();
         // A restarted pod has a new address behind its name, and the JDK would cache the old one for 30 s.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
         SmallHeap.watch();
-        Launcher launcher =
-                new Launcher(ActorMember::start, DiscoveryClient::join, Typed.environment(), System.out, System.err);
+        Launcher launcher = new Launcher(
+                stopper, ActorMember::start, DiscoveryClient::join, Typed.environment(), System.out, System.err);
         if (program.equals("help")) {
-            Launcher.end(launcher.member(List.of("--help")));
+            Stopper.end(launcher.member(List.of("--help")));
         }
-        Launcher.end(program.equals("local") ? launcher.local(all.subList(1, all.size())) : launcher.member(all));
+        Stopper.end(program.equals("local") ? launcher.local(all.subList(1, all.size())) : launcher.member(all));
     }
 
     private static boolean isGuide(String program, List<String> all) {

@@ -13,7 +13,7 @@ import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.StartupException;
-import dev.akkad.server.log.LogMarkers;
+import dev.akkad.server.log.ExitLog;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
 import io.vertx.core.Vertx;
@@ -192,16 +192,19 @@ public final class ActorMember implements RunningMember {
         if (exitReason != ExitReason.REMOVED) {
             fail(termination, exitCode(exitReason), reason);
         } else if (!termination.isDone()) {
-            LOG.atWarn().addKeyValue("error", reason).log("server error");
-            LOG.warn("data-dir used by this member must be removed");
+            ExitLog.logger().atWarn().addKeyValue("error", reason).log("server error");
+            ExitLog.logger().warn("data-dir used by this member must be removed");
             termination.complete(exitCode(exitReason));
         }
     }
 
     private static void fail(CompletableFuture<Integer> termination, int exitCode, String reason) {
         if (!termination.isDone()) {
-            LOG.atError().addMarker(LogMarkers.FATAL).log("the member cannot go on: " + reason);
-            termination.complete(exitCode);
+            try {
+                ExitLog.fatal().log("the member cannot go on: " + reason);
+            } finally {
+                termination.complete(exitCode);
+            }
         }
     }
 

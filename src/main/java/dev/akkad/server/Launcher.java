@@ -9,8 +9,8 @@ import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.SettingsReader;
 import dev.akkad.server.config.StartupException;
 import dev.akkad.server.config.Version;
+import dev.akkad.server.log.ExitLog;
 import dev.akkad.server.log.JsonLine;
-import dev.akkad.server.log.LogMarkers;
 import dev.akkad.server.log.Logging;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -18,11 +18,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The programs that run members: a single one with etcd's flags, or {@code local}. */
 public final class Launcher {
+    private final Stopper stopper;
     private final MemberFactory factory;
     private final DiscoveryService discovery;
     private final Map<String, String> environment;
@@ -30,11 +29,13 @@ public final class Launcher {
     private final PrintStream err;
 
     public Launcher(
+            Stopper stopper,
             MemberFactory factory,
             DiscoveryService discovery,
             Map<String, String> environment,
             PrintStream out,
             PrintStream err) {
+        this.stopper = stopper;
         this.discovery = discovery;
         this.factory = factory;
         this.environment = environment;
@@ -61,7 +62,6 @@ public final class Launcher {
         ServerSettings settings = SettingsReader.read(commandLine, environment, discovery);
         Logging.apply(settings.log());
         ServiceManager manager = ServiceManager.of(environment);
-        Stopper stopper = Stopper.install();
         stopper.beforehand(manager::stopping);
         List<RunningMember> members = new Server(factory).start(List.of(settings));
         members.forEach(stopper::add);
@@ -75,7 +75,7 @@ public final class Launcher {
     }
 
     private int runLocal(List<String> arguments) throws InterruptedException {
-        return new LocalProgram(factory, LocalOptions.parse(arguments), out).run(Stopper.install());
+        return new LocalProgram(factory, LocalOptions.parse(arguments), out).run(stopper);
     }
 
     private int exitCodeOf(Callable<Integer> program) throws InterruptedException {
@@ -93,11 +93,6 @@ public final class Launcher {
         }
     }
 
-    /** Halts the process without running shutdown hooks. */
-    public static void end(int exitCode) {
-        Stopper.end(exitCode);
-    }
-
     /** Prints plain text at a terminal and for a flag syntax error, as Go does, otherwise a JSON log line. */
     private int refuse(StartupException refusal) {
         if (refusal.isPlain()) {
@@ -111,12 +106,12 @@ public final class Launcher {
             Remedies.of(refusal.text(), Remedies.user()).ifPresent(text -> line.field("remedy", text));
             err.println(line.end());
         }
+        Logging.copyToFiles("cannot start", refusal.text());
         return refusal.exitCode();
     }
 
     private static int fail(Throwable failure) {
-        Logger log = LoggerFactory.getLogger(Launcher.class);
-        log.atError().addMarker(LogMarkers.FATAL).setCause(failure).log("unexpected failure, cannot start");
+        ExitLog.fatal().setCause(failure).log("unexpected failure, cannot start");
         return ExitCode.INTERNAL;
     }
 }

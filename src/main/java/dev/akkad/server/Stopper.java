@@ -1,7 +1,7 @@
 package dev.akkad.server;
 
 import dev.akkad.server.config.ExitCode;
-import dev.akkad.server.log.LogMarkers;
+import dev.akkad.server.log.ExitLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -9,7 +9,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -18,11 +17,11 @@ import org.slf4j.LoggerFactory;
  * <p>On SIGTERM or SIGINT the members are asked to stop, and the process halts when they have, or after
  * {@value #GRACE_MILLIS} ms at the latest. An uncaught exception halts it at once.
  */
-final class Stopper {
+public final class Stopper {
     /** Two seconds, minus time for signal delivery and the halt. */
     private static final long GRACE_MILLIS = 1_800;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Stopper.class);
+    private static final long HALT_MILLIS = 2_000;
 
     private final List<RunningMember> members = new CopyOnWriteArrayList<>();
     private final List<Runnable> beforehand = new CopyOnWriteArrayList<>();
@@ -31,18 +30,32 @@ final class Stopper {
     private final CompletableFuture<Integer> done = new CompletableFuture<>();
 
     /** Installs the shutdown hook and the handler for uncaught exceptions. */
-    static Stopper install() {
+    public static Stopper install() {
         Stopper stopper = new Stopper();
         Runtime.getRuntime().addShutdownHook(new Thread(stopper::onSignal, "akkad-stop"));
-        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
-            LOG.atError()
-                    .addMarker(LogMarkers.FATAL)
+        Thread.setDefaultUncaughtExceptionHandler(Stopper::onUncaught);
+        return stopper;
+    }
+
+    private static void onUncaught(Thread thread, Throwable failure) {
+        try {
+            scheduleHalt(ExitCode.INTERNAL);
+            ExitLog.fatal()
                     .addKeyValue("thread", thread.getName())
                     .setCause(failure)
                     .log("unexpected failure, exiting");
+        } catch (RuntimeException | Error e) {
+            System.err.print("akkad: unexpected failure, exiting: ");
+            System.err.println(failure.getClass().getName());
+        } finally {
             end(ExitCode.INTERNAL);
-        });
-        return stopper;
+        }
+    }
+
+    /** Logging can block forever, as on a pipe that nobody reads. */
+    private static void scheduleHalt(int exitCode) {
+        CompletableFuture.delayedExecutor(HALT_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(() -> end(exitCode));
     }
 
     void add(RunningMember member) {
@@ -70,7 +83,7 @@ final class Stopper {
         try {
             code = (Integer) CompletableFuture.anyOf(ends).get();
         } catch (ExecutionException e) {
-            LOG.atError().addMarker(LogMarkers.FATAL).setCause(e.getCause()).log("the member failed");
+            ExitLog.fatal().setCause(e.getCause()).log("the member failed");
             code = ExitCode.INTERNAL;
         }
         if (code == ExitCode.INTERNAL) {
@@ -81,7 +94,7 @@ final class Stopper {
     }
 
     /** Halts without hooks or finalizers; everything acknowledged is already on disk. */
-    static void end(int exitCode) {
+    public static void end(int exitCode) {
         Runtime.getRuntime().halt(exitCode);
     }
 
@@ -96,10 +109,10 @@ final class Stopper {
         try {
             return done.get(GRACE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            LOG.warn("members did not stop in time, exiting anyway");
+            ExitLog.logger().warn("members did not stop in time, exiting anyway");
             return ExitCode.STOPPED;
         } catch (ExecutionException e) {
-            LOG.error("cannot stop", e.getCause());
+            ExitLog.fatal().setCause(e.getCause()).log("cannot stop");
             return ExitCode.INTERNAL;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -123,9 +136,10 @@ final class Stopper {
     }
 
     private void onSignal() {
-        LOG.info("received signal; shutting down");
+        scheduleHalt(ExitCode.STOPPED);
+        ExitLog.logger().info("received signal; shutting down");
         int code = stopAll();
-        LOG.info("stopped");
+        LoggerFactory.getLogger(Stopper.class).info("stopped");
         end(code);
     }
 }

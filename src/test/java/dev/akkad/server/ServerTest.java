@@ -87,6 +87,7 @@ class ServerTest {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(err, true, UTF_8);
         Launcher launcher = new Launcher(
+                new Stopper(),
                 settings -> {
                     throw new AssertionError("not to be reached");
                 },

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes each event as one line, and rate-limits repeated ones.
@@ -25,9 +26,16 @@ final class LineAppender extends AppenderBase<ILoggingEvent> {
     /** Whether a part of the last line may be missing. */
     private boolean isCut;
 
+    private @Nullable LineAppender fallback;
+
     LineAppender(LogEncoder encoder, OutputStream out) {
         this.encoder = encoder;
         this.out = out;
+    }
+
+    /** {@code other} gets the exit lines that cannot be written, and all fatal ones: a log file may be deleted. */
+    void setFallback(LineAppender other) {
+        fallback = other;
     }
 
     @Override
@@ -36,7 +44,10 @@ final class LineAppender extends AppenderBase<ILoggingEvent> {
         repeated.due(now).forEach(lines -> write(summary(lines, event)));
         boolean isUnlimited = !event.getLevel().isGreaterOrEqual(Level.INFO) || LogMarkers.isFatal(event);
         if (isUnlimited || repeated.isWritten(kind(event), event, now)) {
-            write(event);
+            boolean isLost = !write(event);
+            if (fallback != null && (LogMarkers.isFatal(event) || isLost && ExitLog.wrote(event))) {
+                fallback.write(event);
+            }
         }
     }
 
@@ -64,7 +75,8 @@ final class LineAppender extends AppenderBase<ILoggingEvent> {
         return event;
     }
 
-    private void write(ILoggingEvent event) {
+    /** Returns whether the line was written. */
+    synchronized boolean write(ILoggingEvent event) {
         byte[] line = encoder.encode(event);
         try {
             if (isCut) {
@@ -73,8 +85,9 @@ final class LineAppender extends AppenderBase<ILoggingEvent> {
             isCut = true;
             out.write(line);
             isCut = false;
+            return true;
         } catch (IOException e) {
-            // There is nowhere to report this.
+            return false;
         }
     }
 

@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
  * A log file, optionally rotated: before a line that would make it too long it is renamed to
  * {@code name-2024-01-01T00-00-00.000.ext}, as etcd's logger does, and a new one begins.
  *
- * <p>A line that cannot be written is dropped: a member must not stop because the disk of its log is full. The next one
- * is tried again.
+ * <p>After a failed write, the next one opens the file again.
  */
 final class LogFile extends OutputStream {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss.SSS", Locale.ROOT);
@@ -40,8 +39,6 @@ final class LogFile extends OutputStream {
     private final Object cleanUpLock = new Object();
     private @Nullable OutputStream out;
     private long length;
-    /** Whether a part of the last line may be missing. */
-    private boolean isCut;
 
     /** A rotated file, with the time from its name. */
     private record Backup(Path path, LocalDateTime time) {}
@@ -70,27 +67,22 @@ final class LogFile extends OutputStream {
     }
 
     @Override
-    public void write(int oneByte) {
+    public void write(int oneByte) throws IOException {
         write(new byte[] {(byte) oneByte}, 0, 1);
     }
 
     @Override
-    public synchronized void write(byte[] line, int offset, int count) {
+    public synchronized void write(byte[] line, int offset, int count) throws IOException {
         try {
             if (rotation != null && length > 0 && length + count > rotation.maxBytes()) {
                 rotate(rotation);
             }
             OutputStream open = out == null ? reopen() : out;
-            if (isCut && length > 0) {
-                open.write('\n');
-                length++;
-            }
-            isCut = true;
             open.write(line, offset, count);
-            isCut = false;
             length += count;
         } catch (IOException e) {
             closeQuietly();
+            throw e;
         }
     }
 

@@ -3,6 +3,7 @@ package dev.akkad.server.log;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.LoggingEvent;
 import dev.akkad.input.FileText;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.server.config.LogRotation;
@@ -19,6 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.KeyValuePair;
 
 /** Configures Logback in code, because parsing an XML file would slow startup. */
 public final class Logging {
@@ -27,6 +29,9 @@ public final class Logging {
 
     /** Warns on every attempt to reach an unreachable peer; the member already logs that once. */
     private static final String PER_CONNECTION = "akka.stream.Materializer";
+
+    private static final List<String> STDERR = List.of("stderr", "/dev/stderr");
+    private static final List<String> STDOUT = List.of("stdout", "/dev/stdout");
 
     private static final Path JOURNAL_SOCKET = Path.of("/run/systemd/journal/stdout");
 
@@ -51,12 +56,35 @@ public final class Logging {
     static void apply(LoggerContext context, LogSettings settings) throws IOException {
         List<LineAppender> appenders = new ArrayList<>();
         for (String output : settings.outputs()) {
-            appenders.add(appender(context, open(output, settings.rotation()), settings.console()));
+            appenders.add(appender(context, output, settings));
         }
+        if (settings.outputs().stream().noneMatch(STDERR::contains)) {
+            appenders.get(0).setFallback(appender(context, "stderr", settings));
+        }
+        context.getLogger(ExitLog.class).setLevel(Level.INFO);
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.detachAndStopAllAppenders();
         setLevel(context, level(settings.level()));
         appenders.forEach(root::addAppender);
+    }
+
+    /** Writes a fatal line that the caller has already printed to the log files and the system's journal. */
+    public static void copyToFiles(String message, String error) {
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+            Logger source = context.getLogger(ExitLog.class);
+            LoggingEvent event = new LoggingEvent(Logger.FQCN, source, Level.ERROR, message, null, null);
+            event.addMarker(LogMarkers.FATAL);
+            event.addKeyValuePair(new KeyValuePair("error", error));
+            context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)
+                    .iteratorForAppenders()
+                    .forEachRemaining(output -> {
+                        if (output instanceof LineAppender lines
+                                && !STDERR.contains(lines.getName())
+                                && !STDOUT.contains(lines.getName())) {
+                            lines.write(event);
+                        }
+                    });
+        }
     }
 
     /** Changes the level and keeps the outputs. */
@@ -83,11 +111,13 @@ public final class Logging {
         };
     }
 
-    private static LineAppender appender(LoggerContext context, OutputStream stream, boolean console) {
-        LogEncoder encoder = new LogEncoder(console);
+    private static LineAppender appender(LoggerContext context, String output, LogSettings settings)
+            throws IOException {
+        LogEncoder encoder = new LogEncoder(settings.console());
         encoder.setContext(context);
         encoder.start();
-        LineAppender appender = new LineAppender(encoder, stream);
+        LineAppender appender = new LineAppender(encoder, open(output, settings.rotation()));
+        appender.setName(output);
         appender.setContext(context);
         appender.start();
         return appender;
@@ -98,7 +128,7 @@ public final class Logging {
             case "debug" -> Level.DEBUG;
             case "info" -> Level.INFO;
             case "warn" -> Level.WARN;
-            // SLF4J has no level above error, and the reason for an exit must always be logged.
+            // SLF4J has no level above error.
             default -> Level.ERROR;
         };
     }

@@ -6,6 +6,7 @@
  *
  * <ul>
  *   <li>A line that cannot be written is dropped: a full log disk must not stop a member.
+ *   <li>The reason for an exit is never dropped: it goes to standard error if it is fatal or cannot be written.
  *   <li>Repeated lines are rate-limited, except debug lines and the fatal last line.
  * </ul>
  */

@@ -68,6 +68,14 @@ class LogFileTest {
         Eventually.holds("the backups are cleaned up", condition);
     }
 
+    private static void writeLine(LogFile file) {
+        try {
+            file.write(LINE);
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+        }
+    }
+
     private void later() {
         now.updateAndGet(time -> time.plus(Duration.ofHours(12)));
     }
@@ -163,7 +171,7 @@ class LogFileTest {
             List<Thread> writers = Stream.generate(() -> new Thread(() -> {
                         for (int i = 0; i < lines; i++) {
                             later();
-                            file.write(LINE, 0, LINE.length);
+                            writeLine(file);
                         }
                     }))
                     .limit(threads)
