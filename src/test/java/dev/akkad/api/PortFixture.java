@@ -66,7 +66,7 @@ public final class PortFixture implements AutoCloseable {
         return page(method, number(), uri, client);
     }
 
-    private static Page page(HttpMethod method, int onPort, String uri, HttpClient client) {
+    public static Page page(HttpMethod method, int onPort, String uri, HttpClient client) {
         // Request the body on the event loop that delivers the response; later it may already be gone.
         return await(client.request(method, onPort, "127.0.0.1", uri)
                 .compose(request ->

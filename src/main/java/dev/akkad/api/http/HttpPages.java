@@ -8,6 +8,7 @@ import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.EtcdVersion;
 import dev.akkad.tls.TlsContext;
 import io.vertx.core.Handler;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -155,7 +156,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
         return true;
     }
 
-    /** For probes such as {@code wget --spider}. Vert.x omits the body. */
+    /** For probes such as {@code wget --spider}. */
     private static void onGetOrHead(HttpServerRequest request, Handler<HttpServerRequest> page) {
         if (HttpMethod.HEAD.equals(request.method())) {
             page.handle(request);
@@ -219,9 +220,19 @@ public final class HttpPages implements Handler<HttpServerRequest> {
     private static void send(HttpServerRequest request, int status, String contentType, String body) {
         HttpServerResponse response = request.response();
         if (!response.closed()) {
-            response.setStatusCode(status)
-                    .putHeader("Content-Type", contentType)
-                    .end(body);
+            response.setStatusCode(status).putHeader("Content-Type", contentType);
+            end(request, Buffer.buffer(body));
+        }
+    }
+
+    /** Over HTTP/2, Vert.x would send the body in answer to HEAD too. */
+    static void end(HttpServerRequest request, Buffer body) {
+        if (HttpMethod.HEAD.equals(request.method())) {
+            request.response()
+                    .putHeader("Content-Length", Integer.toString(body.length()))
+                    .end();
+        } else {
+            request.response().end(body);
         }
     }
 

@@ -49,7 +49,7 @@ final class MetricsPage {
                         LOG.warn("cannot write the metrics", page.cause());
                         fail(request, INTERNAL_ERROR, "cannot write the metrics\n");
                     } else if (!request.response().closed()) {
-                        send(request.response(), page.result(), gzips);
+                        send(request, page.result(), gzips);
                     }
                 });
     }
@@ -59,12 +59,13 @@ final class MetricsPage {
         HttpPages.text(request, status, text);
     }
 
-    private static void send(HttpServerResponse response, byte[] page, boolean isGzipped) {
+    private static void send(HttpServerRequest request, byte[] page, boolean isGzipped) {
+        HttpServerResponse response = request.response();
         if (isGzipped) {
             response.putHeader("Content-Encoding", "gzip");
         }
-        response.putHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
-                .end(Buffer.buffer(page));
+        response.putHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
+        HttpPages.end(request, Buffer.buffer(page));
     }
 
     private static byte[] gzip(byte[] page) throws IOException {

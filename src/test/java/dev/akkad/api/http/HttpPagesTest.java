@@ -14,8 +14,10 @@ import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.PeerMeters;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -166,6 +168,18 @@ final class HttpPagesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"/health", "/livez", "/readyz", "/metrics"})
+    void headHasNoBodyOverHttp2(String path) {
+        HttpClientOptions http2 =
+                new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false);
+
+        PortFixture.Page page = fixture.page(HttpMethod.HEAD, path, fixture.vertx.createHttpClient(http2));
+
+        assertThat(page.status()).isEqualTo(200);
+        assertThat(page.text()).isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"/version", "/health", "/livez", "/readyz", "/debug/vars"})
     void onlyGetIsAllowed(String path) {
         PortFixture.Page page = fixture.page(HttpMethod.POST, path, fixture.vertx.createHttpClient());
@@ -302,6 +316,11 @@ final class HttpPagesTest {
             assertThat(other.get(metricsPort, "/version").status()).isEqualTo(404);
             assertThat(other.get(metricsPort, "/health").status()).isEqualTo(200);
             assertThat(other.get(metricsPort, "/metrics").text()).contains("etcd_server_has_leader 1");
+            for (String path : List.of("/health", "/livez", "/readyz", "/metrics")) {
+                PortFixture.Page head =
+                        PortFixture.page(HttpMethod.HEAD, metricsPort, path, other.vertx.createHttpClient());
+                assertThat(head.status()).as(path).isEqualTo(200);
+            }
         }
     }
 
