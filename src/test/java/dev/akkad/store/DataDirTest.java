@@ -179,6 +179,28 @@ final class DataDirTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"wal", "data", "data/wal", "data/member/wal"})
+    void otherFilesInTheWalDirAreLeftAlone(String place) throws IOException {
+        Path root = temp.resolve("data");
+        Path wal = temp.resolve(place);
+        List<Path> others = Stream.of("notes", "0.tmp", "journal/0", "akkad-1/owner")
+                .map(wal::resolve)
+                .toList();
+        for (Path other : others) {
+            Files.createDirectories(other.getParent());
+            Files.writeString(other, "not ours");
+        }
+
+        DataDir.open(root, wal, Fixtures.settings(LevelDriver.AUTO)).close();
+        try (DataDir dir = DataDir.open(used(root), wal, Fixtures.settings(LevelDriver.AUTO))) {
+            assertThat(dir.identity()).contains(ME);
+            assertThat(dir.isUnused()).isFalse();
+        }
+
+        assertThat(others).allSatisfy(other -> assertThat(other).hasContent("not ours"));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"member/wal/0.wal", "member/snap/db", "member/other"})
     void directoryOfSomethingElseIsRefusedAndUntouched(String file) throws IOException {
         Path root = temp.resolve("data");
