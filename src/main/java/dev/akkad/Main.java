@@ -10,6 +10,7 @@ import dev.akkad.ctl.SimProgram;
 import dev.akkad.ctl.SnapshotProgram;
 import dev.akkad.input.Typed;
 import dev.akkad.server.ActorMember;
+import dev.akkad.server.Hangup;
 import dev.akkad.server.Launcher;
 import dev.akkad.server.Preload;
 import dev.akkad.server.SmallHeap;
@@ -48,6 +49,10 @@ public final class Main {
         }
         Stopper stopper = Stopper.install();
         Preload.start();
+        Hangup hangup = new Hangup();
+        if (!program.equals("local")) { // which ends with its terminal
+            hangup.install();
+        }
         TlsContext.configureProcess();
         // A restarted pod has a new address behind its name, and the JDK would cache the old one for 30 s.
         Security.setProperty("networkaddress.cache.ttl", "1");
@@ -56,9 +61,10 @@ public final class Main {
         Launcher launcher = new Launcher(
                 stopper, ActorMember::start, DiscoveryClient::join, Typed.environment(), System.out, System.err);
         if (program.equals("help")) {
-            Stopper.end(launcher.member(List.of("--help")));
+            Stopper.end(launcher.member(List.of("--help"), hangup));
         }
-        Stopper.end(program.equals("local") ? launcher.local(all.subList(1, all.size())) : launcher.member(all));
+        Stopper.end(
+                program.equals("local") ? launcher.local(all.subList(1, all.size())) : launcher.member(all, hangup));
     }
 
     private static boolean isGuide(String program, List<String> all) {

@@ -39,6 +39,7 @@ public final class ActorMember implements RunningMember {
 
     private final long memberId;
     private final MemberSystem member;
+    private final Certificates certificates;
     private final Vertx vertx;
     private final PageHook.Page page;
     /** Closes the lab, the page and the metrics. */
@@ -51,12 +52,14 @@ public final class ActorMember implements RunningMember {
     private ActorMember(
             long memberId,
             MemberSystem member,
+            Certificates certificates,
             Vertx vertx,
             PageHook.Page page,
             Runnable closeExtras,
             CompletableFuture<Integer> termination) {
         this.memberId = memberId;
         this.member = member;
+        this.certificates = certificates;
         this.vertx = vertx;
         this.page = page;
         this.closeExtras = closeExtras;
@@ -119,8 +122,8 @@ public final class ActorMember implements RunningMember {
                 PageHook.Page page = PageHook.start(settings, member.inspection(), certificates.client(), lab);
                 Runnable closeExtras = () -> List.<Runnable>of(page.close(), lab.close(), metrics::close)
                         .forEach(Runnable::run);
-                ActorMember running =
-                        new ActorMember(identity.memberId(), member, vertx, page, closeExtras, termination);
+                ActorMember running = new ActorMember(
+                        identity.memberId(), member, certificates, vertx, page, closeExtras, termination);
                 running.serve(api, metrics);
                 return running;
             } catch (IOException | RuntimeException e) {
@@ -211,6 +214,11 @@ public final class ActorMember implements RunningMember {
     @Override
     public List<ClusterNode> cluster() {
         return member.cluster();
+    }
+
+    @Override
+    public void reloadCertificates() {
+        certificates.reload();
     }
 
     /** The running member, for tests that inject faults. */

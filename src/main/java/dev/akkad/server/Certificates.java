@@ -11,6 +11,8 @@ import dev.akkad.tls.TlsSettings;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +46,10 @@ public record Certificates(
         } catch (IOException e) {
             return unusable(side, "failed to get self-signed certs: " + e.getMessage());
         }
+    }
+
+    void reload() {
+        Stream.of(client, peer).filter(Objects::nonNull).forEach(TlsContext::forceReload);
     }
 
     private static @Nullable TlsContext unusable(TransportSecurity.Side side, String reason) {

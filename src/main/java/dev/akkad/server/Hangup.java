@@ -1,53 +1,64 @@
 package dev.akkad.server;
 
-import dev.akkad.server.config.CommandLine;
-import dev.akkad.server.config.SettingsReader;
-import dev.akkad.server.log.Logging;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandleProxies;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reloads the log level on SIGHUP. Certificates need no signal: {@code TlsContext} reloads changed files. */
-final class Hangup {
-    private static final Logger LOG = LoggerFactory.getLogger(Hangup.class);
+/** Runs reloads on SIGHUP, which would otherwise end the process. */
+public final class Hangup {
+    private final List<Runnable> reloads = new ArrayList<>();
+    private boolean wasReceived;
+    private boolean isHandled;
 
-    private Hangup() {}
-
-    static void install(List<String> arguments, Map<String, String> environment) {
-        Runnable reload = () -> reload(arguments, environment);
+    /** Uses no logger, so that it can run early in the start. */
+    public void install() {
+        InvocationHandler receive = (proxy, method, arguments) -> {
+            receive();
+            return null;
+        };
         try {
             // By reflection, because javac's warning about sun.misc cannot be suppressed.
             Class<?> signal = Class.forName("sun.misc.Signal");
             Class<?> handler = Class.forName("sun.misc.SignalHandler");
-            MethodHandle run = MethodHandles.lookup()
-                    .findVirtual(Runnable.class, "run", MethodType.methodType(void.class))
-                    .bindTo(reload);
-            signal.getMethod("handle", signal, handler)
+            Object previous = signal.getMethod("handle", signal, handler)
                     .invoke(
                             null,
                             signal.getConstructor(String.class).newInstance("HUP"),
-                            MethodHandleProxies.asInterfaceInstance(
-                                    handler, MethodHandles.dropArguments(run, 0, signal)));
+                            Proxy.newProxyInstance(Hangup.class.getClassLoader(), new Class<?>[] {handler}, receive));
+            // The JVM leaves an ignored signal ignored.
+            isHandled = !handler.getField("SIG_IGN").get(null).equals(previous);
         } catch (ReflectiveOperationException e) {
-            LOG.warn("cannot handle SIGHUP", e);
+            isHandled = false;
         }
     }
 
-    private static synchronized void reload(List<String> arguments, Map<String, String> environment) {
+    void logIfUnhandled() {
+        if (!isHandled) {
+            LoggerFactory.getLogger(Hangup.class)
+                    .info("SIGHUP will not reload: Java cannot handle it, as under nohup or -Xrs");
+        }
+    }
+
+    /** Runs {@code reload} on each signal, and now if one came earlier: the start may have read the old files. */
+    synchronized void add(Runnable reload) {
+        reloads.add(reload);
+        if (wasReceived) {
+            run(reload);
+        }
+    }
+
+    synchronized void receive() {
+        wasReceived = true;
+        reloads.forEach(Hangup::run);
+    }
+
+    private static void run(Runnable reload) {
         try {
-            // A reload must not register with a discovery service.
-            String level = SettingsReader.read(CommandLine.parse(arguments), environment, (flags, id, alone) -> alone)
-                    .log()
-                    .level();
-            Logging.setLevel(level);
-            LOG.info("received SIGHUP; the log level is {}", level);
-        } catch (RuntimeException e) {
-            LOG.error("received SIGHUP; keeping the log level because the settings are invalid: {}", e.getMessage());
+            reload.run();
+        } catch (RuntimeException | StackOverflowError e) {
+            LoggerFactory.getLogger(Hangup.class).error("received SIGHUP; cannot reload", e);
         }
     }
 }

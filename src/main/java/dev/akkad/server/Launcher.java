@@ -44,11 +44,11 @@ public final class Launcher {
     }
 
     /** Runs one member until it ends; returns the exit code. */
-    public int member(List<String> arguments) throws InterruptedException {
-        return exitCodeOf(() -> runMember(arguments));
+    public int member(List<String> arguments, Hangup hangup) throws InterruptedException {
+        return exitCodeOf(() -> runMember(arguments, hangup));
     }
 
-    private int runMember(List<String> arguments) throws InterruptedException {
+    private int runMember(List<String> arguments, Hangup hangup) throws InterruptedException {
         CommandLine commandLine = CommandLine.parse(arguments);
         if (commandLine.help()) {
             out.print(Help.text());
@@ -58,13 +58,15 @@ public final class Launcher {
             out.print(Version.text());
             return ExitCode.STOPPED;
         }
-        Hangup.install(arguments, environment);
         ServerSettings settings = SettingsReader.read(commandLine, environment, discovery);
         Logging.apply(settings.log());
+        hangup.add(() -> LogLevelReload.run(settings));
         ServiceManager manager = ServiceManager.of(environment);
         stopper.beforehand(manager::stopping);
         List<RunningMember> members = new Server(factory).start(List.of(settings));
         members.forEach(stopper::add);
+        hangup.add(() -> members.forEach(RunningMember::reloadCertificates));
+        hangup.logIfUnhandled();
         manager.readyWith(members);
         return stopper.awaitEnd();
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A member that has been started. Every call returns at once, from any thread. */
+/** A member that has been started. Thread-safe; only {@link #reloadCertificates} may block. */
 public interface RunningMember {
     long memberId();
 
@@ -23,6 +23,9 @@ public interface RunningMember {
     default List<ClusterNode> cluster() {
         return List.of();
     }
+
+    /** Reads the TLS files again, for new connections. */
+    default void reloadCertificates() {}
 
     /**
      * Completes with an {@code ExitCode} once everything the member holds is released: 0 after {@link #stop} or when it

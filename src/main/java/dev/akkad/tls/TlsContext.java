@@ -136,13 +136,29 @@ public final class TlsContext {
                 return;
             }
             try {
-                loaded = new Loaded(marks, Material.read(settings, legacy));
-                lastFailure = "";
-                LOG.info("reloaded certificates: {}", settings.files().certificate());
+                load(marks);
             } catch (TlsException e) {
                 logFailureOnce(e.text());
             }
         }
+    }
+
+    /** Reads the files again even if they look unchanged, and logs the outcome each time. */
+    public void forceReload() {
+        synchronized (reading) {
+            try {
+                load(FileMarks.of(settings.files().all()));
+            } catch (TlsException e) {
+                lastFailure = e.text();
+                LOG.error("cannot reload the certificates, keeping the previous ones: {}", lastFailure);
+            }
+        }
+    }
+
+    private void load(FileMarks marks) throws TlsException {
+        loaded = new Loaded(marks, Material.read(settings, legacy));
+        lastFailure = "";
+        LOG.info("reloaded certificates: {}", settings.files().certificate());
     }
 
     private void logFailureOnce(String reason) {

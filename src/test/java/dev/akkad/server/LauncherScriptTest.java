@@ -181,6 +181,23 @@ class LauncherScriptTest {
     }
 
     @Test
+    void sighupDuringTheBuildEndsLocalButNoMember() throws Exception {
+        String script = echoingLauncher().toString();
+        environment.remove("AKKAD_NO_BUILD");
+        Path java = directory.resolve("bin/java");
+        Files.delete(java);
+        // Like Java, a shell cannot handle a signal that was ignored when it started.
+        Files.writeString(java, "#!/bin/sh\ntrap 'echo handled' HUP\nkill -HUP $$\n");
+        Path maven = Files.writeString(directory.resolve("mvnw"), "#!/bin/sh\nkill -HUP $LAUNCHER $$\n");
+        assertThat(List.of(java, maven)).allMatch(file -> file.toFile().setExecutable(true));
+        String start = "export LAUNCHER=$$; exec env --default-signal=HUP \"$0\" \"$@\"";
+
+        assertThat(run(Path.of("sh"), 0, "-c", start, script)).endsWith("handled\n");
+        assertThat(run(Path.of("sh"), 0, "-c", start, script, "--name=n1")).endsWith("handled\n");
+        assertThat(run(Path.of("sh"), 129, "-c", start, script, "local")).doesNotContain("handled");
+    }
+
+    @Test
     void theFirstStartFromACloneShowsTheStepsOfItsBuild() throws Exception {
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/true"));

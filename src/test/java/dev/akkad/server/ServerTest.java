@@ -95,7 +95,7 @@ class ServerTest {
                 Map.of(),
                 stream,
                 stream);
-        assertThat(launcher.member(arguments)).isEqualTo(exitCode);
+        assertThat(launcher.member(arguments, new Hangup())).isEqualTo(exitCode);
         return err.toString(UTF_8);
     }
 
