@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** A joining member's first question: by HTTP, and for former releases from a temporary ActorSystem. */
 public final class Inquiry {
@@ -31,8 +32,7 @@ public final class Inquiry {
     /** Blocks until one of the peers has answered, and the addresses are free again; empty if none did. */
     public static Optional<ClusterInfo.Answer> ask(RemoteSettings settings, List<String> peerUrls, Duration patience)
             throws IOException {
-        try (PeerPort port =
-                PeerPort.open(Greeting.NO_MEMBER, settings, TIMING, SizeLimits.FORMER, new Drops(), failure -> {})) {
+        try (PeerPort port = open(settings)) {
             CompletableFuture<ClusterInfo.Answer> answer = port.askMembers(peerUrls);
             List<PeerAddress> addresses = settings.arteryAddresses(peerUrls);
             if (addresses.isEmpty() || await(answer, HEAD_START).isPresent()) {
@@ -52,6 +52,18 @@ public final class Inquiry {
                         .join();
             }
         }
+    }
+
+    /** Lends a probe to a process that has no peer port yet. */
+    public static void withProbe(RemoteSettings settings, Consumer<Probe> user) throws IOException {
+        try (PeerPort port = open(settings)) {
+            port.accept(); // a URL may lead to this process
+            user.accept(port.probe());
+        }
+    }
+
+    private static PeerPort open(RemoteSettings settings) throws IOException {
+        return PeerPort.open(Greeting.NO_MEMBER, settings, TIMING, SizeLimits.FORMER, new Drops(), failure -> {});
     }
 
     private static Optional<ClusterInfo.Answer> await(CompletableFuture<ClusterInfo.Answer> answer, Duration limit) {

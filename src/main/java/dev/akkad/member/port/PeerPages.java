@@ -26,18 +26,25 @@ import javax.net.ssl.SSLException;
 /** Answers {@code GET /version} and {@code GET /members} as etcd's peer port does, once per connection. */
 final class PeerPages {
     static final String MEMBERS = "/members";
+    static final String VERSION = "/version";
     static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
+    static final String MEMBER_ID = "X-Akkad-Member-Id";
+    static final String UPTIME = "X-Akkad-Uptime-Nanos";
     /** The {@code Server} header, without which a member could try to join a cluster of etcd. */
     static final String SERVER = "akkad";
 
-    private static final String VERSION = "/version";
-
     private final PortContext port;
+    private final long openedNanos;
     private volatile Supplier<List<MemberRecord>> members = List::of;
     private volatile Supplier<String> clusterVersion = () -> "";
 
     PeerPages(PortContext port) {
         this.port = port;
+        this.openedNanos = port.clock().monotonicNanos();
+    }
+
+    long uptimeNanos() {
+        return port.clock().monotonicNanos() - openedNanos;
     }
 
     void show(Supplier<List<MemberRecord>> members, Supplier<String> clusterVersion) {
@@ -63,7 +70,16 @@ final class PeerPages {
             refusal.headers().set("Allow", "GET");
             return refusal;
         }
-        return path.equals(MEMBERS) ? members() : json(EtcdVersion.json(EtcdVersion.RELEASE, clusterVersion.get()));
+        return path.equals(MEMBERS) ? members() : version();
+    }
+
+    private FullHttpResponse version() {
+        FullHttpResponse response = json(EtcdVersion.json(EtcdVersion.RELEASE, clusterVersion.get()));
+        response.headers()
+                .set(CLUSTER_ID, Long.toHexString(port.self().clusterId()))
+                .set(MEMBER_ID, Long.toHexString(port.self().memberId()))
+                .set(UPTIME, uptimeNanos());
+        return response;
     }
 
     private FullHttpResponse members() {

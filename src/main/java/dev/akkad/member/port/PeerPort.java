@@ -63,6 +63,7 @@ public final class PeerPort implements AutoCloseable {
     private final DirectTransport transport;
     private final IncomingLimits limits;
     private final PeerPages pages;
+    private final HttpProbe probe;
     private volatile CompletableFuture<InetSocketAddress> artery = new CompletableFuture<>();
     private volatile Runnable arteryAwaited = () -> {};
 
@@ -99,6 +100,7 @@ public final class PeerPort implements AutoCloseable {
         transport = new DirectTransport(context, timing, this::accept);
         limits = new IncomingLimits(clock, sizes);
         pages = new PeerPages(context);
+        probe = new HttpProbe(context, pages::uptimeNanos);
         TlsContext tls = settings.tls();
         if (tls != null) {
             var unused = PortContext.boringSsl(tls); // prepares it before the first connection
@@ -171,11 +173,12 @@ public final class PeerPort implements AutoCloseable {
 
     /** Asks these peers for {@code /members} until the result is complete. Former releases do not answer. */
     public CompletableFuture<ClusterInfo.Answer> askMembers(List<String> peerUrls) {
-        CompletableFuture<ClusterInfo.Answer> answer = new CompletableFuture<>();
-        for (String url : context.settings().urlsToDial(peerUrls)) {
-            unlessClosed(context.loop(), new MembersQuery(context, url, answer)::ask);
-        }
-        return answer;
+        return probe.askMembers(peerUrls);
+    }
+
+    /** Not for the port's own thread. */
+    public Probe probe() {
+        return probe;
     }
 
     /** The thread of the port, for Raft. */

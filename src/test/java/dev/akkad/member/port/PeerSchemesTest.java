@@ -13,6 +13,7 @@ import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.member.link.Greeting;
 import dev.akkad.member.remote.AddressCheck;
 import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.PeerRejections;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,6 +95,24 @@ final class PeerSchemesTest {
                 assertThat(peer.port.askMembers(List.of(url)).get())
                         .isEqualTo(new ClusterInfo.Answer(CLUSTER, MEMBERS));
             }
+        }
+    }
+
+    @Test
+    void onlyTheYoungerOfTwoPortsFindsAnOlderOne() throws Exception {
+        String own = "http://127.0.0.1:" + ports.get(2);
+        Greeting same = new Greeting(CLUSTER, 2);
+        assertThat(both.port.probe().responder(List.of(https))).contains(new Probe.Responder(same, false));
+        try (Peer duplicate = new Peer(CLUSTER, 2, RemoteSettings.ofUrls(http, own))) {
+            assertThat(both.port.probe().responder(List.of(own))).contains(new Probe.Responder(same, false));
+            // An answer that travels longer than the difference in age proves nothing.
+            Eventually.holds(
+                    "the original is older",
+                    () -> duplicate
+                            .port
+                            .probe()
+                            .responder(List.of(http))
+                            .equals(Optional.of(new Probe.Responder(same, true))));
         }
     }
 

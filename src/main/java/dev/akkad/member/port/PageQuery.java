@@ -1,8 +1,5 @@
 package dev.akkad.member.port;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.PeerUrls;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -28,8 +25,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
-/** Asks one peer URL for {@code /members}, again and again until some peer has answered. Runs on the port's loop. */
-final class MembersQuery {
+/** Asks one peer URL for a page, again and again until some peer has answered. Runs on the port's loop. */
+final class PageQuery<T> {
+    /** An exception counts as no answer. */
+    interface Parser<T> {
+        T parse(FullHttpResponse response) throws IOException;
+    }
+
     private static final long REPEAT_MILLIS = 300;
     private static final int CONNECT_MILLIS = 2000;
     private static final int BODY_BYTES_MAX = 1 << 20;
@@ -37,13 +39,17 @@ final class MembersQuery {
     private final PortContext port;
     private final Lookups lookups;
     private final String url;
-    private final CompletableFuture<ClusterInfo.Answer> answer;
+    private final String path;
+    private final Parser<T> parser;
+    private final CompletableFuture<T> answer;
     private int attempts;
 
-    MembersQuery(PortContext port, String url, CompletableFuture<ClusterInfo.Answer> answer) {
+    PageQuery(PortContext port, String url, String path, Parser<T> parser, CompletableFuture<T> answer) {
         this.port = port;
         this.lookups = new Lookups(port);
         this.url = url;
+        this.path = path;
+        this.parser = parser;
         this.answer = answer;
     }
 
@@ -99,7 +105,7 @@ final class MembersQuery {
                 .addLast(below)
                 .addLast(new HttpClientCodec(), new HttpObjectAggregator(BODY_BYTES_MAX), new Reader());
         channel.config().setAutoRead(true);
-        FullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, PeerPages.MEMBERS);
+        FullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
         request.headers().set("Host", PeerUrls.serverName(url));
         var unused = channel.writeAndFlush(request);
     }
@@ -109,9 +115,7 @@ final class MembersQuery {
         protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) throws IOException {
             if (response.status().equals(HttpResponseStatus.OK)
                     && PeerPages.SERVER.equals(response.headers().get("Server"))) {
-                answer.complete(new ClusterInfo.Answer(
-                        Long.parseUnsignedLong(response.headers().get(PeerPages.CLUSTER_ID), 16),
-                        MembersJson.decode(response.content().toString(UTF_8))));
+                answer.complete(parser.parse(response));
             }
             var unused = context.close();
         }

@@ -1,0 +1,70 @@
+package dev.akkad.member.port;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.akkad.member.link.Greeting;
+import dev.akkad.member.remote.ClusterInfo;
+import io.netty.handler.codec.http.FullHttpResponse;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** The client of {@link PeerPages}. */
+final class HttpProbe implements Probe {
+    private static final long ANSWER_SECONDS_MAX = 5;
+
+    private final PortContext port;
+    private final LongSupplier ownUptimeNanos;
+
+    HttpProbe(PortContext port, LongSupplier ownUptimeNanos) {
+        this.port = port;
+        this.ownUptimeNanos = ownUptimeNanos;
+    }
+
+    @Override
+    public Optional<Responder> responder(List<String> peerUrls) {
+        return limited(ask(peerUrls, PeerPages.VERSION, this::responderOf)).join();
+    }
+
+    /** The own uptime is read after the responder's, so a process is never older than itself. */
+    private Responder responderOf(FullHttpResponse response) {
+        return new Responder(
+                new Greeting(id(response, PeerPages.CLUSTER_ID), id(response, PeerPages.MEMBER_ID)),
+                Long.parseLong(response.headers().get(PeerPages.UPTIME)) > ownUptimeNanos.getAsLong());
+    }
+
+    @Override
+    public List<ClusterInfo.Answer> rosters(List<List<String>> peerUrlsOfEach) {
+        var answers =
+                peerUrlsOfEach.stream().map(urls -> limited(askMembers(urls))).toList();
+        return answers.stream().flatMap(answer -> answer.join().stream()).toList();
+    }
+
+    CompletableFuture<ClusterInfo.Answer> askMembers(List<String> peerUrls) {
+        return ask(
+                peerUrls,
+                PeerPages.MEMBERS,
+                response -> new ClusterInfo.Answer(
+                        id(response, PeerPages.CLUSTER_ID),
+                        MembersJson.decode(response.content().toString(UTF_8))));
+    }
+
+    private <T> CompletableFuture<T> ask(List<String> peerUrls, String path, PageQuery.Parser<T> parser) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        for (String url : port.settings().urlsToDial(peerUrls)) {
+            PeerPort.unlessClosed(port.loop(), new PageQuery<>(port, url, path, parser, answer)::ask);
+        }
+        return answer;
+    }
+
+    private static <T> CompletableFuture<Optional<T>> limited(CompletableFuture<T> answer) {
+        return answer.orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
+                .handle((value, late) -> Optional.ofNullable(value));
+    }
+
+    private static long id(FullHttpResponse response, String header) {
+        return Long.parseUnsignedLong(response.headers().get(header), 16);
+    }
+}
