@@ -12,6 +12,7 @@ import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.port.Inquiry;
 import dev.akkad.member.port.PeerPort;
+import dev.akkad.member.port.Probe;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.ClusterNode;
@@ -31,8 +32,10 @@ import dev.akkad.store.DataDir;
 import dev.akkad.store.LevelJournal;
 import dev.akkad.store.TableStore;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -62,9 +65,13 @@ public final class MemberSystem {
     private final PeerPort peerPort;
     private final Remoting remoting;
     private final ActorSystem<GuardianCommand> system;
+    private final Supervision supervision;
+    private final Map<Long, List<String>> storedUrls;
+    private final CompletableFuture<Boolean> hasLeaderOrStops = new CompletableFuture<>();
 
     private MemberSystem(
             HostedMember hosted,
+            Map<Long, List<String>> storedUrls,
             OwnAddress ownAddress,
             RemoteSettings remote,
             DataDir directory,
@@ -78,6 +85,7 @@ public final class MemberSystem {
         this.node = hosted.node();
         this.disk = new DiskPorts(directory, journal, hosted);
         this.fatal = fatal;
+        this.storedUrls = storedUrls;
         MemberSettings settings = member.env().settings();
         this.peerPort = PeerPort.open(
                 new Greeting(settings.clusterId(), settings.memberId()),
@@ -91,7 +99,7 @@ public final class MemberSystem {
         member.env().meters().peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);
         try {
             MemberPorts ports = portDecorator.ports(new MemberPorts(disk, disk, disk, new ToRemoting(), fatal));
-            Supervision supervision = hosted.supervision(ports);
+            this.supervision = hosted.supervision(ports);
             this.remoting = new Remoting(member, peerPort, ownAddress, remote, supervision, random.nextLong());
             this.system =
                     ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, SystemConfig.local(peerPort.thread()));
@@ -114,6 +122,9 @@ public final class MemberSystem {
     private final class ToRemoting implements MemberPorts.ClusterView {
         @Override
         public void leaderChanged(long leader, boolean selfLeads) {
+            if (leader != 0) {
+                hasLeaderOrStops.complete(true);
+            }
             remoting.leaderChanged(leader, selfLeads);
         }
 
@@ -161,7 +172,8 @@ public final class MemberSystem {
         OwnAddress ownAddress = OwnAddress.of(settings.memberId(), storedUrls);
         RemoteSettings first =
                 firstAddress(settings.clusterId(), ownAddress, ownAddress.registered(remote), isAddressNamed);
-        return new MemberSystem(hosted, ownAddress, first, directory, journal, portDecorator, random, fatal);
+        return new MemberSystem(
+                hosted, storedUrls, ownAddress, first, directory, journal, portDecorator, random, fatal);
     }
 
     private static Map<Long, List<String>> storedPeerUrls(DataDir directory) throws IOException {
@@ -193,6 +205,7 @@ public final class MemberSystem {
 
     /** The guardian is never restarted. Its failure terminates the system, and the process must exit too. */
     private void ended() {
+        hasLeaderOrStops.complete(true);
         if (!member.inFlight().isStopping()) {
             fatal.accept(ExitReason.TERMINATED, "the actor system terminated unexpectedly");
         }
@@ -209,6 +222,31 @@ public final class MemberSystem {
     /** Queries {@code others} for the membership; for a member that they have rejected. At most once. */
     public CompletionStage<ClusterInfo.Answer> askRoster(List<String> others) {
         return remoting.askRoster(others);
+    }
+
+    public Probe probe() {
+        return peerPort.probe();
+    }
+
+    /** The peer URLs of each other member, as stored at the start; empty if the store had no membership. */
+    public Optional<List<List<String>>> storedPeers() {
+        Map<Long, List<String>> others = new TreeMap<>(storedUrls);
+        others.remove(member.env().settings().memberId());
+        return storedUrls.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(others.values()));
+    }
+
+    /** Blocks for at most {@code wait}; false once the member has known a leader, or stops. */
+    public boolean lacksFirstLeaderAfter(Duration wait) {
+        return !hasLeaderOrStops
+                        .copy()
+                        .completeOnTimeout(false, wait.toNanos(), TimeUnit.NANOSECONDS)
+                        .join()
+                && !member.inFlight().isStopping();
+    }
+
+    /** Ends the member as one whose start is refused. */
+    public void refuse(String reason) {
+        supervision.end(ExitReason.REFUSED, reason, null);
     }
 
     /**
