@@ -9,6 +9,7 @@ import dev.akkad.member.node.MemberSystem;
 import dev.akkad.member.node.PortDecorator;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.system.FreshThread;
 import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.ServerSettings;
@@ -101,6 +102,7 @@ public final class ActorMember implements RunningMember {
                         .withTls(certificates.peer(), settings.peer().addressCheck());
                 Identity identity = identity(directory, settings, remote);
                 MemberSettings memberSettings = MemberWiring.settings(settings, identity);
+                boolean isLogEmpty = directory.isUnused();
                 boolean joins = memberSettings.founding().isEmpty();
                 CompletableFuture<MemberSystem> started = new CompletableFuture<>();
                 MemberSystem member = MemberSystem.start(
@@ -125,6 +127,7 @@ public final class ActorMember implements RunningMember {
                 ActorMember running = new ActorMember(
                         identity.memberId(), member, certificates, vertx, page, closeExtras, termination);
                 running.serve(api, metrics);
+                IdentityWatch.start(member, settings, identity, isLogEmpty);
                 return running;
             } catch (IOException | RuntimeException e) {
                 directory.close();
@@ -141,7 +144,10 @@ public final class ActorMember implements RunningMember {
         return started.thenCompose(member -> member.askRoster(Joining.others(settings)))
                 .toCompletableFuture()
                 .orTimeout(ADVICE_SECONDS_MAX, TimeUnit.SECONDS)
-                .thenAccept(roster -> Replacement.advise(roster, lost.memberId(), settings.name()));
+                .thenAcceptBothAsync(
+                        started,
+                        (roster, member) -> Replacement.advise(settings, roster, lost.memberId(), member.probe()),
+                        new FreshThread("akkad-identity"));
     }
 
     private static Identity identity(DataDir directory, ServerSettings settings, RemoteSettings remote)

@@ -10,12 +10,14 @@ import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.StartupException;
 import dev.akkad.store.Identity;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the identity of a new member by asking the running cluster that it was added to. */
@@ -33,25 +35,43 @@ final class Joining {
      */
     static Identity join(ServerSettings settings, RemoteSettings remote, Optional<Identity> before) throws IOException {
         return Inquiry.ask(remote, others(settings), PATIENCE)
-                .map(roster -> identity(settings.name(), settings.peer().initialCluster(), roster))
+                .map(roster -> identity(
+                        settings.name(),
+                        settings.peer().initialCluster(),
+                        roster,
+                        id -> advise(settings, remote, roster, id)))
                 .or(() -> before)
                 .orElseThrow(() -> StartupException.refused("cannot fetch cluster info from peer urls: could not"
                         + " retrieve cluster information from the given URLs"));
     }
 
+    private static void advise(ServerSettings settings, RemoteSettings remote, ClusterInfo.Answer roster, long id) {
+        try {
+            Inquiry.withProbe(remote, probe -> Replacement.advise(settings, roster, id, probe));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Peer URLs of the initial cluster, without this member's own. */
     static List<String> others(ServerSettings settings) {
-        List<String> others = new ArrayList<>();
+        return urlsOfOthers(settings).stream().flatMap(List::stream).toList();
+    }
+
+    /** The same, by member. */
+    static List<List<String>> urlsOfOthers(ServerSettings settings) {
+        List<List<String>> others = new ArrayList<>();
         settings.peer().initialCluster().peerUrlsByName().forEach((name, urls) -> {
             if (!name.equals(settings.name())) {
-                others.addAll(EtcdUrl.texts(urls));
+                others.add(EtcdUrl.texts(urls));
             }
         });
         return others;
     }
 
     /** The initial cluster must list every member at its peer URL, and this member must not have started before. */
-    static Identity identity(String name, InitialCluster cluster, ClusterInfo.Answer roster) {
+    static Identity identity(
+            String name, InitialCluster cluster, ClusterInfo.Answer roster, LongConsumer ifBootstrapped) {
         SortedMap<String, MemberRecord> byName = new TreeMap<>();
         String reason = roster.members().size() == cluster.size() ? null : "member count is unequal";
         for (MemberRecord member : roster.members()) {
@@ -73,7 +93,7 @@ final class Joining {
         }
         if (!self.clientUrls().isEmpty()) {
             // It has voted and acknowledged entries with a log that is now lost, so it must not reuse this id.
-            Replacement.advise(roster, self.id(), name);
+            ifBootstrapped.accept(self.id());
             throw StartupException.refused("member " + Long.toHexString(self.id()) + " has already been bootstrapped");
         }
         return new Identity(roster.clusterId(), self.id(), name);

@@ -1,48 +1,146 @@
 package dev.akkad.server;
 
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.member.port.Probe;
 import dev.akkad.member.remote.ClusterInfo;
-import java.util.ArrayList;
+import dev.akkad.server.config.EtcdUrl;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.store.DataDir;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the commands, ready to paste, that replace a member that has lost its data. */
+/** Logs the commands, ready to paste, that give a new identity to a member that lost its data or is a duplicate. */
 final class Replacement {
     private static final Logger LOG = LoggerFactory.getLogger(Replacement.class);
 
     private Replacement() {}
 
-    /** Logs nothing if the cluster has no such member. */
-    static void advise(ClusterInfo.Answer roster, long lost, String name) {
-        lines(roster, lost, name).forEach(LOG::warn);
+    /** Blocks to learn whether the member still runs: then it must not be removed. Logs nothing for a non-member. */
+    static void advise(ServerSettings settings, ClusterInfo.Answer roster, long memberId, Probe probe) {
+        IdentityCheck.find(roster, member -> member.id() == memberId)
+                .ifPresent(
+                        member -> advise(settings, roster, member, IdentityCheck.runsElsewhere(probe, roster, member)));
+    }
+
+    static void advise(ServerSettings settings, ClusterInfo.Answer roster, MemberRecord member, boolean isDuplicate) {
+        List<String> lines =
+                isDuplicate ? linesForDuplicate(roster, member, settings) : lines(roster, member.id(), settings.name());
+        lines.forEach(LOG::warn);
     }
 
     /** @param name this member's {@code --name}; the cluster may not know it */
     static List<String> lines(ClusterInfo.Answer roster, long lost, String name) {
-        StringJoiner endpoints = new StringJoiner(",");
-        StringJoiner cluster = new StringJoiner(",");
-        List<String> adding = new ArrayList<>();
-        for (MemberRecord member : roster.members()) {
-            boolean isLost = member.id() == lost;
-            String known = isLost ? name : member.name();
-            member.peerUrls().forEach(url -> cluster.add(known + "=" + url));
-            if (isLost) {
-                adding.add("member add " + name + " --peer-urls=" + String.join(",", member.peerUrls())
-                        + (member.learner() ? " --learner" : ""));
-            } else {
-                member.clientUrls().forEach(endpoints::add);
-            }
-        }
-        if (adding.isEmpty()) {
+        MemberRecord old =
+                IdentityCheck.find(roster, member -> member.id() == lost).orElse(null);
+        if (old == null) {
             return List.of();
         }
-        String akkadctl = "akkadctl --endpoints=" + endpoints + " ";
+        MemberRecord added = new MemberRecord(0, name, old.peerUrls(), List.of(), old.learner());
+        List<MemberRecord> after = roster.members().stream()
+                .map(member -> member.id() == lost ? added : member)
+                .toList();
+        boolean isMajorityLost = !old.learner()
+                && after.stream().filter(member -> !member.learner()).count() <= 2;
         return List.of(
-                "this member has lost its data; add it again as a new member with these commands and settings:",
-                akkadctl + "member remove " + Long.toHexString(lost),
-                akkadctl + adding.get(0),
-                "--initial-cluster-state=existing --initial-cluster=" + cluster);
+                "this member has lost its data; add it again as a new member with these commands and settings"
+                        + (isMajorityLost
+                                ? " (the rest is no majority: instead of the removal, restart the surviving member"
+                                        + " once with --force-new-cluster):"
+                                : ":"),
+                akkadctl(after) + "member remove " + Long.toHexString(lost),
+                akkadctl(after) + memberAdd(added),
+                joinFlags(after));
+    }
+
+    /** Adds a learner, because a wrong guess of its URL must not cost the majority. Deletes no data. */
+    static List<String> linesForDuplicate(ClusterInfo.Answer roster, MemberRecord original, ServerSettings settings) {
+        String name = unused(
+                settings.name(),
+                text -> roster.members().stream()
+                        .anyMatch(member -> member.name().equals(text)));
+        String url = unusedUrl(roster, settings);
+        MemberRecord added = new MemberRecord(0, name, List.of(url), List.of(), true);
+        List<MemberRecord> after =
+                Stream.concat(roster.members().stream(), Stream.of(added)).toList();
+        return List.of(
+                "member " + Long.toHexString(original.id()) + " is already running at "
+                        + String.join(",", original.peerUrls())
+                        + "; leave this duplicate stopped, or add it as a learner with this command and settings:",
+                akkadctl(after) + memberAdd(added),
+                joinFlags(after) + " --name=" + quoted(name) + " --initial-advertise-peer-urls=" + quoted(url)
+                        + directoryFlags(settings));
+    }
+
+    private static String directoryFlags(ServerSettings settings) {
+        if (!DataDir.isFounded(settings.dataDir()) || !DataDir.hasLog(settings.dataDir())) {
+            return "";
+        }
+        Path walDir = settings.walDir();
+        return " --data-dir=" + emptyInside(settings.dataDir())
+                + (walDir == null ? "" : " --wal-dir=" + emptyInside(walDir));
+    }
+
+    /** Not beside it: that may be another volume, or not writable. */
+    private static String emptyInside(Path directory) {
+        return quoted(unused(directory.resolve("new").toString(), path -> Files.exists(Path.of(path))));
+    }
+
+    private static String unused(String wanted, Predicate<String> isTaken) {
+        String candidate = wanted;
+        for (int number = 2; isTaken.test(candidate); number++) {
+            candidate = wanted + "-" + number;
+        }
+        return candidate;
+    }
+
+    private static String unusedUrl(ClusterInfo.Answer roster, ServerSettings settings) {
+        List<EtcdUrl> named = settings.peer().isAddressNamed() ? settings.peer().advertiseUrls() : List.of();
+        return Stream.concat(named.stream(), settings.peer().listenUrls().stream())
+                .map(url -> url.isWildcard() ? new EtcdUrl(url.scheme(), hostName(), url.port()) : url)
+                .map(EtcdUrl::text)
+                .filter(url -> roster.members().stream()
+                        .noneMatch(member -> member.peerUrls().contains(url)))
+                .findFirst()
+                .orElse("NEW_PEER_URL");
+    }
+
+    private static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException e) {
+            return "THIS_HOST";
+        }
+    }
+
+    /** Learners refuse membership changes. */
+    private static String akkadctl(List<MemberRecord> members) {
+        List<String> endpoints = members.stream()
+                .filter(member -> !member.learner())
+                .flatMap(member -> member.clientUrls().stream())
+                .toList();
+        return "akkadctl --endpoints=" + quoted(String.join(",", endpoints)) + " ";
+    }
+
+    private static String memberAdd(MemberRecord member) {
+        return "member add " + quoted(member.name()) + " --peer-urls=" + quoted(String.join(",", member.peerUrls()))
+                + (member.learner() ? " --learner" : "");
+    }
+
+    private static String joinFlags(List<MemberRecord> members) {
+        StringJoiner cluster = new StringJoiner(",");
+        members.forEach(member -> member.peerUrls().forEach(url -> cluster.add(member.name() + "=" + url)));
+        return "--initial-cluster-state=existing --initial-cluster=" + quoted(cluster.toString());
+    }
+
+    private static String quoted(String word) {
+        return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

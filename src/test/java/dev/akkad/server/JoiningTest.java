@@ -18,7 +18,8 @@ class JoiningTest {
     private static final MemberRecord NEW = new MemberRecord(0xb2, "", List.of("http://h:2"), List.of(), true);
 
     private static Identity join(String cluster, MemberRecord... members) {
-        return Joining.identity("m2", InitialCluster.parse(cluster), new ClusterInfo.Answer(0xc3, List.of(members)));
+        return Joining.identity(
+                "m2", InitialCluster.parse(cluster), new ClusterInfo.Answer(0xc3, List.of(members)), id -> {});
     }
 
     @Test

@@ -35,6 +35,22 @@ final class ReplacementTest {
     }
 
     @Test
+    void oneOfTwoVotersCannotBeRemoved() {
+        ClusterInfo.Answer roster = new ClusterInfo.Answer(1, List.of(member(1, "m1", false), member(2, "m2", false)));
+
+        assertThat(Replacement.lines(roster, 2, "m2").get(0)).contains("--force-new-cluster");
+    }
+
+    @Test
+    void theCommandsAreQuotedAndGoToVoters() {
+        ClusterInfo.Answer roster = new ClusterInfo.Answer(
+                1, List.of(member(1, "m1", false), member(2, "m2", true), member(3, "m3", true)));
+
+        assertThat(Replacement.lines(roster, 2, "m 2").get(2))
+                .startsWith("akkadctl --endpoints=http://c1:2379 member add 'm 2' ");
+    }
+
+    @Test
     void aNonMemberGetsNoCommands() {
         assertThat(Replacement.lines(new ClusterInfo.Answer(1, List.of(member(1, "m1", false))), 2, "m2"))
                 .isEmpty();
