@@ -2,6 +2,7 @@ package dev.akkad.server;
 
 import dev.akkad.input.GoParse;
 import dev.akkad.input.TypedPaths;
+import dev.akkad.server.config.CommandLine;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.StartupException;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /**
  * The options of {@code akkad local}.
@@ -69,6 +71,10 @@ record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, 
                 others.add(argument);
             }
         }
+        var unused = CommandLine.parse(
+                others,
+                "akkad local",
+                Stream.concat(OWN_FLAGS.stream(), Stream.of("ephemeral")).toList());
         if (training && basePort == 0) {
             basePort = Ports.freeRun(PORTS_APART * members);
         }

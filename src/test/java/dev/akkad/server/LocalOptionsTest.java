@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LocalOptionsTest {
@@ -44,6 +45,13 @@ class LocalOptionsTest {
             settings.peer().verifyBootstrap(settings.name());
         });
         assertThat(all.get(6).dataDir()).isEqualTo(Path.of("d", "n7"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--member, --members", "--ephemral, --ephemeral", "--log-levl, --log-level"})
+    void aMistypedFlagGetsASuggestion(String typed, String meant) {
+        assertThatThrownBy(() -> of(typed))
+                .hasMessageEndingWith("Did you mean " + meant + "? See 'akkad local --help'.");
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A command line read as Go's flag package reads it: {@code -flag} and {@code --flag}, {@code --flag value} and
@@ -19,6 +20,12 @@ public record CommandLine(FlagValues values, SortedSet<String> variables, boolea
 
     /** @throws StartupException for what Go's flag package refuses, and for a positional argument */
     public static CommandLine parse(List<String> arguments) {
+        return parse(arguments, "akkad", List.of());
+    }
+
+    /** For a command that has taken its own flags out of the arguments; errors name it and suggest those too. */
+    public static CommandLine parse(List<String> arguments, String command, List<String> ownFlags) {
+        String seeHelp = "See '" + command + " --help'.";
         FlagValues values = new FlagValues();
         SortedSet<String> variables = new TreeSet<>();
         int next = 0;
@@ -41,7 +48,7 @@ public record CommandLine(FlagValues values, SortedSet<String> variables, boolea
             if (found.isEmpty() && (spelling.equals("h") || spelling.equals("help"))) {
                 return new CommandLine(values, variables, true);
             }
-            Flag flag = found.orElseThrow(() -> unknown(spelling));
+            Flag flag = found.orElseThrow(() -> StartupException.flags(unknown(spelling, ownFlags) + seeHelp));
             String value;
             if (equals >= 0) {
                 value = body.substring(equals + 1);
@@ -57,7 +64,7 @@ public record CommandLine(FlagValues values, SortedSet<String> variables, boolea
         }
         if (next < arguments.size()) {
             throw StartupException.settings(
-                    "'" + Secrets.redactAssignment(arguments.get(next)) + "' is not a valid flag. See 'akkad --help'.");
+                    "'" + Secrets.redactAssignment(arguments.get(next)) + "' is not a valid flag. " + seeHelp);
         }
         return new CommandLine(values, variables, false);
     }
@@ -68,13 +75,14 @@ public record CommandLine(FlagValues values, SortedSet<String> variables, boolea
                 && (following.isEmpty() || following.get(0).matches("(?s)-\\D.*"));
     }
 
-    private static StartupException unknown(String spelling) {
-        List<String> known = Flags.bySpellings().keySet().stream()
-                .filter(name -> Flags.named(name).support() != Flag.Support.FORGOTTEN)
-                .toList();
-        String nearest = Suggestions.of(spelling.replace('_', '-'), known);
-        return StartupException.flags("flag provided but not defined: -" + Secrets.redactAssignment(spelling) + ". "
-                + (nearest.isEmpty() ? "" : "Did you mean --" + nearest + "? ") + "See 'akkad --help'.");
+    private static String unknown(String spelling, List<String> ownFlags) {
+        Stream<String> known = Flags.bySpellings().keySet().stream()
+                .filter(name -> Flags.named(name).support() != Flag.Support.FORGOTTEN);
+        String nearest = Suggestions.of(
+                spelling.replace('_', '-'),
+                Stream.concat(ownFlags.stream(), known).toList());
+        return "flag provided but not defined: -" + Secrets.redactAssignment(spelling) + ". "
+                + (nearest.isEmpty() ? "" : "Did you mean --" + nearest + "? ");
     }
 
     private static void set(FlagValues values, Flag flag, String spelling, String value) {
