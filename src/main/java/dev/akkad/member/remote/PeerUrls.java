@@ -35,9 +35,9 @@ public final class PeerUrls {
         return url.startsWith("https://") || url.startsWith("unixs://");
     }
 
-    /** The same address with TLS. */
-    static String withTls(String url) {
-        return (isUnix(url) ? "unixs://" : "https://") + path(url);
+    /** The same address with or without TLS. */
+    static String withTls(String url, boolean isTls) {
+        return (isUnix(url) ? "unix" : "http") + (isTls ? "s://" : "://") + path(url);
     }
 
     /** The host that the certificate at a valid URL must name. As in etcd, a socket may be called {@code host:port}. */

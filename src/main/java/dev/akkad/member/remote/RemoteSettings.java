@@ -63,7 +63,7 @@ public record RemoteSettings(
 
     /** Where peers can try to reach this member. */
     public List<String> ownUrls() {
-        String own = isRegisteredWithoutTls() ? PeerUrls.withTls(url) : url;
+        String own = effective(url);
         if (!hasArtery() || !PeerUrls.isTcp(own)) {
             return PeerUrls.isValid(own) ? List.of(own) : List.of();
         }
@@ -74,16 +74,24 @@ public record RemoteSettings(
                 .toList();
     }
 
-    /** Earlier releases let a whole cluster turn to TLS without {@code member update}, so the peers may be alike. */
-    private boolean isRegisteredWithoutTls() {
-        return !PeerUrls.isTls(url) && listenUrls.stream().allMatch(PeerUrls::isTls);
+    /**
+     * Earlier releases let a whole cluster change its scheme without {@code member update}. A member that cannot serve
+     * its registered scheme therefore uses the other one throughout; a peer that differs says so when it connects.
+     * Plain listeners with TLS flags may be behind a proxy that terminates TLS.
+     */
+    private String effective(String peerUrl) {
+        boolean isTls = PeerUrls.isTls(url);
+        boolean isOutdated = isTls
+                ? tls == null && listenUrls.stream().noneMatch(PeerUrls::isTls)
+                : listenUrls.stream().allMatch(PeerUrls::isTls);
+        return isOutdated ? PeerUrls.withTls(peerUrl, !isTls) : peerUrl;
     }
 
     /** Where to try a peer that is registered at these URLs. */
     public List<String> urlsToDial(List<String> peerUrls) {
         return peerUrls.stream()
                 .filter(PeerUrls::isValid)
-                .flatMap(peer -> isRegisteredWithoutTls() ? Stream.of(peer, PeerUrls.withTls(peer)) : Stream.of(peer))
+                .map(this::effective)
                 .distinct()
                 .toList();
     }
@@ -94,12 +102,9 @@ public record RemoteSettings(
 
     /** Whether Artery may dial this URL. */
     public boolean arteryReaches(String peerUrl) {
-        return PeerUrls.isTcp(peerUrl)
-                && switch (artery) {
-                    case OFF -> false;
-                    case PLAIN -> !PeerUrls.isTls(peerUrl);
-                    case TLS -> PeerUrls.isTls(peerUrl) || isRegisteredWithoutTls();
-                };
+        return hasArtery()
+                && PeerUrls.isTcp(peerUrl)
+                && PeerUrls.isTls(effective(peerUrl)) == (artery == ArteryMode.TLS);
     }
 
     public List<PeerAddress> arteryAddresses(List<String> peerUrls) {

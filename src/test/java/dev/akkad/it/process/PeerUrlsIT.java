@@ -126,6 +126,31 @@ final class PeerUrlsIT {
         }
     }
 
+    /** Its store still has the http URL, and so do its peers. */
+    @Test
+    void aMemberMovesToHttpsWhileItIsDown() {
+        try (TestCluster cluster = withCertificates(3).started()) {
+            String founders = cluster.initialCluster();
+            ClusterMember moved = cluster.member(2);
+            String id = id(moved);
+            assertThat(moved.terminate(LIMIT)).isZero();
+            put(cluster, 0, "down");
+            cluster.etcdctl(0)
+                    .run(
+                            "member",
+                            "update",
+                            id,
+                            "--peer-urls=" + moved.peersOverTls().peerUrl())
+                    .ok();
+
+            moved.start(founders);
+            moved.awaitReady();
+
+            put(cluster, 2, "moved");
+            cluster.awaitSameHash(LIMIT);
+        }
+    }
+
     private TestCluster withCertificates(int size) {
         Pki authority = new Pki(directory, "peers");
         Pki.Pair pair = authority.issue("member");

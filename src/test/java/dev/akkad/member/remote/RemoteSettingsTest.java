@@ -12,7 +12,6 @@ final class RemoteSettingsTest {
         "http://a:1, http://a:1, PLAIN, http://a:1",
         "https://a:1, https://a:1, TLS, https://a:1",
         "http://a:1, https://a:1, TLS, https://a:1",
-        "https://a:1, http://a:1, PLAIN, https://a:1",
         "http://a:1, http://a:1 https://a:2, PLAIN, http://a:1",
         "https://a:2, http://a:1 https://a:2, TLS, https://a:2",
         "http://a:1, https://a:1 unix://s, TLS, http://a:1",
@@ -26,5 +25,15 @@ final class RemoteSettingsTest {
         assertThat(settings.ownUrls()).containsExactly(named);
         assertThat(settings.arteryReaches("https://b:1")).isEqualTo(mode == ArteryMode.TLS);
         assertThat(settings.urlsToDial(List.of("https://b:1"))).containsExactly("https://b:1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http, https", "https, http"})
+    void aMemberRegisteredInAnotherSchemeUsesOnlyThatOfItsListener(String registered, String listening) {
+        RemoteSettings settings = RemoteSettings.ofUrls(registered + "://a:1", listening + "://a:1");
+
+        assertThat(settings.urlsToDial(List.of(registered + "://b:1"))).containsExactly(listening + "://b:1");
+        assertThat(settings.ownUrls()).containsExactly(listening + "://a:1");
+        assertThat(settings.arteryReaches(registered + "://b:1")).isTrue();
     }
 }
