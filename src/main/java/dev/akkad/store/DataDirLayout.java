@@ -236,6 +236,9 @@ final class DataDirLayout {
                 throw new IOException("data directory " + root + " holds a restore that did not finish: restore again,"
                         + " or remove " + restoring());
             }
+            if (Files.exists(root.resolve("journal.mark")) || Files.exists(root.resolve("snap/db"))) {
+                throw foreign("it is itself a member directory; --data-dir names the one above");
+            }
             return;
         }
         if (isEtcds()) {

@@ -201,7 +201,7 @@ final class DataDirTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"member/wal/0.wal", "member/snap/db", "member/other"})
+    @ValueSource(strings = {"member/wal/0.wal", "member/snap/db", "member/other", "journal.mark", "snap/db"})
     void directoryOfSomethingElseIsRefusedAndUntouched(String file) throws IOException {
         Path root = temp.resolve("data");
         Files.createDirectories(root.resolve(file).getParent());

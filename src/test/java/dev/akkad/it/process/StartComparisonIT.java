@@ -43,8 +43,8 @@ final class StartComparisonIT {
     private static final Map<String, String> PERMITTED = Map.of(
             "lost log, old token, duplicate; damaged, foreign or mixed files in `member`",
             "damaged|it holds member/",
-            "file in a directory's place",
-            "[Nn]ot a directory|plain: file exists",
+            "file in a directory's place; `member` as `--data-dir`",
+            "[Nn]ot a directory|plain: file exists|itself a member directory",
             "v2 discovery",
             "initial cluster unset",
             "unusable CA, CRL, token key or log file",
