@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
 /** Detects occupied ports before anything is started or written. */
 final class Ports {
@@ -38,12 +39,12 @@ final class Ports {
             // All stay open until the last is bound, so that one address given twice is found too.
             for (ServerSettings settings : members) {
                 for (EtcdUrl url : settings.peer().listenUrls()) {
-                    claim(url, false, open);
+                    claim(url, false, settings, open);
                 }
                 ClientSettings client = settings.client();
                 for (List<EtcdUrl> urls : List.of(client.listenUrls(), client.httpUrls(), client.metricsUrls())) {
                     for (List<EtcdUrl> same : Listeners.bySocket(urls)) {
-                        claim(same.get(0), client.reusePort(), open);
+                        claim(same.get(0), client.reusePort(), settings, open);
                     }
                 }
             }
@@ -52,8 +53,9 @@ final class Ports {
         }
     }
 
-    private static void claim(EtcdUrl url, boolean isShared, List<ServerSocket> open) {
+    private static void claim(EtcdUrl url, boolean isShared, ServerSettings settings, List<ServerSocket> open) {
         if (url.isUnix()) {
+            requireDirectory(Path.of(url.host()), settings);
             clear(Path.of(url.host()));
         } else {
             open.add(bind(url, isShared));
@@ -111,6 +113,17 @@ final class Ports {
             throw StartupException.refused("listen tcp " + address + ": bind: " + reason(e));
         } catch (IOException e) {
             throw StartupException.refused("listen tcp " + address + ": " + e.getMessage());
+        }
+    }
+
+    /** The directory may be one that the start is about to create. */
+    private static void requireDirectory(Path socket, ServerSettings settings) {
+        Path directory = socket.toAbsolutePath().resolveSibling("");
+        boolean willExist = Stream.of(settings.dataDir().resolve("member"), settings.walDir())
+                .anyMatch(made ->
+                        made != null && made.toAbsolutePath().normalize().startsWith(directory.normalize()));
+        if (!willExist && Files.notExists(directory)) {
+            throw StartupException.refused("listen unix " + socket + ": bind: no such file or directory");
         }
     }
 
