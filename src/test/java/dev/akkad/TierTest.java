@@ -22,6 +22,7 @@ final class TierTest {
     /** The classes that Maven does not find by their names, and the file that runs each. */
     private static final Map<String, Path> RUN_BY_NAME = Map.of(
             "ClientTrials", TestSources.find("WorldsIT").orElseThrow(),
+            "KillTrials", TestSources.find("WorldsIT").orElseThrow(),
             "ThreadTrials", TestSources.find("WorldsIT").orElseThrow(),
             "FrameworkSamples", Path.of("bin/check"));
 

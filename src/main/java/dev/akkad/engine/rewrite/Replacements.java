@@ -1,7 +1,9 @@
 package dev.akkad.engine.rewrite;
 
+import dev.akkad.engine.threads.Barriers;
 import dev.akkad.engine.threads.Chances;
 import dev.akkad.engine.threads.Clocks;
+import dev.akkad.engine.threads.Locks;
 import dev.akkad.engine.threads.Monitors;
 import dev.akkad.engine.threads.PlainForkJoinPool;
 import dev.akkad.engine.threads.Replaces;
@@ -10,11 +12,18 @@ import dev.akkad.engine.threads.Threads;
 import dev.akkad.engine.threads.Waits;
 import dev.akkad.engine.threads.WorldExecutor;
 import java.lang.reflect.Method;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.locks.StampedLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
@@ -26,15 +35,14 @@ final class Replacements {
     static final String THREAD_LOCAL_RANDOM = "java/util/concurrent/ThreadLocalRandom";
 
     /** Made, and extended, in place of the JDK's. */
-    private static final Map<String, String> CLASSES = Map.of(
-            "java/util/concurrent/ThreadPoolExecutor",
-            Type.getInternalName(WorldExecutor.class),
-            "java/util/concurrent/ScheduledThreadPoolExecutor",
-            Type.getInternalName(WorldExecutor.class),
-            "java/util/concurrent/ForkJoinPool",
-            Type.getInternalName(PlainForkJoinPool.class),
-            "java/security/SecureRandom",
-            Type.getInternalName(Chances.Secure.class));
+    private static final Map<String, String> CLASSES = Map.ofEntries(
+            substitute(ThreadPoolExecutor.class, WorldExecutor.class),
+            substitute(ScheduledThreadPoolExecutor.class, WorldExecutor.class),
+            substitute(ForkJoinPool.class, PlainForkJoinPool.class),
+            substitute(ReentrantLock.class, Locks.Reentrant.class),
+            substitute(ReentrantReadWriteLock.class, Locks.ReadWrite.class),
+            substitute(StampedLock.class, Locks.Stamped.class),
+            substitute(SecureRandom.class, Chances.Secure.class));
 
     /** Real threads, real waits and the real network, by the name of the method. */
     private static final Map<String, List<String>> REFUSED = Map.ofEntries(
@@ -62,13 +70,23 @@ final class Replacements {
             Map.entry("awaitUntil", List.of("java/util/concurrent/locks/Condition")),
             Map.entry("exit", List.of("java/lang/System", "java/lang/Runtime")));
 
-    private record Rule(String type, boolean isStatic, Handle replacement) {}
+    private record Rule(String type, boolean isStatic, boolean inSuperCalls, Handle replacement) {}
 
     /** By the name and descriptor of the JDK's method. */
     private static final Map<String, List<Rule>> RULES = rules(
-            Clocks.class, Chances.class, Monitors.class, SynchronizedCollections.class, Threads.class, Waits.class);
+            Barriers.class,
+            Clocks.class,
+            Chances.class,
+            Monitors.class,
+            SynchronizedCollections.class,
+            Threads.class,
+            Waits.class);
 
     private Replacements() {}
+
+    private static <T> Map.Entry<String, String> substitute(Class<T> ofJdk, Class<? extends T> ours) {
+        return Map.entry(Type.getInternalName(ofJdk), Type.getInternalName(ours));
+    }
 
     private static Map<String, List<Rule>> rules(Class<?>... classes) {
         Map<String, List<Rule>> rules = new HashMap<>();
@@ -87,6 +105,7 @@ final class Replacements {
                         .add(new Rule(
                                 type,
                                 isStatic,
+                                marked.inSuperCalls(),
                                 handle(
                                         method.getDeclaringClass(),
                                         method.getName(),
@@ -110,6 +129,7 @@ final class Replacements {
                 ? RULES.getOrDefault(Replaces.SUPER + name + descriptor, rules)
                 : rules) {
             if (rule.isStatic() == (opcode == Opcodes.INVOKESTATIC)
+                    && (rule.inSuperCalls() || opcode != Opcodes.INVOKESPECIAL)
                     && files.isSubtype(owner, rule.type())
                     && !files.isOverridden(owner, name + descriptor)) {
                 return rule.replacement();

@@ -3,6 +3,7 @@ package dev.akkad.engine.threads;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.SimClock;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,9 @@ public final class Life {
             new PriorityQueue<>(Comparator.comparingLong(Timer::dueNanos).thenComparingLong(Timer::number));
 
     private final Queue<Object> vertxOffered = new ArrayDeque<>();
+    private final Set<Thread> started = Collections.newSetFromMap(new WeakHashMap<>());
+    private final Set<Runnable> cleanUps = new LinkedHashSet<>();
+    private final Set<Phaser> phasersJoined = new LinkedHashSet<>();
     private long timersSet;
 
     public Life(Scheduler scheduler, String name, SimClock clock, long seed) {
@@ -134,7 +140,22 @@ public final class Life {
 
     void start(Strand strand) {
         strands.add(strand);
+        started.add(strand.thread());
         scheduler.start(strand);
+    }
+
+    boolean hasStarted(Thread thread) {
+        return started.contains(thread);
+    }
+
+    /** What {@link #end} runs, on the carrier. None of it may be the program's code. */
+    Set<Runnable> cleanUps() {
+        return cleanUps;
+    }
+
+    /** See {@link Barriers#arriveAndAwaitAdvance}. */
+    Set<Phaser> phasersJoined() {
+        return phasersJoined;
     }
 
     void ended(Strand strand) {
@@ -153,12 +174,15 @@ public final class Life {
         }
     }
 
-    /** On the carrier. Its threads never run again, and others may take their monitors. */
+    /** On the carrier. Its threads never run again, and others may take their monitors and locks. */
     public void end() {
         scheduler.loop().crash(host);
         scheduler.monitors().abandon(this);
-        List.copyOf(strands).forEach(strand -> strand.end().complete(true));
+        strands.forEach(Strand::abandon);
         strands.clear();
+        scheduler.locks().abandon(this);
+        cleanUps.forEach(Runnable::run);
+        cleanUps.clear();
     }
 
     /** Where each of its threads stands, but for those of a pool that have nothing to do. */

@@ -17,6 +17,9 @@ public final class Monitors {
     private static final class Monitor {
         private final List<Strand> entering = new ArrayList<>();
         private final List<Strand> waiting = new ArrayList<>();
+        /** Chosen by {@code notify}, and not yet back in the monitor. */
+        private final List<Strand> notified = new ArrayList<>();
+
         private @Nullable Strand owner;
         private int depth;
 
@@ -44,8 +47,16 @@ public final class Monitors {
             entering.forEach(Strand::wake);
         }
 
+        private void notifyOne() {
+            if (!waiting.isEmpty()) {
+                Strand first = waiting.remove(0);
+                notified.add(first);
+                first.wake();
+            }
+        }
+
         private boolean isUnused() {
-            return owner == null && entering.isEmpty() && waiting.isEmpty();
+            return owner == null && entering.isEmpty() && waiting.isEmpty() && notified.isEmpty();
         }
     }
 
@@ -93,6 +104,12 @@ public final class Monitors {
         for (Monitor monitor : used) {
             monitor.entering.removeIf(strand -> strand.life().equals(dead));
             monitor.waiting.removeIf(strand -> strand.life().equals(dead));
+            for (Strand strand : List.copyOf(monitor.notified)) {
+                if (strand.life().equals(dead)) {
+                    monitor.notified.remove(strand);
+                    monitor.notifyOne();
+                }
+            }
             if (monitor.owner != null && monitor.owner.life().equals(dead)) {
                 monitor.release();
             }
@@ -137,6 +154,7 @@ public final class Monitors {
         boolean isNotified = !monitor.waiting.remove(strand);
         // Looked up again: while nobody waited or held it, it may have been dropped.
         enter(lock);
+        monitor.notified.remove(strand);
         held(lock).depth = depth;
         if (!isNotified && Thread.interrupted()) {
             throw new InterruptedException();
@@ -145,10 +163,7 @@ public final class Monitors {
 
     @Replaces(name = "notify")
     public static void signal(Object lock) {
-        List<Strand> waiting = held(lock).waiting;
-        if (!waiting.isEmpty()) {
-            waiting.remove(0).wake();
-        }
+        held(lock).notifyOne();
     }
 
     @Replaces(name = "notifyAll")

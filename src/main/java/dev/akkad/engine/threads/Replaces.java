@@ -23,4 +23,7 @@ public @interface Replaces {
 
     /** The receiver's type, where Java 17 does not have it. */
     String receiver() default "";
+
+    /** False if it calls the method that it replaces: from an overriding method, that would never end. */
+    boolean inSuperCalls() default true;
 }

@@ -36,6 +36,7 @@ public final class Scheduler {
     private final Listener listener;
     private final Thread carrier = Thread.currentThread();
     private final Monitors monitors = new Monitors();
+    private final Locks locks = new Locks();
 
     /** What a thread has asked of the loop, which only the carrier may touch. */
     private final Queue<Runnable> outbox = new ArrayDeque<>();
@@ -93,6 +94,10 @@ public final class Scheduler {
         return listener;
     }
 
+    Locks locks() {
+        return locks;
+    }
+
     Monitors monitors() {
         return monitors;
     }
@@ -135,6 +140,8 @@ public final class Scheduler {
         if (strand.thread().getState() == Thread.State.TIMED_WAITING) {
             strand.crossed("waits on the real clock");
         }
+        strand.afterTurn();
+        locks.afterTurn(strand.life());
         checkWakers();
         for (Runnable work = outbox.poll(); work != null; work = outbox.poll()) {
             work.run();

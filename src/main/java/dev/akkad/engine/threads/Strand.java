@@ -2,6 +2,7 @@ package dev.akkad.engine.threads;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ final class Strand {
     private long interrupts;
 
     private boolean isIdle;
+    private @Nullable Condition lastCondition;
 
     /** @param shell the program's own object for this thread, which is never really started */
     Strand(Life life, String name, Runnable work, @Nullable Thread shell) {
@@ -81,6 +83,18 @@ final class Strand {
 
     CompletableFuture<Boolean> end() {
         return end;
+    }
+
+    void afterTurn() {
+        if (LockSupport.getBlocker(thread) instanceof Condition condition) {
+            lastCondition = condition;
+        }
+    }
+
+    /** Its process has ended. */
+    void abandon() {
+        WaitQueues.remove(thread, lastCondition);
+        end.complete(true);
     }
 
     void crossed(String what) {

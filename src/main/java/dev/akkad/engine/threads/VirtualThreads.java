@@ -3,17 +3,16 @@ package dev.akkad.engine.threads;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.lang.reflect.Field;
 import java.util.concurrent.Executor;
 
-/** The one class that knows internals of the JDK, which has no public way to give a virtual thread a scheduler. */
+/** The JDK has no public way to give a virtual thread a scheduler. */
 final class VirtualThreads {
     private static final MethodHandle CONSTRUCTOR;
     private static final MethodHandle FORGET;
 
     static {
         try {
-            MethodHandles.Lookup jdk = trustedLookup();
+            MethodHandles.Lookup jdk = JdkInternals.trustedLookup();
             CONSTRUCTOR = jdk.findConstructor(
                     Class.forName("java.lang.VirtualThread"),
                     MethodType.methodType(void.class, Executor.class, String.class, int.class, Runnable.class));
@@ -31,20 +30,6 @@ final class VirtualThreads {
     }
 
     private VirtualThreads() {}
-
-    /** By Unsafe, so that users need no {@code --add-opens}. Reflection avoids javac's warning about the class. */
-    private static MethodHandles.Lookup trustedLookup() throws ReflectiveOperationException {
-        Class<?> type = Class.forName("sun.misc.Unsafe");
-        Field instance = type.getDeclaredField("theUnsafe");
-        instance.setAccessible(true);
-        Object unsafe = instance.get(null);
-        Field lookup = MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP");
-        return (MethodHandles.Lookup) type.getMethod("getObject", Object.class, long.class)
-                .invoke(
-                        unsafe,
-                        type.getMethod("staticFieldBase", Field.class).invoke(unsafe, lookup),
-                        type.getMethod("staticFieldOffset", Field.class).invoke(unsafe, lookup));
-    }
 
     static Thread unstarted(Executor scheduler, String name, Runnable work) {
         try {

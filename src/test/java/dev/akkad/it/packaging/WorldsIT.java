@@ -110,6 +110,20 @@ final class WorldsIT {
                 .allMatch(line -> line.startsWith("SKIPPED ") && line.contains("needs Java 25 or newer"));
     }
 
+    private void passAndReplay(String trials, int methods) {
+        String output = trials(jdk25(), "-XX:hashCode=0", trials);
+
+        assertThat(output).doesNotContain("FAILED");
+        assertThat(byFirstGroup(SUMMARY, trials(jdk25(), "-XX:hashCode=2", trials)))
+                .hasSize(methods)
+                .isEqualTo(byFirstGroup(SUMMARY, output));
+    }
+
+    @Test
+    void aDeadProcessHoldsUpNoOther() {
+        passAndReplay("KillTrials", 8);
+    }
+
     /** The twins have 1,000 worlds each, of which 50 run here. */
     @Test
     void eachFaultySampleFailsAndItsTwinPasses() throws IOException {
