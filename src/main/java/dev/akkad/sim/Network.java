@@ -410,6 +410,10 @@ final class Network {
         mend();
     }
 
+    void endCalm() {
+        isCalm = false;
+    }
+
     /** Restores cut and clogged links. Random loss and delay continue. */
     void mend() {
         inOrder(cut.keySet()).forEach(link -> mend(link.from(), link.to()));

@@ -29,6 +29,7 @@ public final class Venue implements AutoCloseable {
     private static final long ANSWER_BYTES_MAX = 256L << 20;
 
     private final World world;
+    private boolean areFaultsHeldBack;
     private boolean isRecovering;
 
     public Venue(Options options, Trace trace) {
@@ -51,6 +52,19 @@ public final class Venue implements AutoCloseable {
     /** Starts the members and their faults. */
     public void start() {
         world.start();
+    }
+
+    /** Starts the members. Nothing disturbs them before {@link #startFaults}. */
+    public void startWithoutFaults() {
+        areFaultsHeldBack = true;
+        world.network().calm();
+        world.startMembers();
+    }
+
+    public void startFaults() {
+        areFaultsHeldBack = false;
+        world.network().endCalm();
+        world.startClientsAndFaults();
     }
 
     /** Runs until that time, until {@code stop} holds, or until a check of the cluster has failed. */
@@ -94,7 +108,7 @@ public final class Venue implements AutoCloseable {
     }
 
     public boolean isInFaultPhase() {
-        return world.isInFaultPhase();
+        return !areFaultsHeldBack && world.isInFaultPhase();
     }
 
     /** Where no write is answered for long, the faults pause. */
@@ -115,6 +129,10 @@ public final class Venue implements AutoCloseable {
     /** What one revision changed, in order; a deletion has version 0. */
     public List<KeyValue> changesAt(long revision) {
         return world.revisions().changesAt(revision);
+    }
+
+    public long madeAtNanos(long revision) {
+        return world.revisions().madeAtNanos(revision);
     }
 
     /** Adds an event to the trace. */
@@ -139,10 +157,13 @@ public final class Venue implements AutoCloseable {
     }
 
     /** Runs until every voter that can come back knows the one leader and has all that is committed. */
-    public void awaitService() {
+    public void awaitService(BooleanSupplier stop) {
         long limit = world.loop().nowNanos() + 2 * world.servesWithinNanos();
-        while (world.findings().isEmpty() && !serves() && world.loop().nowNanos() < limit) {
-            run(world.loop().nowNanos() + SLICE_NANOS, () -> false);
+        while (world.findings().isEmpty()
+                && !stop.getAsBoolean()
+                && !serves()
+                && world.loop().nowNanos() < limit) {
+            run(world.loop().nowNanos() + SLICE_NANOS, stop);
         }
     }
 

@@ -119,7 +119,15 @@ final class World implements AutoCloseable {
 
     /** Starts members, clients and faults. */
     void start() {
+        startMembers();
+        startClientsAndFaults();
+    }
+
+    void startMembers() {
         members.forEach(member -> laterMillis(member.id() * 7, member::start));
+    }
+
+    void startClientsAndFaults() {
         clients.forEach(SimClient::start);
         watchers.forEach(SimWatcher::start);
         holders.forEach(LeaseHolder::start);

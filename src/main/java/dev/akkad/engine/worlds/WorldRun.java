@@ -80,7 +80,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         awaitProcesses("not every process ends within two minutes after all faults");
         long nanos = venue.loop().nowNanos();
         if (isSound()) {
-            venue.awaitService();
+            venue.awaitService(() -> failure != null);
         }
         for (Program ending : setup.endings()) {
             if (isSound()) {
