@@ -2,6 +2,9 @@ package dev.akkad.embed.internal;
 
 /** Simulated worlds, implemented behind the engine's class loader. */
 public interface WorldEngine {
+    String SEED_PROPERTY = "akkad.worlds.seed";
+    String COUNT_PROPERTY = "akkad.worlds.count";
+
     /**
      * @param classes finds the test's classes, which each world loads anew
      * @param name of the test method
@@ -12,13 +15,20 @@ public interface WorldEngine {
 
     /** The test method. */
     interface Body {
-        /** @param world a {@code dev.akkad.embed.sim.World} */
-        void run(ClassLoader ofTheWorld, Object world) throws Exception;
+        /**
+         * @param world a {@code dev.akkad.embed.sim.World}
+         * @return the tear-down methods
+         */
+        Runnable run(ClassLoader ofTheWorld, Object world) throws Exception;
     }
 
     /** The worlds of one test method. */
     interface Sweep {
-        /** @throws AssertionError with the explanation, if that world fails */
+        /**
+         * Rethrows a failed assumption; that world then covers nothing.
+         *
+         * @throws AssertionError with the explanation, if that world fails
+         */
         void run(long seed) throws InterruptedException;
 
         /** What happened in the worlds so far. */

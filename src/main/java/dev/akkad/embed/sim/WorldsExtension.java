@@ -1,24 +1,14 @@
 package dev.akkad.embed.sim;
 
-import dev.akkad.ctl.cli.Invocation;
 import dev.akkad.embed.internal.EngineLoader;
 import dev.akkad.embed.internal.WorldEngine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.annotation.Annotation;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.Extension;
@@ -32,8 +22,6 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.platform.commons.support.AnnotationSupport;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Turns {@link EtcdWorlds} into one test for each seed, and a last one that asks whether enough has happened. */
 final class WorldsExtension implements TestTemplateInvocationContextProvider, ExecutionCondition {
@@ -62,91 +50,44 @@ final class WorldsExtension implements TestTemplateInvocationContextProvider, Ex
             throw new ExtensionConfigurationException(
                     "@EtcdWorlds needs one world or more, and a method whose one parameter is a World: " + method);
         }
-        WorldEngine.Sweep sweep = sweep(context.getRequiredTestClass(), method, worlds);
-        if (worlds.seed() != 0) {
-            return Stream.of(new OneTest("seed " + worlds.seed(), () -> sweep.run(worlds.seed())));
+        long count = property(context, WorldEngine.COUNT_PROPERTY, worlds.value());
+        long only = worlds.seed() != 0 ? worlds.seed() : property(context, WorldEngine.SEED_PROPERTY, 0);
+        WorldEngine.Sweep sweep = sweep(context, worlds.set(), only != 0);
+        if (only != 0) {
+            return Stream.of(new OneTest("seed " + only, () -> sweep.run(only)));
         }
-        AtomicBoolean hasFailed = new AtomicBoolean();
-        Stream<TestTemplateInvocationContext> seeds = LongStream.rangeClosed(1, worlds.value())
-                .mapToObj(seed -> new OneTest("seed " + seed, () -> {
-                    hasFailed.set(true);
-                    sweep.run(seed);
-                    hasFailed.set(false);
-                }));
+        Seeds seeds = new Seeds(sweep, context.getUniqueId(), count);
+        Stream<TestTemplateInvocationContext> tests =
+                LongStream.rangeClosed(1, count).mapToObj(seed -> new OneTest("seed " + seed, () -> seeds.run(seed)));
         OneTest coverage = new OneTest("enough happened", () -> {
+            seeds.runMissing();
             System.out.println(method.getName() + ": " + sweep.summary());
             sweep.requireCoverage();
         });
         // JUnit takes the next from the stream only after it has run the one before.
-        return Stream.concat(seeds, Stream.of(coverage)).takeWhile(next -> !hasFailed.get());
+        return Stream.concat(tests, Stream.of(coverage)).takeWhile(next -> !seeds.isOver());
     }
 
-    private static WorldEngine.Sweep sweep(Class<?> type, Method method, EtcdWorlds worlds) {
-        WorldEngine.Body body = (loader, world) -> runInWorld(loader.loadClass(type.getName()), method, world);
+    /** JUnit's configuration includes the system properties. Build scripts pass an unset one on as empty. */
+    private static long property(ExtensionContext context, String name, long otherwise) {
+        String value = context.getConfigurationParameter(name).orElse("").strip();
+        if (!value.matches("([1-9]\\d{0,17})?")) {
+            throw new ExtensionConfigurationException(name + "=" + value + " (expected: a number from 1)");
+        }
+        return value.isEmpty() ? otherwise : Long.parseLong(value);
+    }
+
+    private static WorldEngine.Sweep sweep(ExtensionContext context, String set, boolean isOneSeed) {
+        WorldEngine.Plan plan = new WorldEngine.Plan(
+                context.getRequiredTestClass().getClassLoader(),
+                context.getRequiredTestMethod().getName(),
+                set,
+                isOneSeed,
+                (loader, world) -> TestLifecycle.run(context, loader, world));
         try {
-            return EngineLoader.worlds()
-                    .sweep(new WorldEngine.Plan(
-                            type.getClassLoader(), method.getName(), worlds.set(), worlds.seed() != 0, body));
+            return EngineLoader.worlds().sweep(plan);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    /** @param type the world's copy of the test's class */
-    private static void runInWorld(Class<?> type, Method method, Object world) throws ReflectiveOperationException {
-        List<Object> instances = new ArrayList<>();
-        invokeStatic(type, BeforeAll.class, HierarchyTraversalMode.TOP_DOWN);
-        Object test = instantiate(type, instances);
-        for (Object instance : instances) {
-            invokeAll(instance, BeforeEach.class, HierarchyTraversalMode.TOP_DOWN);
-        }
-        ReflectionSupport.invokeMethod(
-                ReflectionSupport.findMethod(type, method.getName(), World.class)
-                        .orElseThrow(),
-                test,
-                world);
-        ((World) world).atEnd(me -> {
-            for (int i = instances.size() - 1; i >= 0; i--) {
-                invokeAll(instances.get(i), AfterEach.class, HierarchyTraversalMode.BOTTOM_UP);
-            }
-            invokeStatic(type, AfterAll.class, HierarchyTraversalMode.BOTTOM_UP);
-        });
-    }
-
-    /** @param instances takes those of the enclosing classes of a nested test, and then its own */
-    private static Object instantiate(Class<?> type, List<Object> instances) throws ReflectiveOperationException {
-        boolean isInner = type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
-        Constructor<?> constructor =
-                isInner ? type.getDeclaredConstructor(type.getEnclosingClass()) : type.getDeclaredConstructor();
-        constructor.setAccessible(true);
-        Object instance = isInner
-                ? constructor.newInstance(instantiate(type.getEnclosingClass(), instances))
-                : constructor.newInstance();
-        instances.add(instance);
-        return instance;
-    }
-
-    private static void invokeStatic(Class<?> type, Class<? extends Annotation> marked, HierarchyTraversalMode order) {
-        if (type.isMemberClass() && !Modifier.isStatic(type.getModifiers())) {
-            invokeStatic(type.getEnclosingClass(), marked, order);
-        }
-        invoke(
-                AnnotationSupport.findAnnotatedMethods(type, marked, order).stream()
-                        .filter(method -> Modifier.isStatic(method.getModifiers()))
-                        .toList(),
-                null);
-    }
-
-    private static void invokeAll(Object instance, Class<? extends Annotation> marked, HierarchyTraversalMode order) {
-        invoke(AnnotationSupport.findAnnotatedMethods(instance.getClass(), marked, order), instance);
-    }
-
-    private static void invoke(List<Method> methods, @Nullable Object instance) {
-        for (Method method : methods) {
-            if (method.getParameterCount() > 0) {
-                throw new ExtensionConfigurationException("in a world, " + method + " can get no parameters");
-            }
-            ReflectionSupport.invokeMethod(method, instance);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.akkad.engine.worlds;
 
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,4 +12,20 @@ import org.jspecify.annotations.Nullable;
 record Failure(String kind, String text, @Nullable Throwable cause) {
     /** The kind of a program that has left the world. Fewer faults would not explain that any better. */
     static final String BORDER = "border";
+
+    /** The kind of an assumption that has failed in the set-up or the test method, before there is a cluster. */
+    static final String DISABLED = "disabled";
+
+    /** The kind of an assumption that has failed in a process. */
+    static final String SKIPPED = "skipped";
+
+    /** By name: the engine does not see JUnit's classes. */
+    static boolean isAssumption(Throwable thrown) {
+        return Stream.<Class<?>>iterate(thrown.getClass(), Objects::nonNull, Class::getSuperclass)
+                .anyMatch(type -> type.getName().equals("org.opentest4j.TestAbortedException"));
+    }
+
+    boolean skips() {
+        return kind.equals(DISABLED) || kind.equals(SKIPPED);
+    }
 }

@@ -55,6 +55,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     private final Processes processes;
     private final WorldSetup setup = new WorldSetup();
     private final Set<String> notices = new TreeSet<>();
+    private Runnable tearDown = () -> {};
     private @Nullable Failure failure;
 
     WorldRun(Options options, Trace trace, ClassFiles files) {
@@ -82,12 +83,8 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         if (isSound()) {
             venue.awaitService(() -> failure != null);
         }
-        for (Program ending : setup.endings()) {
-            if (isSound()) {
-                processes.start(new WorldSetup.Role("atEnd", ending));
-                awaitProcesses("atEnd does not end within two minutes");
-            }
-        }
+        setup.endings().forEach(program -> runStep("atEnd", program));
+        runStep("atEnd", me -> tearDown.run());
         Map<String, Long> counts = new TreeMap<>(story.counts());
         List<String> lines = story.all();
         List<String> essence = isSound() ? List.of() : story.essence();
@@ -101,7 +98,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     }
 
     private void setUp(WorldEngine.Body test) throws Exception {
-        test.run(classes, setup);
+        tearDown = test.run(classes, setup);
         setup.complete();
     }
 
@@ -115,6 +112,13 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
             venue.run(end, () -> failure != null || processes.areThrough());
         }
         story.counts().put(LEADER_CHANGES, venue.leaders() - leaders);
+    }
+
+    private void runStep(String name, Program program) {
+        if (isSound()) {
+            processes.start(new WorldSetup.Role(name, program));
+            awaitProcesses(name + " does not end within two minutes");
+        }
     }
 
     private boolean isSound() {
@@ -162,8 +166,9 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         String message = String.valueOf(thrown instanceof AssertionError ? thrown.getMessage() : thrown)
                 .strip();
         String site = site(thrown.getStackTrace());
+        String skip = setup.isComplete() ? Failure.SKIPPED : Failure.DISABLED;
         fail(new Failure(
-                thrown.getClass().getName() + site,
+                Failure.isAssumption(thrown) ? skip : thrown.getClass().getName() + site,
                 life.name() + (site.isEmpty() ? "" : " at " + site) + ": " + message,
                 thrown));
     }

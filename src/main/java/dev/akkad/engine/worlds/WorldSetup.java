@@ -101,6 +101,10 @@ final class WorldSetup implements World {
         return role;
     }
 
+    boolean isComplete() {
+        return isComplete;
+    }
+
     Collection<Role> roles() {
         return roles.values();
     }

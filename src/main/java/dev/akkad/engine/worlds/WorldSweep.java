@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The worlds of one test method. */
 final class WorldSweep implements WorldEngine.Sweep {
@@ -41,6 +42,8 @@ final class WorldSweep implements WorldEngine.Sweep {
     private final Set<String> notices = new TreeSet<>();
     private final Digest digest = new Digest();
     private int worlds;
+    private int skipped;
+    private @Nullable Failure lastSkip;
     private long nanos;
 
     WorldSweep(WorldEngine.Plan plan, ClassFiles files) {
@@ -55,13 +58,13 @@ final class WorldSweep implements WorldEngine.Sweep {
         Path trace = traceFile(seed);
         // One seed is run once, so that a breakpoint is met as the story tells it.
         WorldRun.Outcome outcome = plan.isOneSeed() ? runTraced(options, trace) : run(options, Trace.NONE);
-        add(outcome);
         Failure failure = outcome.failure();
-        if (failure != null
-                && failure.cause() instanceof RuntimeException aborted
-                && aborted.getClass().getName().equals("org.opentest4j.TestAbortedException")) {
-            throw aborted;
+        if (failure != null && failure.skips() && failure.cause() instanceof RuntimeException assumption) {
+            skipped++;
+            lastSkip = failure;
+            throw assumption;
         }
+        add(outcome);
         boolean hasLeft = failure != null && failure.kind().equals(Failure.BORDER);
         if (!plan.isOneSeed() && !hasLeft && (failure != null || seed % REPEAT_EVERY == 1)) {
             requireSame(options, outcome, failure == null ? run(options, Trace.NONE) : runTraced(options, trace));
@@ -72,6 +75,9 @@ final class WorldSweep implements WorldEngine.Sweep {
         List<String> text = new ArrayList<>(List.of(failure.text()));
         text.addAll(outcome.essence());
         text.add("again:     " + WorldOptions.annotation(options));
+        if (!plan.isOneSeed()) {
+            text.add("           or -D" + WorldEngine.SEED_PROPERTY + "=" + seed);
+        }
         if (!plan.isOneSeed() && !hasLeft) {
             text.add("smaller:   " + WorldOptions.annotation(shrink(options, failure)));
         }
@@ -158,6 +164,7 @@ final class WorldSweep implements WorldEngine.Sweep {
                 .collect(Collectors.joining(", "));
         return "%d world%s, %d virtual seconds, digest %s. Seen: %s."
                         .formatted(worlds, worlds == 1 ? "" : "s", TimeUnit.NANOSECONDS.toSeconds(nanos), digest, seen)
+                + (skipped == 0 ? "" : " Skipped by an assumption: " + skipped + ".")
                 + notices.stream()
                         .map(call -> "\n  " + call + ": it got its process's clock, not the real one")
                         .collect(Collectors.joining());
@@ -166,6 +173,12 @@ final class WorldSweep implements WorldEngine.Sweep {
     @Override
     public void requireCoverage() {
         List<String> missing = new ArrayList<>();
+        if (worlds == 0 && lastSkip != null) {
+            if (lastSkip.kind().equals(Failure.DISABLED) && lastSkip.cause() instanceof RuntimeException assumption) {
+                throw assumption;
+            }
+            missing.add("an assumption skipped every world: " + lastSkip.text());
+        }
         happened.forEach((claim, has) -> {
             if (!has) {
                 missing.add("in no world it happened that " + claim);
