@@ -33,6 +33,10 @@ public @interface EtcdWorlds {
     /** Only this one, to have a failure again. The default is the system property {@code akkad.worlds.seed}. */
     long seed() default 0;
 
-    /** As {@code akkad sim --set} takes them: {@code "members=5 crash=0"}. */
+    /**
+     * As {@code akkad sim --set} takes them: {@code "members=5 crash=0"}. {@code faults=N} multiplies the rates of all
+     * faults. {@code faults=0} also turns off lost and slow messages, clock drift and compactions; what the other
+     * settings, {@link World#mayKill} and {@link World#mayPause} ask for still happens.
+     */
     String set() default "";
 }

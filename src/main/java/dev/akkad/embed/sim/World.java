@@ -10,7 +10,20 @@ public interface World {
      */
     void process(String name, Program program);
 
-    /** Runs when all processes have ended and everything is healed. */
+    /**
+     * Adds a process that never ends, such as a server: its threads go on if its program returns. Nothing waits for it,
+     * and it runs until {@link #atEnd} is over. If there are only daemons, the faults last their whole time.
+     */
+    default void daemon(String name, Program program) {
+        throw new UnsupportedOperationException("daemon");
+    }
+
+    /** Runs on a healthy cluster, before all processes and faults. */
+    default void atStart(Program program) {
+        throw new UnsupportedOperationException("atStart");
+    }
+
+    /** Runs when all processes but the daemons have ended and everything is healed. */
     void atEnd(Program program);
 
     /** Looked at after each step of a process: must hold always. It must not block. */

@@ -21,4 +21,17 @@ public interface WorldProcess {
 
     /** Starts another thread of this process. */
     Thread start(Runnable more);
+
+    /**
+     * Whether the faults are over: the cluster serves, and no process is paused or down. Other processes may still need
+     * time to notice, and compactions go on.
+     */
+    default boolean isHealed() {
+        throw new UnsupportedOperationException("isHealed");
+    }
+
+    /** Waits until {@link #isHealed}. */
+    default void awaitHealed() {
+        throw new UnsupportedOperationException("awaitHealed");
+    }
 }

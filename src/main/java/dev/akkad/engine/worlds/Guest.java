@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.random.RandomGenerator;
 
@@ -17,12 +19,14 @@ import java.util.random.RandomGenerator;
 final class Guest implements WorldProcess, Wire {
     private final Life life;
     private final Calls calls;
+    private final CompletableFuture<?> healed;
     private final Etcd etcd = new SmallClient(this);
     private final ScheduledExecutorService executor = new WorldExecutor(Integer.MAX_VALUE);
 
-    Guest(Life life, Calls calls) {
+    Guest(Life life, Calls calls, CompletableFuture<?> healed) {
         this.life = life;
         this.calls = calls;
+        this.healed = healed;
     }
 
     /** For the waits of the API, which declare no exception. */
@@ -65,6 +69,22 @@ final class Guest implements WorldProcess, Wire {
     @Override
     public Thread start(Runnable more) {
         return life.start(more);
+    }
+
+    @Override
+    public boolean isHealed() {
+        return healed.isDone();
+    }
+
+    @Override
+    public void awaitHealed() {
+        try {
+            healed.get();
+        } catch (InterruptedException e) {
+            throw interrupted(e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     @Override

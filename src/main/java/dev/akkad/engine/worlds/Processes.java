@@ -8,9 +8,11 @@ import dev.akkad.sim.Venue;
 import dev.akkad.sim.loop.Chance;
 import dev.akkad.sim.loop.SimClock;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -34,7 +36,11 @@ final class Processes {
     private final int pausePermille;
 
     private final Map<Life, WorldSetup.Role> running = new LinkedHashMap<>();
+    private final CompletableFuture<Boolean> healed = new CompletableFuture<>();
+    /** Without the daemons. */
     private int unfinished;
+
+    private int down;
 
     Processes(Venue venue, Scheduler scheduler, Calls calls, Story story, BiConsumer<Life, Throwable> failed) {
         this.venue = venue;
@@ -56,7 +62,9 @@ final class Processes {
     }
 
     void start(WorldSetup.Role role) {
-        unfinished++;
+        if (!role.isDaemon) {
+            unfinished++;
+        }
         double drift = (random.nextDouble() * 2 - 1) * venue.options().of(Setting.DRIFT_PERMILLE) / 1000;
         start(role, new SimClock(venue.loop(), 1 + drift));
     }
@@ -70,14 +78,16 @@ final class Processes {
         running.put(life, role);
         life.execute(() -> {
             try {
-                role.program.run(new Guest(life, calls));
+                role.program.run(new Guest(life, calls, healed));
             } catch (Exception e) {
                 failed.accept(life, e);
             }
-            scheduler.onLoop(() -> {
-                unfinished--;
-                afterwards.run();
-            });
+            if (!role.isDaemon) {
+                scheduler.onLoop(() -> {
+                    unfinished--;
+                    afterwards.run();
+                });
+            }
         });
     }
 
@@ -89,6 +99,20 @@ final class Processes {
 
     boolean areThrough() {
         return unfinished == 0;
+    }
+
+    boolean isAnyPausedOrDown() {
+        return down > 0
+                || running.keySet().stream().anyMatch(life -> life.host().isPaused());
+    }
+
+    void announceHealed() {
+        healed.complete(true);
+    }
+
+    /** Once all others have ended. */
+    void endDaemons() {
+        List.copyOf(running.keySet()).forEach(this::end);
     }
 
     Set<Life> running() {
@@ -105,7 +129,11 @@ final class Processes {
             story.befalls(role.name, "is killed");
             story.count("kills");
             end(life);
-            venue.later(random.nextLong(DOWN_NANOS_MAX), () -> start(role, life.clock()));
+            down++;
+            venue.later(random.nextLong(DOWN_NANOS_MAX), () -> {
+                down--;
+                start(role, life.clock());
+            });
         } else if (role.mayPause && random.nextInt(1000) < pausePermille) {
             pause(life);
         }

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The options of a user's world: those of {@code akkad sim}, without its clients and with more faults. */
@@ -28,6 +27,24 @@ final class WorldOptions {
     private static final String FAULTS = "faults";
 
     private static final long[] LOSS_PERMILLE = {0, 10, 40, 100};
+
+    /** What {@code faults=0} turns off beside the faults that have a rate. */
+    private static final List<Setting> OFF_WHEN_CALM = List.of(
+            Setting.CLIENT_LOSS_PERMILLE,
+            Setting.LOSS_PERMILLE,
+            Setting.DUPLICATE_PERMILLE,
+            Setting.REORDER_PERMILLE,
+            Setting.REPLAY_PERMILLE,
+            Setting.DRIFT_PERMILLE,
+            Setting.DEAD_URLS,
+            Setting.COMPACT_MILLIS,
+            Setting.KEPT_MILLIS);
+
+    /** Slow links and disks cause elections. */
+    private static final List<Setting> FAST_WHEN_CALM =
+            List.of(Setting.LINK_MIN_MICROS, Setting.LINK_MEAN_MICROS, Setting.DISK_MICROS);
+
+    private static final long FAST_MICROS = 500;
 
     private WorldOptions() {}
 
@@ -66,36 +83,52 @@ final class WorldOptions {
         all.put(
                 Setting.CLIENT_LOSS_PERMILLE.key(),
                 LOSS_PERMILLE[Chance.stream(seed, "loss").nextInt(LOSS_PERMILLE.length)]);
+        if (isCalm(given)) {
+            OFF_WHEN_CALM.forEach(setting -> all.put(setting.key(), 0L));
+            FAST_WHEN_CALM.forEach(setting -> all.put(setting.key(), Math.min(drawn.of(setting), FAST_MICROS)));
+        }
         all.putAll(given);
         all.remove(FAULTS);
         return Options.of(seed, all);
     }
 
+    private static boolean isCalm(Map<String, Long> given) {
+        return given.getOrDefault(FAULTS, FAULTS_FACTOR) == 0;
+    }
+
+    /** Whether the test has turned the faults off, and none on again. */
+    static boolean wantsNoFaults(Map<String, Long> given) {
+        Options options = of(1, given);
+        return isCalm(given) && isClusterCalm(options) && options.of(Setting.CLIENT_LOSS_PERMILLE) == 0;
+    }
+
+    static boolean isClusterCalm(Options options) {
+        return options.of(Setting.LOSS_PERMILLE) == 0
+                && Stream.of(Fault.values()).allMatch(fault -> options.perMinute(fault) == 0);
+    }
+
     /** The annotation that repeats a world of these options. */
     static String annotation(Options options) {
-        Options usual = of(options.seed(), Map.of());
-        List<String> set = new ArrayList<>();
-        for (Setting setting : Setting.values()) {
-            if (options.of(setting) != usual.of(setting)) {
-                set.add(setting.key() + "=" + options.of(setting));
-            }
-        }
-        List<String> changed = rates(options, usual::perMinute);
-        List<String> left = rates(options, fault -> 0);
-        if (left.size() + 1 < changed.size()) {
-            set.add(FAULTS + "=0");
-            set.addAll(left);
-        } else {
-            set.addAll(changed);
-        }
+        List<String> fromUsual = differences(options, of(options.seed(), Map.of()));
+        List<String> fromCalm = differences(options, of(options.seed(), Map.of(FAULTS, 0L)));
+        fromCalm.add(FAULTS + "=0");
+        List<String> set = fromCalm.size() < fromUsual.size() ? fromCalm : fromUsual;
         return "@EtcdWorlds(seed = %d%s)"
                 .formatted(options.seed(), set.isEmpty() ? "" : ", set = \"" + String.join(" ", set) + "\"");
     }
 
-    private static List<String> rates(Options options, ToLongFunction<Fault> implied) {
-        return Stream.of(Fault.values())
-                .filter(fault -> options.perMinute(fault) != implied.applyAsLong(fault))
-                .map(fault -> fault.key() + "=" + options.perMinute(fault))
-                .toList();
+    private static List<String> differences(Options options, Options implied) {
+        List<String> set = new ArrayList<>();
+        for (Setting setting : Setting.values()) {
+            if (options.of(setting) != implied.of(setting)) {
+                set.add(setting.key() + "=" + options.of(setting));
+            }
+        }
+        for (Fault fault : Fault.values()) {
+            if (options.perMinute(fault) != implied.perMinute(fault)) {
+                set.add(fault.key() + "=" + options.perMinute(fault));
+            }
+        }
+        return set;
     }
 }

@@ -75,15 +75,15 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     Outcome run(WorldEngine.Body test) {
         processes.startLasting(new WorldSetup.Role("test", me -> setUp(test)));
         awaitProcesses("the test method does not return");
-        venue.start();
-        runWithFaults();
-        venue.heal();
+        runWithFaults(startCluster());
+        heal();
         awaitProcesses("not every process ends within two minutes after all faults");
         long nanos = venue.loop().nowNanos();
-        if (isSound()) {
-            venue.awaitService(() -> failure != null);
-        }
+        awaitService();
         setup.endings().forEach(program -> runStep("atEnd", program));
+        if (isSound()) {
+            processes.endDaemons();
+        }
         runStep("atEnd", me -> tearDown.run());
         Map<String, Long> counts = new TreeMap<>(story.counts());
         List<String> lines = story.all();
@@ -102,16 +102,41 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         setup.complete();
     }
 
+    /** Returns the time at which the faults begin. */
+    private long startCluster() {
+        if (setup.beginnings().isEmpty() && !WorldOptions.isClusterCalm(venue.options())) {
+            venue.start();
+        } else {
+            venue.startWithoutFaults();
+            awaitService();
+            setup.beginnings().forEach(program -> runStep("atStart", program));
+            venue.startFaults();
+        }
+        return venue.loop().nowNanos();
+    }
+
     /** The processes start once there has been a leader, or a short program would see only the first election. */
-    private void runWithFaults() {
-        long end = TimeUnit.SECONDS.toNanos(venue.options().of(Setting.SECONDS));
+    private void runWithFaults(long beginNanos) {
+        long end = beginNanos + TimeUnit.SECONDS.toNanos(venue.options().of(Setting.SECONDS));
         venue.run(end, () -> failure != null || venue.leaders() > 0);
         long leaders = venue.leaders();
         if (isSound()) {
             setup.roles().forEach(processes::start);
-            venue.run(end, () -> failure != null || processes.areThrough());
+            boolean mayEndEarly = !setup.hasOnlyDaemons();
+            venue.run(end, () -> failure != null || mayEndEarly && processes.areThrough());
         }
         story.counts().put(LEADER_CHANGES, venue.leaders() - leaders);
+    }
+
+    private void heal() {
+        venue.heal();
+        venue.run(venue.loop().nowNanos() + ENDING_NANOS, () -> failure != null || !processes.isAnyPausedOrDown());
+        awaitService();
+        processes.announceHealed();
+    }
+
+    private void awaitService() {
+        venue.awaitService(() -> failure != null);
     }
 
     private void runStep(String name, Program program) {

@@ -18,6 +18,7 @@ final class WorldSetup implements World {
     static final class Role {
         final String name;
         final Program program;
+        boolean isDaemon;
         boolean mayDie;
         boolean mayPause;
 
@@ -30,6 +31,7 @@ final class WorldSetup implements World {
     record Claim(String text, BooleanSupplier holds) {}
 
     private final Map<String, Role> roles = new LinkedHashMap<>();
+    private final List<Program> atStart = new ArrayList<>();
     private final List<Program> atEnd = new ArrayList<>();
     private final List<Claim> always = new ArrayList<>();
     private final Map<String, Boolean> sometimes = new LinkedHashMap<>();
@@ -49,6 +51,18 @@ final class WorldSetup implements World {
         if (roles.putIfAbsent(name, new Role(name, Objects.requireNonNull(program))) != null) {
             throw new IllegalArgumentException("there are two processes named " + name);
         }
+    }
+
+    @Override
+    public void daemon(String name, Program program) {
+        process(name, program);
+        role(name).isDaemon = true;
+    }
+
+    @Override
+    public void atStart(Program program) {
+        requireTestMethod();
+        atStart.add(Objects.requireNonNull(program));
     }
 
     @Override
@@ -107,6 +121,14 @@ final class WorldSetup implements World {
 
     Collection<Role> roles() {
         return roles.values();
+    }
+
+    boolean hasOnlyDaemons() {
+        return !roles.isEmpty() && roles.values().stream().allMatch(role -> role.isDaemon);
+    }
+
+    List<Program> beginnings() {
+        return atStart;
     }
 
     List<Program> endings() {

@@ -186,7 +186,9 @@ final class WorldSweep implements WorldEngine.Sweep {
         });
         boolean isUndisturbed = Stream.of(Story.LOST_ANSWERS, Story.LOST_LEASES, WorldRun.LEADER_CHANGES)
                 .allMatch(what -> counts.getOrDefault(what, 0L) == 0);
-        if (worlds >= COVERING_WORLDS_MIN && (isUndisturbed || !counts.containsKey(Story.CALLS))) {
+        if (worlds >= COVERING_WORLDS_MIN
+                && !WorldOptions.wantsNoFaults(given)
+                && (isUndisturbed || !counts.containsKey(Story.CALLS))) {
             missing.add("the program never lost an answer or a lease, and never saw another leader");
         }
         if (!missing.isEmpty()) {
