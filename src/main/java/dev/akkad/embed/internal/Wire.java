@@ -1,6 +1,7 @@
 package dev.akkad.embed.internal;
 
 import java.util.Map;
+import java.util.concurrent.Executor;
 
 /** gRPC calls of one simulated process, as bytes. Used on that process's threads. */
 public interface Wire {
@@ -14,7 +15,12 @@ public interface Wire {
 
     /** The client's side of a call. */
     interface Call {
-        void send(byte[] message);
+        default void send(byte[] message) {
+            prepare(message).run();
+        }
+
+        /** The program has made this request. The result sends it. */
+        Runnable prepare(byte[] message);
 
         void halfClose();
 
@@ -30,7 +36,20 @@ public interface Wire {
         void onEnd(int code, String text);
     }
 
+    /** One thread of the process, which runs tasks in order. A task that waits holds up the others, and is reported. */
+    interface EventLoop extends Executor {
+        /** Whether no task runs or is queued. */
+        boolean isIdle();
+
+        boolean isCurrentThread();
+    }
+
     Call open(Head head, Listener listener);
+
+    EventLoop newEventLoop();
+
+    /** Calls that the task makes on another thread are reported with the source line of the current thread. */
+    Runnable withSourceLine(Runnable task);
 
     /** What the process gets from its next {@code Vertx.vertx()}, which is otherwise refused. */
     void offerVertx(Object standIn);

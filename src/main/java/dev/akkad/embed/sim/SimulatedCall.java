@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,7 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> implements Wire.Listene
     public void sendMessage(Q message) {
         try (InputStream bytes = method.streamRequest(message)) {
             if (call != null) {
-                call.send(bytes.readAllBytes());
+                channel.write(call.prepare(bytes.readAllBytes()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -94,7 +95,7 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> implements Wire.Listene
     @Override
     public void halfClose() {
         if (call != null) {
-            call.halfClose();
+            channel.write(call::halfClose);
         }
     }
 
@@ -110,7 +111,7 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> implements Wire.Listene
     void abort(Status status) {
         if (listener != null && !isClosed) {
             if (call != null) {
-                call.cancel();
+                channel.write(call::cancel);
             }
             received.clear();
             ending = status;
@@ -120,7 +121,14 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> implements Wire.Listene
 
     @Override
     public void onMessage(byte[] message) {
-        if (ending == null) {
+        if (ending != null) {
+            return;
+        }
+        int most = Objects.requireNonNullElse(options.getMaxInboundMessageSize(), channel.inboundBytesMax());
+        if (message.length > most) {
+            abort(Status.RESOURCE_EXHAUSTED.withDescription(
+                    "gRPC message exceeds maximum size " + most + ": " + message.length));
+        } else {
             received.add(message);
             deliverSoon();
         }
@@ -141,8 +149,9 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> implements Wire.Listene
     private void deliverSoon() {
         if (!isDelivering && !isClosed) {
             isDelivering = true;
-            Objects.requireNonNullElse(options.getExecutor(), process.executor())
-                    .execute(context.wrap(this::deliver));
+            // A closed channel refuses a call without its event loop.
+            Executor usual = call == null ? process.executor() : channel.listeners();
+            Objects.requireNonNullElse(options.getExecutor(), usual).execute(context.wrap(this::deliver));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.akkad.embed.sim;
 
+import dev.akkad.embed.internal.Wire;
 import io.etcd.jetcd.ClientBuilder;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -9,6 +10,8 @@ import io.grpc.MethodDescriptor;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Carries the calls of jetcd, or of any stub of grpc-java, to the simulated members. They pass through the same code as
@@ -18,6 +21,10 @@ public final class SimulatedGrpc implements ClientInterceptor {
     private final WorldProcess process;
     private final Set<SimulatedCall<?, ?>> open = new LinkedHashSet<>();
 
+    /** Null except under jetcd: grpc-java's own channels run listeners on a pool. */
+    private Wire.@Nullable EventLoop eventLoop;
+
+    private int inboundBytesMax = Integer.MAX_VALUE;
     private boolean isClosed;
 
     private SimulatedGrpc(WorldProcess process) {
@@ -52,6 +59,34 @@ public final class SimulatedGrpc implements ClientInterceptor {
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
         return new SimulatedCall<>(process, method, options, this);
+    }
+
+    /** The first one stays: jetcd builds its main channel first. */
+    void runOn(Wire.EventLoop loop) {
+        if (eventLoop == null) {
+            eventLoop = loop;
+        }
+    }
+
+    Executor listeners() {
+        return eventLoop == null ? process.executor() : eventLoop;
+    }
+
+    /** Nothing leaves while the event loop is blocked. */
+    void write(Runnable write) {
+        if (eventLoop == null || eventLoop.isIdle()) {
+            write.run();
+        } else {
+            eventLoop.execute(write);
+        }
+    }
+
+    void limitInbound(int bytes) {
+        inboundBytesMax = bytes;
+    }
+
+    int inboundBytesMax() {
+        return inboundBytesMax;
     }
 
     /** @return whether the call may start */

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -22,15 +24,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What jetcd needs beside a channel. It keeps leases alive by Vert.x's timers, so it gets a Vert.x that has only
- * timers, those of the process.
+ * timers and event loops, those of the process.
  */
 final class SimulatedJetcd {
     /** What jetcd casts to, in Vert.x 5 and 4. */
     private static final List<String> INTERNAL_PACKAGES = List.of("io.vertx.core.internal.", "io.vertx.core.impl.");
 
+    /** The default of grpc-java. */
+    private static final int INBOUND_BYTES_MAX = 4 << 20;
+
     private final WorldProcess process;
     private final SimulatedGrpc grpc;
     private final Map<Long, Future<?>> timers = new LinkedHashMap<>();
+    private final Map<Thread, Wire.EventLoop> eventLoops = new LinkedHashMap<>();
     private long nextTimer;
 
     private SimulatedJetcd(WorldProcess process, SimulatedGrpc grpc) {
@@ -66,7 +72,18 @@ final class SimulatedJetcd {
         } else {
             ((Wire) process).offerVertx(timers); // jetcd 0.8.3 makes its own
         }
-        return own.target("ip:///127.0.0.1:2379").executorService(process.executor());
+        grpc.limitInbound(Objects.requireNonNullElse(jetcd.maxInboundMessageSize(), INBOUND_BYTES_MAX));
+        ExecutorService threads = Objects.requireNonNullElse(jetcd.executorService(), process.executor());
+        return own.target("ip:///127.0.0.1:2379").executorService(new SimulatedExecutor((Wire) process, threads));
+    }
+
+    /** As in Vert.x: the loop that the caller runs on, or else one that stays with the calling thread. */
+    private Wire.EventLoop eventLoop() {
+        return eventLoops.values().stream()
+                .filter(Wire.EventLoop::isCurrentThread)
+                .findFirst()
+                .orElseGet(() ->
+                        eventLoops.computeIfAbsent(Thread.currentThread(), first -> ((Wire) process).newEventLoop()));
     }
 
     private static Class<?> internal(String name) {
@@ -89,8 +106,11 @@ final class SimulatedJetcd {
             case "setTimer", "setPeriodic" -> schedule(method.getName().equals("setPeriodic"), arguments);
             case "cancelTimer" -> cancel((Long) arguments[0]);
             case "close" -> close();
+            case "getOrCreateContext" -> {
+                grpc.runOn(eventLoop());
+                yield proxy(internal("ContextInternal"));
+            }
             // The channel is built with these, and never uses them: its calls do not reach it.
-            case "getOrCreateContext" -> proxy(internal("ContextInternal"));
             case "transport", "channelFactory", "nettyEventLoop" -> proxy(method.getReturnType());
             case "toString" -> "the Vert.x of a simulated world";
             case "hashCode" -> 0;
@@ -106,12 +126,13 @@ final class SimulatedJetcd {
         long delay = (Long) arguments[0];
         long period = (Long) arguments[arguments.length - 2];
         Handler<Long> handler = (Handler<Long>) arguments[arguments.length - 1];
-        Runnable fire = () -> {
-            if (!repeats) {
-                timers.remove(id);
+        Wire.EventLoop loop = eventLoop();
+        Runnable fire = () -> loop.execute(() -> {
+            // It may have been cancelled while it was queued.
+            if ((repeats ? timers.get(id) : timers.remove(id)) != null) {
+                handle(handler, id);
             }
-            process.executor().execute(() -> handle(handler, id));
-        };
+        });
         timers.put(
                 id,
                 repeats

@@ -15,6 +15,7 @@ import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.wire.pb.mvccpb.Event;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -229,7 +230,7 @@ final class AnswerCheck {
                 .toList();
     }
 
-    private static boolean covers(ByteString key, ByteString end, ByteString asked) {
+    static boolean covers(ByteString key, ByteString end, ByteString asked) {
         return end.isEmpty()
                 ? key.equals(asked)
                 : KEY_ORDER.compare(asked, key) >= 0 && (end.equals(TO_THE_END) || KEY_ORDER.compare(asked, end) < 0);
@@ -263,6 +264,37 @@ final class AnswerCheck {
                 && change.getVersion() > 0
                 && put.getKey().equals(change.getKey())
                 && (put.getIgnoreValue() || put.getValue().equals(change.getValue()));
+    }
+
+    /** None for revision 0. */
+    List<KeyValue> changesAt(long revision) {
+        return revision == 0 ? List.of() : changesAt.apply(revision);
+    }
+
+    Stream<KeyValue> changesAfter(long revision) {
+        return LongStream.rangeClosed(revision + 1, lastRevision.getAsLong())
+                .mapToObj(changesAt)
+                .flatMap(List::stream);
+    }
+
+    /** The key's next change. */
+    @Nullable
+    KeyValue after(ByteString key, long revision) {
+        Map.Entry<Long, KeyValue> next = versions(key).higherEntry(revision);
+        return next == null ? null : next.getValue();
+    }
+
+    /** The key's last put up to that revision, if any. */
+    List<KeyValue> lastPut(ByteString key, long revision) {
+        return versions(key).headMap(revision, true).descendingMap().values().stream()
+                .filter(kv -> kv.getVersion() > 0)
+                .limit(1)
+                .toList();
+    }
+
+    private NavigableMap<Long, KeyValue> versions(ByteString key) {
+        catchUp();
+        return history.getOrDefault(key, Collections.emptyNavigableMap());
     }
 
     /** The first revision after this one that the request could have made and that no answer accounts for; 0 = none. */

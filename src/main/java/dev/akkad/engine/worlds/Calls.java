@@ -51,6 +51,12 @@ final class Calls {
     /** The process is gone, and its connections with it. */
     void hangUp(Life life) {
         List.copyOf(open).stream().filter(exchange -> exchange.isOf(life)).forEach(Exchange::abandon);
+        story.ended(life.name());
+    }
+
+    /** The world has failed. */
+    void reportPending() {
+        open.forEach(Exchange::reportPending);
     }
 
     boolean loses() {
@@ -64,6 +70,10 @@ final class Calls {
 
     Scheduler scheduler() {
         return scheduler;
+    }
+
+    Story story() {
+        return story;
     }
 
     WorldPorts ports() {

@@ -30,7 +30,7 @@ final class Exchange implements Wire.Call {
     private final Life life;
     private final Wire.Head head;
     private final Wire.Listener listener;
-    private final Story.Call told;
+    private final CallStory told;
     private final WorldTransport transport;
 
     private final Queue<Runnable> toMember = new ArrayDeque<>();
@@ -44,7 +44,7 @@ final class Exchange implements Wire.Call {
     private boolean isBroken;
     private boolean isOver;
 
-    Exchange(Calls calls, Life life, Wire.Head head, Wire.Listener listener, Story.Call told) {
+    Exchange(Calls calls, Life life, Wire.Head head, Wire.Listener listener, CallStory told) {
         this.calls = calls;
         this.venue = calls.venue();
         this.life = life;
@@ -105,9 +105,9 @@ final class Exchange implements Wire.Call {
     }
 
     @Override
-    public void send(byte[] message) {
+    public Runnable prepare(byte[] message) {
         told.asks(message);
-        calls.scheduler().onLoop(() -> {
+        return () -> calls.scheduler().onLoop(() -> {
             venue.loop().digest().add(message);
             if (isOver || isBroken) {
                 return;
@@ -190,6 +190,10 @@ final class Exchange implements Wire.Call {
         hangUp();
         calls.closed(this);
         told.isLeft();
+    }
+
+    void reportPending() {
+        told.isPending();
     }
 
     private void end(GrpcError status) {

@@ -94,6 +94,16 @@ final class Guest implements WorldProcess, Wire {
     }
 
     @Override
+    public EventLoop newEventLoop() {
+        return new ClientEventLoop(life, calls.scheduler(), calls.story());
+    }
+
+    @Override
+    public Runnable withSourceLine(Runnable task) {
+        return calls.story().sites().carry(task);
+    }
+
+    @Override
     public void offerVertx(Object standIn) {
         life.vertxOffered().add(standIn);
     }

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
+import dev.akkad.wire.pb.etcdserverpb.CompactionResponse;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeResponse;
@@ -11,6 +13,10 @@ import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
+import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
+import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeResponse;
+import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.PutResponse;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
@@ -21,6 +27,18 @@ import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
+import dev.akkad.wire.pb.v3electionpb.CampaignRequest;
+import dev.akkad.wire.pb.v3electionpb.CampaignResponse;
+import dev.akkad.wire.pb.v3electionpb.LeaderRequest;
+import dev.akkad.wire.pb.v3electionpb.LeaderResponse;
+import dev.akkad.wire.pb.v3electionpb.ProclaimRequest;
+import dev.akkad.wire.pb.v3electionpb.ProclaimResponse;
+import dev.akkad.wire.pb.v3electionpb.ResignRequest;
+import dev.akkad.wire.pb.v3electionpb.ResignResponse;
+import dev.akkad.wire.pb.v3lockpb.LockRequest;
+import dev.akkad.wire.pb.v3lockpb.LockResponse;
+import dev.akkad.wire.pb.v3lockpb.UnlockRequest;
+import dev.akkad.wire.pb.v3lockpb.UnlockResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -32,20 +50,41 @@ import org.jspecify.annotations.Nullable;
 final class Messages {
     private static final int CHARS_MAX = 40;
     private static final int ITEMS_MAX = 3;
+    private static final int QUOTED_BYTES_MAX = 256;
 
     private record Parsers(Parser<? extends Message> request, Parser<? extends Message> response) {}
 
-    private static final Map<String, Parsers> BY_METHOD = Map.of(
-            "etcdserverpb.KV/Range", new Parsers(RangeRequest.parser(), RangeResponse.parser()),
-            "etcdserverpb.KV/Put", new Parsers(PutRequest.parser(), PutResponse.parser()),
-            "etcdserverpb.KV/DeleteRange", new Parsers(DeleteRangeRequest.parser(), DeleteRangeResponse.parser()),
-            "etcdserverpb.KV/Txn", new Parsers(TxnRequest.parser(), TxnResponse.parser()),
-            "etcdserverpb.Watch/Watch", new Parsers(WatchRequest.parser(), WatchResponse.parser()),
-            "etcdserverpb.Lease/LeaseGrant", new Parsers(LeaseGrantRequest.parser(), LeaseGrantResponse.parser()),
-            "etcdserverpb.Lease/LeaseKeepAlive",
-                    new Parsers(LeaseKeepAliveRequest.parser(), LeaseKeepAliveResponse.parser()));
+    private static final Map<String, Parsers> BY_METHOD = Map.ofEntries(
+            method("etcdserverpb.KV/Range", RangeRequest.parser(), RangeResponse.parser()),
+            method("etcdserverpb.KV/Put", PutRequest.parser(), PutResponse.parser()),
+            method("etcdserverpb.KV/DeleteRange", DeleteRangeRequest.parser(), DeleteRangeResponse.parser()),
+            method("etcdserverpb.KV/Txn", TxnRequest.parser(), TxnResponse.parser()),
+            method("etcdserverpb.KV/Compact", CompactionRequest.parser(), CompactionResponse.parser()),
+            method("etcdserverpb.Watch/Watch", WatchRequest.parser(), WatchResponse.parser()),
+            method("etcdserverpb.Lease/LeaseGrant", LeaseGrantRequest.parser(), LeaseGrantResponse.parser()),
+            method(
+                    "etcdserverpb.Lease/LeaseKeepAlive",
+                    LeaseKeepAliveRequest.parser(),
+                    LeaseKeepAliveResponse.parser()),
+            method("etcdserverpb.Lease/LeaseRevoke", LeaseRevokeRequest.parser(), LeaseRevokeResponse.parser()),
+            method(
+                    "etcdserverpb.Lease/LeaseTimeToLive",
+                    LeaseTimeToLiveRequest.parser(),
+                    LeaseTimeToLiveResponse.parser()),
+            method("v3lockpb.Lock/Lock", LockRequest.parser(), LockResponse.parser()),
+            method("v3lockpb.Lock/Unlock", UnlockRequest.parser(), UnlockResponse.parser()),
+            method("v3electionpb.Election/Campaign", CampaignRequest.parser(), CampaignResponse.parser()),
+            method("v3electionpb.Election/Proclaim", ProclaimRequest.parser(), ProclaimResponse.parser()),
+            method("v3electionpb.Election/Resign", ResignRequest.parser(), ResignResponse.parser()),
+            method("v3electionpb.Election/Leader", LeaderRequest.parser(), LeaderResponse.parser()),
+            method("v3electionpb.Election/Observe", LeaderRequest.parser(), LeaderResponse.parser()));
 
     private Messages() {}
+
+    private static Map.Entry<String, Parsers> method(
+            String name, Parser<? extends Message> request, Parser<? extends Message> response) {
+        return Map.entry(name, new Parsers(request, response));
+    }
 
     static @Nullable Message request(String method, byte[] bytes) {
         Parsers parsers = BY_METHOD.get(method);
@@ -111,7 +150,8 @@ final class Messages {
             return (range.getRangeEnd().isEmpty() ? "reads " : "lists ") + text(range.getKey());
         }
         if (request instanceof PutRequest put) {
-            return "puts " + text(put.getKey()) + " = " + text(put.getValue());
+            return "puts " + text(put.getKey()) + " = " + text(put.getValue())
+                    + (put.getLease() == 0 ? "" : " with " + lease(put.getLease()));
         }
         if (request instanceof DeleteRangeRequest delete) {
             return "deletes " + text(delete.getKey());
@@ -124,12 +164,49 @@ final class Messages {
             long from = watch.getCreateRequest().getStartRevision();
             return "watches " + text(watch.getCreateRequest().getKey()) + (from == 0 ? "" : " from revision " + from);
         }
+        if (request instanceof CompactionRequest compact) {
+            return "compacts up to revision " + compact.getRevision();
+        }
+        return askedOfLeaseOrLock(method, request);
+    }
+
+    private static String askedOfLeaseOrLock(String method, @Nullable Message request) {
         if (request instanceof LeaseGrantRequest grant) {
             return "asks for a lease of " + grant.getTTL() + " s";
         }
-        return request instanceof LeaseKeepAliveRequest
-                ? "renews a lease"
-                : "calls " + method.substring(method.indexOf('.') + 1);
+        if (request instanceof LeaseKeepAliveRequest renew) {
+            return "renews " + lease(renew.getID());
+        }
+        if (request instanceof LeaseRevokeRequest revoke) {
+            return "revokes " + lease(revoke.getID());
+        }
+        if (request instanceof LeaseTimeToLiveRequest left) {
+            return "asks for the time left of " + lease(left.getID());
+        }
+        if (request instanceof LockRequest lock) {
+            return "locks " + text(lock.getName()) + " with " + lease(lock.getLease());
+        }
+        if (request instanceof UnlockRequest unlock) {
+            return "unlocks " + text(unlock.getKey());
+        }
+        if (request instanceof CampaignRequest campaign) {
+            return "campaigns for " + text(campaign.getName()) + " with " + lease(campaign.getLease());
+        }
+        if (request instanceof ProclaimRequest proclaim) {
+            return "proclaims " + text(proclaim.getLeader().getKey()) + " = " + text(proclaim.getValue());
+        }
+        if (request instanceof ResignRequest resign) {
+            return "resigns " + text(resign.getLeader().getKey());
+        }
+        if (request instanceof LeaderRequest leader) {
+            return (method.endsWith("Observe") ? "observes" : "asks for") + " the leader of " + text(leader.getName());
+        }
+        return "calls " + method.substring(method.indexOf('.') + 1);
+    }
+
+    /** In hexadecimal, as in etcdctl and in the keys of locks. */
+    static String lease(long id) {
+        return "lease " + Long.toHexString(id);
     }
 
     private static String condition(Compare compare) {
@@ -153,7 +230,7 @@ final class Messages {
         if (response instanceof RangeResponse range) {
             return range.getKvsCount() == 0
                     ? (range.getCount() == 0 ? "nothing" : range.getCount() + " keys")
-                    : some(range.getKvsList(), Messages::entry);
+                    : entries(range.getKvsList());
         }
         if (response instanceof TxnResponse txn && !txn.getSucceeded()) {
             return "the condition does not hold" + (made(txn) > 0 ? "; else-branch done at revision " + made(txn) : "");
@@ -168,7 +245,32 @@ final class Messages {
         if (response instanceof LeaseKeepAliveResponse alive) {
             return alive.getTTL() > 0 ? alive.getTTL() + " s more" : "it has ended";
         }
+        if (response instanceof LeaseGrantResponse granted) {
+            return lease(granted.getID());
+        }
+        if (response instanceof LeaseTimeToLiveResponse left) {
+            return left.getTTL() < 0 ? "it has ended" : left.getTTL() + " s";
+        }
+        if (response instanceof CampaignResponse won) {
+            return "elected, with revision " + won.getLeader().getRev();
+        }
+        if (response instanceof LeaderResponse leader) {
+            return entry(leader.getKv());
+        }
         return made(response) > 0 ? "done at revision " + made(response) : "done";
+    }
+
+    static String entries(List<KeyValue> entries) {
+        return some(entries, Messages::entry);
+    }
+
+    /** Those that a failure's message might quote. */
+    static List<String> keysAndValues(List<KeyValue> entries) {
+        return entries.stream()
+                .flatMap(kv -> Stream.of(kv.getKey(), kv.getValue()))
+                .filter(bytes -> !bytes.isEmpty() && bytes.size() <= QUOTED_BYTES_MAX)
+                .map(ByteString::toStringUtf8)
+                .toList();
     }
 
     private static String entry(KeyValue kv) {
@@ -181,7 +283,7 @@ final class Messages {
                 + (items.size() > ITEMS_MAX ? " and " + (items.size() - ITEMS_MAX) + " more" : "");
     }
 
-    private static String text(ByteString bytes) {
+    static String text(ByteString bytes) {
         String begin = bytes.substring(0, Math.min(bytes.size(), CHARS_MAX)).toStringUtf8();
         return begin.replaceAll("\\p{Cntrl}", "?") + (bytes.size() > CHARS_MAX ? "..." : "");
     }

@@ -126,7 +126,7 @@ final class Processes {
             return;
         }
         if (role.mayDie && random.nextInt(1000) < killPermille) {
-            story.befalls(role.name, "is killed");
+            story.befalls(role.name, Line.Kind.KILL, "is killed");
             story.count("kills");
             end(life);
             down++;
@@ -148,6 +148,7 @@ final class Processes {
                 : 0;
         story.befalls(
                 life.name(),
+                Line.Kind.PAUSE,
                 "stands still for " + millis + " ms"
                         + (jump == 0 ? "" : ", and its wall clock jumps by " + jump + " ms"));
         story.count("pauses");

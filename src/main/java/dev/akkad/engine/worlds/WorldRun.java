@@ -17,11 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One world, from the test method to the cluster's last checks. It runs on the thread that made it. */
@@ -34,16 +32,14 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     /**
      * What a world has come to.
      *
-     * @param story every line of it; {@code essence} has those that explain a failure
      * @param happened whether each claim of {@code sometimes} has come true
-     * @param notices where the user's code has asked a real clock
+     * @param notices where the user's code has asked a real clock or blocked an event loop
      */
     record Outcome(
             @Nullable Failure failure,
             long digest,
             long nanos,
-            List<String> story,
-            List<String> essence,
+            List<Line> story,
             Map<String, Long> counts,
             Map<String, Boolean> happened,
             Set<String> notices) {}
@@ -52,9 +48,9 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     private final WorldLoader classes;
     private final Scheduler scheduler;
     private final Story story;
+    private final Calls calls;
     private final Processes processes;
     private final WorldSetup setup = new WorldSetup();
-    private final Set<String> notices = new TreeSet<>();
     private Runnable tearDown = () -> {};
     private @Nullable Failure failure;
 
@@ -63,9 +59,9 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         this.classes = new WorldLoader(files);
         this.scheduler = new Scheduler(venue.loop(), classes, this);
         AnswerCheck answers = new AnswerCheck(venue::lastRevision, this::changesAt, this::failAsOurs);
-        this.story = new Story(venue, answers, () -> site(new Throwable().getStackTrace()));
-        this.processes =
-                new Processes(venue, scheduler, new Calls(venue, scheduler, story, answers), story, this::failed);
+        this.story = new Story(venue, answers, new Sites(classes));
+        this.calls = new Calls(venue, scheduler, story, answers);
+        this.processes = new Processes(venue, scheduler, calls, story, this::failed);
     }
 
     private List<KeyValue> changesAt(long revision) {
@@ -86,15 +82,17 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         }
         runStep("atEnd", me -> tearDown.run());
         Map<String, Long> counts = new TreeMap<>(story.counts());
-        List<String> lines = story.all();
-        List<String> essence = isSound() ? List.of() : story.essence();
+        if (!isSound()) {
+            calls.reportPending();
+        }
+        List<Line> lines = story.lines();
         if (isSound()) {
             venue.recover();
         }
         // What the cluster has done wrong may have caused what the program did.
         venue.findings().stream().findFirst().ifPresent(this::found);
         return new Outcome(
-                failure, venue.loop().digest().value(), nanos, lines, essence, counts, setup.happened(), notices);
+                failure, venue.loop().digest().value(), nanos, lines, counts, setup.happened(), story.notices());
     }
 
     private void setUp(WorldEngine.Body test) throws Exception {
@@ -190,7 +188,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     public void failed(Life life, Throwable thrown) {
         String message = String.valueOf(thrown instanceof AssertionError ? thrown.getMessage() : thrown)
                 .strip();
-        String site = site(thrown.getStackTrace());
+        String site = story.sites().of(thrown.getStackTrace());
         String skip = setup.isComplete() ? Failure.SKIPPED : Failure.DISABLED;
         fail(new Failure(
                 Failure.isAssumption(thrown) ? skip : thrown.getClass().getName() + site,
@@ -209,7 +207,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
 
     @Override
     public void noticed(String call) {
-        notices.add(call);
+        story.notices().add(call + ": it got its process's clock, not the real one");
     }
 
     @Override
@@ -227,15 +225,6 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
             }
         }
         processes.afterTurn(life);
-    }
-
-    /** The innermost line of the user's own code; empty if there is none. */
-    private String site(StackTraceElement[] stack) {
-        return Stream.of(stack)
-                .filter(classes::isUsers)
-                .findFirst()
-                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
-                .orElse("");
     }
 
     /** From the call that left the code of the program and its libraries. */

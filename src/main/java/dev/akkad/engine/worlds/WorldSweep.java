@@ -1,5 +1,7 @@
 package dev.akkad.engine.worlds;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.akkad.embed.internal.WorldEngine;
 import dev.akkad.engine.rewrite.ClassFiles;
 import dev.akkad.sim.Options;
@@ -55,7 +57,7 @@ final class WorldSweep implements WorldEngine.Sweep {
     @Override
     public void run(long seed) throws InterruptedException {
         Options options = WorldOptions.of(seed, given);
-        Path trace = traceFile(seed);
+        Path trace = file(seed, ".jsonl");
         // One seed is run once, so that a breakpoint is met as the story tells it.
         WorldRun.Outcome outcome = plan.isOneSeed() ? runTraced(options, trace) : run(options, Trace.NONE);
         Failure failure = outcome.failure();
@@ -69,11 +71,20 @@ final class WorldSweep implements WorldEngine.Sweep {
         if (!plan.isOneSeed() && !hasLeft && (failure != null || seed % REPEAT_EVERY == 1)) {
             requireSame(options, outcome, failure == null ? run(options, Trace.NONE) : runTraced(options, trace));
         }
+        Path story = file(seed, ".txt");
+        if (failure != null || plan.isOneSeed()) {
+            write(outcome, story);
+        }
         if (failure == null) {
             return;
         }
         List<String> text = new ArrayList<>(List.of(failure.text()));
-        text.addAll(outcome.essence());
+        List<Line> excerpt = Excerpt.of(outcome.story(), failure.text());
+        if (excerpt.size() < outcome.story().size()) {
+            text.add("%d of %d lines:".formatted(excerpt.size(), outcome.story().size()));
+        }
+        excerpt.forEach(line -> text.add(line.toString()));
+        text.add("all lines: " + story);
         text.add("again:     " + WorldOptions.annotation(options));
         if (!plan.isOneSeed()) {
             text.add("           or -D" + WorldEngine.SEED_PROPERTY + "=" + seed);
@@ -118,7 +129,7 @@ final class WorldSweep implements WorldEngine.Sweep {
     }
 
     private static String lineOf(WorldRun.Outcome outcome, int line) {
-        return line < outcome.story().size() ? outcome.story().get(line) : "nothing more";
+        return line < outcome.story().size() ? outcome.story().get(line).toString() : "nothing more";
     }
 
     /** How far it gets depends on the machine; what it finds fails on every one. */
@@ -136,10 +147,24 @@ final class WorldSweep implements WorldEngine.Sweep {
     }
 
     /** In Maven's directory, or else in Gradle's. */
-    private Path traceFile(long seed) {
+    private Path file(long seed, String suffix) {
         boolean isGradle = !Files.isDirectory(Path.of("target")) && Files.isDirectory(Path.of("build"));
         return Path.of(
-                isGradle ? "build" : "target", "akkad", plan.name().replaceAll("[^\\w-]", "_") + "-" + seed + ".jsonl");
+                isGradle ? "build" : "target", "akkad", plan.name().replaceAll("[^\\w-]", "_") + "-" + seed + suffix);
+    }
+
+    private static void write(WorldRun.Outcome outcome, Path file) {
+        String text = Stream.concat(
+                        outcome.story().stream().map(Line::toString),
+                        Stream.ofNullable(outcome.failure()).map(Failure::text))
+                .collect(Collectors.joining("\n", "", "\n"));
+        try {
+            Files.createDirectories(file.getParent());
+            // Unlike writeString, this accepts a message with half a surrogate pair.
+            Files.write(file, text.getBytes(UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the story " + file, e);
+        }
     }
 
     private WorldRun.Outcome runTraced(Options options, Path file) throws InterruptedException {
@@ -165,9 +190,7 @@ final class WorldSweep implements WorldEngine.Sweep {
         return "%d world%s, %d virtual seconds, digest %s. Seen: %s."
                         .formatted(worlds, worlds == 1 ? "" : "s", TimeUnit.NANOSECONDS.toSeconds(nanos), digest, seen)
                 + (skipped == 0 ? "" : " Skipped by an assumption: " + skipped + ".")
-                + notices.stream()
-                        .map(call -> "\n  " + call + ": it got its process's clock, not the real one")
-                        .collect(Collectors.joining());
+                + notices.stream().map(notice -> "\n  " + notice).collect(Collectors.joining());
     }
 
     @Override

@@ -1,0 +1,104 @@
+package dev.akkad.engine.worlds;
+
+import dev.akkad.engine.worlds.Line.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Chooses the lines of a story that are most likely to explain its failure. */
+final class Excerpt {
+    private static final int LINES_MAX = 30;
+    private static final int LAST_LINES = 4;
+    private static final int LINES_OF_A_KIND = 3;
+    private static final int WORDS_MAX = 3;
+    private static final Pattern SEPARATORS = Pattern.compile("[\\s,;=<>(){}\\[\\]\"']+|[:.](?!\\S)");
+
+    private final List<Line> lines;
+    private final List<String> words;
+    private final SortedSet<Integer> shown = new TreeSet<>();
+
+    private Excerpt(List<Line> lines, String failure) {
+        this.lines = lines;
+        this.words = disputed(lines, failure);
+    }
+
+    /** @param failure its message, which often names a key or value */
+    static List<Line> of(List<Line> lines, String failure) {
+        return lines.size() <= LINES_MAX ? lines : new Excerpt(lines, failure).choose();
+    }
+
+    /** The keys and values in the message. One that occurs twice is taken to be both expected and found. */
+    private static List<String> disputed(List<Line> lines, String failure) {
+        Set<String> changed =
+                lines.stream().flatMap(line -> line.changes().stream()).collect(Collectors.toSet());
+        Map<String, Integer> times = new LinkedHashMap<>();
+        SEPARATORS.splitAsStream(failure).filter(changed::contains).forEach(word -> times.merge(word, 1, Integer::sum));
+        times.values().removeIf(count -> count == 2);
+        return times.keySet().stream().limit(WORDS_MAX).toList();
+    }
+
+    private List<Line> choose() {
+        latestFirst(Excerpt::isStep).limit(LAST_LINES).forEach(shown::add);
+        List<Integer> chosen = new ArrayList<>();
+        Stream.of(Kind.BLOCKED_EVENT_LOOP, Kind.OVERTAKEN_WRITE, Kind.MISSED_CHANGE)
+                .flatMap(this::examples)
+                .forEach(chosen::add);
+        words.stream()
+                .flatMap(word ->
+                        latestFirst(line -> line.changes().contains(word)).limit(LINES_OF_A_KIND))
+                .forEach(chosen::add);
+        Stream.of(Kind.LOST_ANSWER, Kind.LOST_LEASE).flatMap(this::examples).forEach(chosen::add);
+        chosen.forEach(this::show);
+        chosen.forEach(this::showContext);
+        Stream.of(Kind.KILL, Kind.PAUSE).flatMap(this::examples).forEach(this::show);
+        return shown.stream().map(lines::get).toList();
+    }
+
+    /** Those that the failure names; the first, which may have caused the others; the latest. */
+    private Stream<Integer> examples(Kind kind) {
+        List<Integer> all = latestFirst(line -> line.kind() == kind).toList();
+        Stream<Integer> named =
+                all.stream().filter(i -> !Collections.disjoint(lines.get(i).changes(), words));
+        Stream<Integer> first = all.stream().min(Comparator.naturalOrder()).stream();
+        return Stream.concat(named, Stream.concat(first, all.stream()))
+                .distinct()
+                .limit(LINES_OF_A_KIND);
+    }
+
+    /** Its causes, and what its process did just before and after. */
+    private void showContext(int index) {
+        Line line = lines.get(index);
+        latestFirst(other -> line.causes().contains(other.revision())).forEach(this::show);
+        List<Integer> own = latestFirst(other -> other.process().equals(line.process()) && other.kind() != Kind.RENEWAL)
+                .toList();
+        own.stream()
+                .filter(i -> i > index && isStep(lines.get(i)))
+                .min(Comparator.naturalOrder())
+                .ifPresent(this::show);
+        own.stream().filter(i -> i < index).findFirst().ifPresent(this::show);
+    }
+
+    private static boolean isStep(Line line) {
+        return line.kind() != Kind.PAUSE && line.kind() != Kind.RENEWAL;
+    }
+
+    private Stream<Integer> latestFirst(Predicate<Line> wanted) {
+        return Stream.iterate(lines.size() - 1, i -> i >= 0, i -> i - 1).filter(i -> wanted.test(lines.get(i)));
+    }
+
+    private void show(int index) {
+        if (shown.size() < LINES_MAX) {
+            shown.add(index);
+        }
+    }
+}
