@@ -4,7 +4,7 @@ import dev.akkad.engine.threads.Border;
 import dev.akkad.engine.threads.Chances;
 import dev.akkad.engine.threads.Clocks;
 import dev.akkad.engine.threads.Monitors;
-import dev.akkad.engine.threads.Threads;
+import dev.akkad.engine.threads.Pools;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
@@ -76,6 +76,10 @@ final class CallRewriter extends MethodVisitor {
         if (Replacements.isRefused(files, owner, name)) {
             tellBorder("refuse", spelled(owner, name));
         }
+        FutureHook hook = FutureHook.of(files, opcode, owner, name, descriptor);
+        if (hook != null) {
+            hook.addTo(mv);
+        }
         // super.shutdown() in a pool of the user's must reach its new superclass.
         String reached = opcode == Opcodes.INVOKESPECIAL ? Replacements.ofClass(owner) : owner;
         super.visitMethodInsn(opcode, reached, name, withArgument(owner, name, descriptor), isInterface);
@@ -102,7 +106,7 @@ final class CallRewriter extends MethodVisitor {
             return "(" + CLOCK + descriptor.substring(descriptor.indexOf(')'));
         }
         if (name.endsWith("Async") && !descriptor.contains(EXECUTOR) && isOfFuture(owner, name + descriptor)) {
-            call(Threads.class, "defaultExecutor", "()" + EXECUTOR);
+            call(Pools.class, "defaultExecutor", "()" + EXECUTOR);
             return descriptor.replace(")", EXECUTOR + ")");
         }
         return descriptor;
@@ -130,6 +134,7 @@ final class CallRewriter extends MethodVisitor {
         String owner = method.getOwner();
         String name = method.getName();
         return Replacements.of(files, Bridges.opcode(method), owner, name, method.getDesc()) != null
+                || FutureHook.of(files, Bridges.opcode(method), owner, name, method.getDesc()) != null
                 || Replacements.isRefused(files, owner, name)
                 || name.equals("<init>")
                         && (GENERATORS.contains(owner)

@@ -56,9 +56,7 @@ public final class ClassFiles {
     private Optional<byte[]> rewrite(String name) {
         return read(name).map(reader -> {
             ClassWriter writer = new ClassWriter(0);
-            // Its replacement cannot be one: the class is final.
-            SimpleRemapper types =
-                    new SimpleRemapper(Opcodes.ASM9, Replacements.THREAD_LOCAL_RANDOM, "java/util/Random");
+            SimpleRemapper types = new SimpleRemapper(Opcodes.ASM9, Replacements.RENAMED);
             reader.accept(new Rewriter(new ClassRemapper(writer, types), this, isInDirectory(name)), 0);
             return writer.toByteArray();
         });

@@ -3,14 +3,20 @@ package dev.akkad.engine.rewrite;
 import dev.akkad.engine.threads.Barriers;
 import dev.akkad.engine.threads.Chances;
 import dev.akkad.engine.threads.Clocks;
+import dev.akkad.engine.threads.Joins;
 import dev.akkad.engine.threads.Locks;
 import dev.akkad.engine.threads.Monitors;
 import dev.akkad.engine.threads.PlainForkJoinPool;
+import dev.akkad.engine.threads.Pools;
 import dev.akkad.engine.threads.Replaces;
+import dev.akkad.engine.threads.ShutdownHooks;
 import dev.akkad.engine.threads.SynchronizedCollections;
 import dev.akkad.engine.threads.Threads;
 import dev.akkad.engine.threads.Waits;
+import dev.akkad.engine.threads.WorldConcurrentMap;
 import dev.akkad.engine.threads.WorldExecutor;
+import dev.akkad.engine.threads.WorldExecutorService;
+import dev.akkad.engine.threads.WorldPool;
 import java.lang.reflect.Method;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -18,6 +24,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -32,12 +40,20 @@ import org.objectweb.asm.Type;
 
 /** Which calls of the JDK a world replaces, and which it refuses. Types have their internal names. */
 final class Replacements {
-    static final String THREAD_LOCAL_RANDOM = "java/util/concurrent/ThreadLocalRandom";
+    private static final String THREAD_LOCAL_RANDOM = "java/util/concurrent/ThreadLocalRandom";
+
+    /** Replaced wherever they are named, as ours are no subclasses: one is final, the other needs another superclass. */
+    static final Map<String, String> RENAMED = Map.of(
+            THREAD_LOCAL_RANDOM,
+            "java/util/Random",
+            Type.getInternalName(ScheduledThreadPoolExecutor.class),
+            Type.getInternalName(WorldExecutor.class));
 
     /** Made, and extended, in place of the JDK's. */
     private static final Map<String, String> CLASSES = Map.ofEntries(
-            substitute(ThreadPoolExecutor.class, WorldExecutor.class),
-            substitute(ScheduledThreadPoolExecutor.class, WorldExecutor.class),
+            substitute(ThreadPoolExecutor.class, WorldPool.class),
+            substitute(AbstractExecutorService.class, WorldExecutorService.class),
+            substitute(ConcurrentHashMap.class, WorldConcurrentMap.class),
             substitute(ForkJoinPool.class, PlainForkJoinPool.class),
             substitute(ReentrantLock.class, Locks.Reentrant.class),
             substitute(ReentrantReadWriteLock.class, Locks.ReadWrite.class),
@@ -65,7 +81,12 @@ final class Replacements {
             Map.entry("fork", List.of("java/util/concurrent/ForkJoinTask")),
             Map.entry("parallel", List.of("java/util/stream/BaseStream")),
             Map.entry("parallelStream", List.of("java/util/Collection")),
-            Map.entry("invokeAll", List.of("java/util/concurrent/ForkJoinPool", "java/util/concurrent/ForkJoinTask")),
+            Map.entry("invokeAll", List.of("java/util/concurrent/ForkJoinTask")),
+            Map.entry("invokeAllUninterruptibly", List.of("java/util/concurrent/ForkJoinPool")),
+            Map.entry("externalSubmit", List.of("java/util/concurrent/ForkJoinPool")),
+            Map.entry("lazySubmit", List.of("java/util/concurrent/ForkJoinPool")),
+            Map.entry("submitWithTimeout", List.of("java/util/concurrent/ForkJoinPool")),
+            Map.entry("halt", List.of("java/lang/Runtime")),
             Map.entry("parkUntil", List.of("java/util/concurrent/locks/LockSupport")),
             Map.entry("awaitUntil", List.of("java/util/concurrent/locks/Condition")),
             Map.entry("exit", List.of("java/lang/System", "java/lang/Runtime")));
@@ -77,7 +98,10 @@ final class Replacements {
             Barriers.class,
             Clocks.class,
             Chances.class,
+            Joins.class,
             Monitors.class,
+            Pools.class,
+            ShutdownHooks.class,
             SynchronizedCollections.class,
             Threads.class,
             Waits.class);

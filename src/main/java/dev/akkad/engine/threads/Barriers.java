@@ -3,6 +3,8 @@ package dev.akkad.engine.threads;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Phaser;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** A process that dies at a barrier takes its arrival back, or its next life would be counted a second time. */
 public final class Barriers {
@@ -26,6 +28,14 @@ public final class Barriers {
         } finally {
             life.cleanUps().remove(withdraw);
         }
+    }
+
+    /** The last to arrive does not wait, and its limit must not interrupt the barrier action. */
+    @Replaces
+    public static int await(CyclicBarrier barrier, long time, TimeUnit unit)
+            throws InterruptedException, BrokenBarrierException, TimeoutException {
+        boolean isLast = barrier.getNumberWaiting() == barrier.getParties() - 1;
+        return isLast ? await(barrier) : TimeLimit.orThrow(unit.toNanos(time), () -> await(barrier));
     }
 
     @Replaces(inSuperCalls = false)

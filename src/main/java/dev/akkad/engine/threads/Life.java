@@ -26,7 +26,7 @@ public final class Life {
     private static final long DELAY_NANOS_MAX = TimeUnit.DAYS.toNanos(365);
 
     /** So that a loop of the shortest sleeps lets a minute pass in a million turns. */
-    private static final long DELAY_NANOS_MIN = TimeUnit.MICROSECONDS.toNanos(50);
+    static final long DELAY_NANOS_MIN = TimeUnit.MICROSECONDS.toNanos(50);
 
     private record Timer(long dueNanos, long number, Runnable work) {}
 
@@ -44,6 +44,7 @@ public final class Life {
     private final Set<Thread> started = Collections.newSetFromMap(new WeakHashMap<>());
     private final Set<Runnable> cleanUps = new LinkedHashSet<>();
     private final Set<Phaser> phasersJoined = new LinkedHashSet<>();
+    private final ShutdownHooks hooks = new ShutdownHooks();
     private long timersSet;
 
     public Life(Scheduler scheduler, String name, SimClock clock, long seed) {
@@ -131,17 +132,25 @@ public final class Life {
         return strand.thread();
     }
 
-    /** A future keeps a failed assertion to itself, and the test would pass if nobody asks it. */
-    void failIfAssertion(@Nullable Throwable thrown) {
-        if (thrown instanceof AssertionError) {
-            scheduler.listener().failed(this, thrown);
-        }
+    void start(Strand strand) {
+        adopt(strand);
+        VirtualThreads.startUntracked(strand.thread());
     }
 
-    void start(Strand strand) {
+    /** For a thread that is about to start. */
+    void adopt(Strand strand) {
         strands.add(strand);
         started.add(strand.thread());
-        scheduler.start(strand);
+        strand.thread().setContextClassLoader(scheduler.classes());
+    }
+
+    ShutdownHooks hooks() {
+        return hooks;
+    }
+
+    /** What its monotonic clock shows after this time; it does not overflow. */
+    long deadline(long nanos) {
+        return clock.monotonicNanos() + Math.max(0, Math.min(nanos, Long.MAX_VALUE / 2));
     }
 
     boolean hasStarted(Thread thread) {

@@ -26,12 +26,14 @@ public final class Monitors {
         private void acquire(Strand strand) {
             if (owner != null && !strand.equals(owner)) {
                 entering.add(strand);
+                strand.waitsAs(Thread.State.BLOCKED);
                 boolean wasInterrupted = false;
                 while (owner != null) {
                     wasInterrupted |= Thread.interrupted();
                     strand.await(() -> owner == null, Strand.FOR_EVER);
                 }
                 entering.remove(strand);
+                strand.waitsAs(Thread.State.WAITING);
                 if (wasInterrupted) {
                     strand.thread().interrupt();
                 }

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.IdentityHashMap;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,9 @@ public final class Scheduler {
     private final Thread carrier = Thread.currentThread();
     private final Monitors monitors = new Monitors();
     private final Locks locks = new Locks();
+    private final UnseenAssertions assertions = new UnseenAssertions();
+    private final ForkJoinPool commonPool = new PlainForkJoinPool();
+    private final IdentityHashMap<Thread, Runnable> workOfBuilt = new IdentityHashMap<>();
 
     /** What a thread has asked of the loop, which only the carrier may touch. */
     private final Queue<Runnable> outbox = new ArrayDeque<>();
@@ -47,6 +51,8 @@ public final class Scheduler {
     private final IdentityHashMap<Thread, Strand> strands = new IdentityHashMap<>();
 
     private volatile @Nullable Strand mounted;
+    private @Nullable Queue<Runnable> diverted;
+    private int pools;
     private @Nullable Life lasting;
     private final IdentityHashMap<Thread, Long> ids = new IdentityHashMap<>();
 
@@ -107,9 +113,34 @@ public final class Scheduler {
         return strands.get(thread);
     }
 
-    void start(Strand strand) {
-        strand.thread().setContextClassLoader(classes);
-        VirtualThreads.startUntracked(strand.thread());
+    ClassLoader classes() {
+        return classes;
+    }
+
+    public UnseenAssertions assertions() {
+        return assertions;
+    }
+
+    /** What the unstarted threads of a {@code Thread.Builder} will run. */
+    IdentityHashMap<Thread, Runnable> workOfBuilt() {
+        return workOfBuilt;
+    }
+
+    int nextPoolNumber() {
+        return ++pools;
+    }
+
+    ForkJoinPool commonPool() {
+        return commonPool;
+    }
+
+    /** On the carrier, for a waiting thread. It runs at once, so that no other interrupt can merge with this one. */
+    void interruptAndRun(Strand strand) {
+        Queue<Runnable> continuations = new ArrayDeque<>(1);
+        diverted = continuations;
+        strand.thread().interrupt();
+        diverted = null;
+        continuations.forEach(continuation -> turn(strand, continuation));
     }
 
     /** From now on, what is asked of {@code strand.known()} is done to its virtual thread. */
@@ -121,7 +152,9 @@ public final class Scheduler {
     void ready(Strand strand, Runnable continuation) {
         Thread caller = Thread.currentThread();
         Strand running = mounted;
-        if (caller.equals(carrier) || running != null && caller.equals(running.thread())) {
+        if (caller.equals(carrier) && diverted != null) {
+            diverted.add(continuation);
+        } else if (caller.equals(carrier) || running != null && caller.equals(running.thread())) {
             onLoop(() -> loop.submit(strand.life().host(), () -> turn(strand, continuation)));
         } else {
             wokenFromOutside.add(new Woken(strand, continuation, caller.getName()));

@@ -24,6 +24,7 @@ final class Strand {
     private long interrupts;
 
     private boolean isIdle;
+    private Thread.State waitsAs = Thread.State.WAITING;
     private @Nullable Condition lastCondition;
 
     /** @param shell the program's own object for this thread, which is never really started */
@@ -53,6 +54,16 @@ final class Strand {
     private void run(Runnable work) {
         CURRENT.set(this);
         try {
+            runReporting(work);
+        } finally {
+            life.ended(this);
+            end.complete(true);
+        }
+    }
+
+    /** An exception goes to the thread's handler, or else fails the world. */
+    void runReporting(Runnable work) {
+        try {
             work.run();
         } catch (Throwable failure) {
             Thread.UncaughtExceptionHandler handler = known().getUncaughtExceptionHandler();
@@ -61,9 +72,6 @@ final class Strand {
             } else {
                 handler.uncaughtException(known(), failure);
             }
-        } finally {
-            life.ended(this);
-            end.complete(true);
         }
     }
 
@@ -114,9 +122,12 @@ final class Strand {
                 wake();
             }
         });
+        Thread.State before = waitsAs;
+        waitsAs = nanos == FOR_EVER ? before : Thread.State.TIMED_WAITING;
         while (!isOver.getAsBoolean() && !isDue.get() && !thread.isInterrupted()) {
             LockSupport.park();
         }
+        waitsAs = before;
         isDue.set(true);
     }
 
@@ -129,14 +140,19 @@ final class Strand {
         return interrupts;
     }
 
-    /** Waits as a thread of a pool does for its next task. */
-    void idle(BooleanSupplier isWanted) {
-        isIdle = true;
-        do {
-            boolean unused = Thread.interrupted(); // it was meant for a task
-            await(isWanted, FOR_EVER);
-        } while (!isWanted.getAsBoolean());
-        isIdle = false;
+    /** @param isNow whether it waits for a pool's next task */
+    void idle(boolean isNow) {
+        isIdle = isNow;
+    }
+
+    /** To the JDK all our waits look alike. */
+    void waitsAs(Thread.State state) {
+        waitsAs = state;
+    }
+
+    Thread.State state() {
+        Thread.State real = end.isDone() ? Thread.State.TERMINATED : thread.getState();
+        return real == Thread.State.WAITING ? waitsAs : real;
     }
 
     boolean isIdle() {

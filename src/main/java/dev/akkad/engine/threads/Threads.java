@@ -1,25 +1,19 @@
 package dev.akkad.engine.threads;
 
 import java.time.Duration;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.Objects;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Threads and executors. A {@link Thread} that the program has made is never really started: a virtual thread runs it,
+ * Threads. A {@link Thread} that the program has made is never really started: a virtual thread runs it,
  * and these methods lead from one to the other.
  */
 public final class Threads {
     private static final String THREAD = "java.lang.Thread";
-    private static final String EXECUTORS = "java.util.concurrent.Executors";
+    private static final String INHERITED = "inheritableThreadLocals";
     private static final String BUILDER = "java.lang.Thread$Builder";
-    private static final String FORK_JOIN_POOL = "java.util.concurrent.ForkJoinPool";
-    private static final int PROCESSORS = 4;
-    private static final String FUTURE = "java.util.concurrent.CompletableFuture";
 
     private Threads() {}
 
@@ -31,27 +25,6 @@ public final class Threads {
     private static Thread running(Thread thread) {
         Strand strand = strandOf(thread);
         return strand == null ? thread : strand.thread();
-    }
-
-    /** For the asynchronous methods of a future. */
-    public static Executor defaultExecutor() {
-        return work -> Life.current().execute(work);
-    }
-
-    @Replaces(FORK_JOIN_POOL)
-    public static ForkJoinPool commonPool() {
-        return new PlainForkJoinPool();
-    }
-
-    /** The same on every machine, as libraries size their pools by it. */
-    @Replaces
-    public static int availableProcessors(Runtime runtime) {
-        return PROCESSORS;
-    }
-
-    @Replaces(FORK_JOIN_POOL)
-    public static int getCommonPoolParallelism() {
-        return PROCESSORS;
     }
 
     private static boolean overrides(Thread thread, String method) {
@@ -73,24 +46,70 @@ public final class Threads {
 
     @Replaces(name = Replaces.SUPER + "start")
     public static void superStart(Thread thread) {
-        if (strandOf(thread) != null) {
+        Strand reserved = strandOf(thread);
+        if (reserved == null) {
+            Life life = Life.ofNewThread();
+            life.start(strandFor(life, thread));
+        } else if (reserved.thread().getState() != Thread.State.NEW) {
             throw new IllegalThreadStateException();
         }
-        Life life = Life.ofNewThread();
-        Strand strand = new Strand(life, thread.getName(), thread, thread);
-        life.scheduler().register(strand);
-        life.start(strand);
     }
 
-    /** A virtual thread could not stand for another: its {@code run} does nothing. */
+    private static Strand strandFor(Life life, Thread shell) {
+        Runnable work =
+                Objects.requireNonNullElse(life.scheduler().workOfBuilt().remove(shell), shell);
+        Strand strand = new Strand(life, shell.getName(), work, shell);
+        // A thread inherits where it is created, not where it is started.
+        JdkInternals.set(strand.thread(), INHERITED, JdkInternals.getOrNull(shell, INHERITED));
+        life.scheduler().register(strand);
+        return strand;
+    }
+
+    /** The virtual thread that the JDK's pool starts and interrupts in place of the one that the factory has made. */
+    static @Nullable Thread forPool(Life life, @Nullable Thread shell) {
+        if (shell == null) {
+            return null;
+        }
+        Strand strand = strandFor(life, shell);
+        life.adopt(strand);
+        start(shell); // only for the sake of an override
+        return strand.thread();
+    }
+
+    /** The work is kept aside, because the {@code run} of a virtual thread does nothing. */
+    private static Thread built(Thread shell, Runnable work) {
+        Life.current().scheduler().workOfBuilt().put(shell, Objects.requireNonNull(work));
+        return shell;
+    }
+
+    static Thread unnamedVirtual(Runnable work) {
+        return built(
+                VirtualThreads.unstarted(
+                        next -> Border.refuse("Thread.start() by reflection or in a shared library"), "", work),
+                work);
+    }
+
+    /** The JDK would number the unnamed platform threads of all worlds together. */
+    private static ThreadFactory replayable(Object builder, ThreadFactory real) {
+        boolean isUnnamed = JdkInternals.getOrNull(builder, "name") == null;
+        return work -> {
+            Thread shell = built(real.newThread(work), work);
+            if (isUnnamed && !shell.getName().isEmpty()) {
+                shell.setName("Thread-" + threadId(shell));
+            }
+            return shell;
+        };
+    }
+
     @Replaces(receiver = BUILDER)
     public static Thread unstarted(Object builder, Runnable work) {
-        return new Thread(work, "built");
+        return replayable(builder, task -> (Thread) JdkInternals.call(builder, "unstarted", task))
+                .newThread(Objects.requireNonNull(work));
     }
 
     @Replaces(receiver = BUILDER)
     public static ThreadFactory factory(Object builder) {
-        return work -> unstarted(builder, work);
+        return replayable(builder, (ThreadFactory) JdkInternals.call(builder, "factory"));
     }
 
     @Replaces
@@ -106,12 +125,16 @@ public final class Threads {
 
     @Replaces(receiver = BUILDER)
     public static Thread start(Object builder, Runnable work) {
-        return startVirtualThread(work);
+        Thread thread = unstarted(builder, work);
+        start(thread);
+        return thread;
     }
 
     @Replaces(THREAD)
     public static Thread startVirtualThread(Runnable work) {
-        return Life.ofNewThread().start(work);
+        Thread thread = unnamedVirtual(work);
+        start(thread);
+        return thread;
     }
 
     @Replaces(THREAD)
@@ -154,7 +177,8 @@ public final class Threads {
 
     @Replaces
     public static Thread.State getState(Thread thread) {
-        return running(thread).getState();
+        Strand strand = strandOf(thread);
+        return strand == null ? thread.getState() : strand.state();
     }
 
     @Replaces("java.util.concurrent.locks.LockSupport")
@@ -184,78 +208,5 @@ public final class Threads {
     public static boolean join(Thread thread, Duration limit) throws InterruptedException {
         Strand strand = strandOf(thread);
         return strand == null || Waits.awaitEnd(strand.end(), TimeUnit.NANOSECONDS.convert(limit));
-    }
-
-    @Replaces(FUTURE)
-    public static Executor delayedExecutor(long time, TimeUnit unit) {
-        return delayedExecutor(time, unit, defaultExecutor());
-    }
-
-    @Replaces(FUTURE)
-    public static Executor delayedExecutor(long time, TimeUnit unit, Executor then) {
-        return work -> {
-            Life life = Life.current();
-            life.after(unit.toNanos(time), () -> life.execute(() -> then.execute(work)));
-        };
-    }
-
-    @Replaces(EXECUTORS)
-    public static ExecutorService newFixedThreadPool(int threads) {
-        return new WorldExecutor(threads);
-    }
-
-    @Replaces(EXECUTORS)
-    public static ExecutorService newFixedThreadPool(int threads, ThreadFactory factory) {
-        return new WorldExecutor(threads, factory);
-    }
-
-    @Replaces(EXECUTORS)
-    public static ExecutorService newSingleThreadExecutor() {
-        return new WorldExecutor(1);
-    }
-
-    @Replaces(EXECUTORS)
-    public static ExecutorService newSingleThreadExecutor(ThreadFactory factory) {
-        return new WorldExecutor(1, factory);
-    }
-
-    @Replaces(EXECUTORS)
-    public static ExecutorService newCachedThreadPool() {
-        return new WorldExecutor(Integer.MAX_VALUE);
-    }
-
-    @Replaces(EXECUTORS)
-    public static ExecutorService newCachedThreadPool(ThreadFactory factory) {
-        return new WorldExecutor(Integer.MAX_VALUE, factory);
-    }
-
-    @Replaces(EXECUTORS)
-    public static ScheduledExecutorService newScheduledThreadPool(int threads) {
-        return new WorldExecutor(threads);
-    }
-
-    @Replaces(EXECUTORS)
-    public static ScheduledExecutorService newScheduledThreadPool(int threads, ThreadFactory factory) {
-        return new WorldExecutor(threads, factory);
-    }
-
-    @Replaces(EXECUTORS)
-    public static ScheduledExecutorService newSingleThreadScheduledExecutor() {
-        return new WorldExecutor(1);
-    }
-
-    @Replaces(EXECUTORS)
-    public static ScheduledExecutorService newSingleThreadScheduledExecutor(ThreadFactory factory) {
-        return new WorldExecutor(1, factory);
-    }
-
-    @Replaces(EXECUTORS)
-    public static ExecutorService newThreadPerTaskExecutor(ThreadFactory factory) {
-        return new WorldExecutor(Integer.MAX_VALUE, factory);
-    }
-
-    @Replaces(EXECUTORS)
-    public static ExecutorService newVirtualThreadPerTaskExecutor() {
-        return new WorldExecutor(Integer.MAX_VALUE);
     }
 }

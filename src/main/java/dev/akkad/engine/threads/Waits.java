@@ -1,26 +1,30 @@
 package dev.akkad.engine.threads;
 
+import static dev.akkad.engine.threads.TimeLimit.within;
+
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Exchanger;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.TransferQueue;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sleeps, and the JDK's waits with a time limit. Such a wait becomes the same one without a limit, which a timer of the
- * process interrupts.
- */
+/** Sleeps, and the JDK's waits with a time limit. Such a wait becomes the same one under a {@link TimeLimit}. */
 public final class Waits {
     private static final String THREAD = "java.lang.Thread";
     private static final String LOCK_SUPPORT = "java.util.concurrent.locks.LockSupport";
@@ -28,43 +32,7 @@ public final class Waits {
     /** A loop that spins must let time pass. */
     private static final long SPIN_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
-    /** A wait without a limit. */
-    private interface Endless {
-        void await() throws InterruptedException;
-    }
-
     private Waits() {}
-
-    /** @return false if the time has passed first */
-    private static boolean within(long nanos, Endless wait) throws InterruptedException {
-        Strand strand = Strand.current();
-        AtomicBoolean isOver = new AtomicBoolean();
-        AtomicBoolean isOurs = new AtomicBoolean();
-        long interrupts = strand.interrupts();
-        strand.life().after(nanos, () -> {
-            if (!isOver.get() && !strand.thread().isInterrupted()) {
-                isOurs.set(true);
-                strand.thread().interrupt();
-            }
-        });
-        try {
-            wait.await();
-            return true;
-        } catch (InterruptedException e) {
-            if (isOurs.get()) {
-                return false;
-            }
-            throw e;
-        } finally {
-            isOver.set(true);
-            if (isOurs.get()) {
-                boolean unused = Thread.interrupted(); // the wait may have ended well all the same
-                if (strand.interrupts() > interrupts) {
-                    strand.thread().interrupt();
-                }
-            }
-        }
-    }
 
     /** As {@code wait} and {@code join} read their limit. */
     static long nanosOrForEver(long millis, int nanos) {
@@ -72,6 +40,10 @@ public final class Waits {
     }
 
     private static long nanos(long millis, int nanos) {
+        if (millis < 0 || nanos < 0 || nanos > 999_999) {
+            throw new IllegalArgumentException(
+                    millis < 0 ? "timeout value is negative" : "nanosecond timeout value out of range");
+        }
         return Math.min(TimeUnit.MILLISECONDS.toNanos(millis), Long.MAX_VALUE - nanos) + nanos;
     }
 
@@ -112,8 +84,12 @@ public final class Waits {
 
     @Replaces(THREAD)
     public static void onSpinWait() {
+        sleepUninterruptibly(SPIN_NANOS);
+    }
+
+    static void sleepUninterruptibly(long nanos) {
         boolean wasInterrupted = Thread.interrupted();
-        Strand.current().await(() -> false, SPIN_NANOS);
+        Strand.current().await(() -> false, nanos);
         if (wasInterrupted) {
             Thread.currentThread().interrupt();
         }
@@ -150,7 +126,7 @@ public final class Waits {
         if (!awaitEnd(future, unit.toNanos(time))) {
             throw new TimeoutException();
         }
-        return future.get();
+        return Joins.get(future);
     }
 
     @Replaces
@@ -210,9 +186,7 @@ public final class Waits {
 
     @Replaces
     public static <T> @Nullable T poll(BlockingQueue<T> queue, long time, TimeUnit unit) throws InterruptedException {
-        AtomicReference<T> taken = new AtomicReference<>();
-        within(unit.toNanos(time), () -> taken.set(queue.take()));
-        return taken.get();
+        return TimeLimit.orNull(unit.toNanos(time), queue::take);
     }
 
     @Replaces
@@ -230,8 +204,64 @@ public final class Waits {
     @Replaces
     public static <T> @Nullable T pollLast(BlockingDeque<T> queue, long time, TimeUnit unit)
             throws InterruptedException {
-        AtomicReference<T> taken = new AtomicReference<>();
-        within(unit.toNanos(time), () -> taken.set(queue.takeLast()));
-        return taken.get();
+        return TimeLimit.orNull(unit.toNanos(time), queue::takeLast);
+    }
+
+    @Replaces
+    public static <T> boolean offerFirst(BlockingDeque<T> queue, T element, long time, TimeUnit unit)
+            throws InterruptedException {
+        return within(unit.toNanos(time), () -> queue.putFirst(element));
+    }
+
+    @Replaces
+    public static <T> boolean offerLast(BlockingDeque<T> queue, T element, long time, TimeUnit unit)
+            throws InterruptedException {
+        return within(unit.toNanos(time), () -> queue.putLast(element));
+    }
+
+    @Replaces
+    public static <T> boolean tryTransfer(TransferQueue<T> queue, T element, long time, TimeUnit unit)
+            throws InterruptedException {
+        return within(unit.toNanos(time), () -> queue.transfer(element));
+    }
+
+    @Replaces
+    public static <T> @Nullable Future<T> poll(CompletionService<T> service, long time, TimeUnit unit)
+            throws InterruptedException {
+        return TimeLimit.orNull(unit.toNanos(time), service::take);
+    }
+
+    @Replaces
+    public static <T> T exchange(Exchanger<T> exchanger, T element, long time, TimeUnit unit)
+            throws InterruptedException, TimeoutException {
+        return TimeLimit.orThrow(unit.toNanos(time), () -> exchanger.exchange(element));
+    }
+
+    @Replaces
+    public static int awaitAdvanceInterruptibly(Phaser phaser, int phase, long time, TimeUnit unit)
+            throws InterruptedException, TimeoutException {
+        return TimeLimit.orThrow(unit.toNanos(time), () -> phaser.awaitAdvanceInterruptibly(phase));
+    }
+
+    @Replaces
+    public static long tryReadLock(StampedLock lock, long time, TimeUnit unit) throws InterruptedException {
+        return Objects.requireNonNullElse(TimeLimit.orNull(unit.toNanos(time), lock::readLockInterruptibly), 0L);
+    }
+
+    @Replaces
+    public static long tryWriteLock(StampedLock lock, long time, TimeUnit unit) throws InterruptedException {
+        return Objects.requireNonNullElse(TimeLimit.orNull(unit.toNanos(time), lock::writeLockInterruptibly), 0L);
+    }
+
+    @Replaces
+    public static boolean tryAcquireNanos(AbstractQueuedSynchronizer sync, int amount, long nanos)
+            throws InterruptedException {
+        return within(nanos, () -> sync.acquireInterruptibly(amount));
+    }
+
+    @Replaces
+    public static boolean tryAcquireSharedNanos(AbstractQueuedSynchronizer sync, int amount, long nanos)
+            throws InterruptedException {
+        return within(nanos, () -> sync.acquireSharedInterruptibly(amount));
     }
 }

@@ -2,8 +2,8 @@ package dev.akkad.engine.worlds;
 
 import dev.akkad.embed.internal.Wire;
 import dev.akkad.engine.threads.Life;
+import dev.akkad.engine.threads.Pools;
 import dev.akkad.engine.threads.Scheduler;
-import dev.akkad.engine.threads.Threads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ final class ClientEventLoop implements Wire.EventLoop {
     /** Time passes only while threads wait, so any task that lasts this long is blocked. */
     private static final long BLOCKED_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    private final Executor executor = Threads.newSingleThreadExecutor();
+    private final Executor executor = Pools.newSingleThreadExecutor();
     private final Life life;
     private final Scheduler scheduler;
     private final Story story;

@@ -3,9 +3,9 @@ package dev.akkad.engine.worlds;
 import dev.akkad.embed.internal.Wire;
 import dev.akkad.embed.sim.Etcd;
 import dev.akkad.embed.sim.WorldProcess;
+import dev.akkad.engine.threads.ElasticExecutor;
 import dev.akkad.engine.threads.Life;
 import dev.akkad.engine.threads.Waits;
-import dev.akkad.engine.threads.WorldExecutor;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,7 +21,7 @@ final class Guest implements WorldProcess, Wire {
     private final Calls calls;
     private final CompletableFuture<?> healed;
     private final Etcd etcd = new SmallClient(this);
-    private final ScheduledExecutorService executor = new WorldExecutor(Integer.MAX_VALUE);
+    private final ScheduledExecutorService executor = new ElasticExecutor();
 
     Guest(Life life, Calls calls, CompletableFuture<?> healed) {
         this.life = life;

@@ -2,6 +2,7 @@ package dev.akkad.engine.worlds;
 
 import dev.akkad.engine.threads.Life;
 import dev.akkad.engine.threads.Scheduler;
+import dev.akkad.engine.threads.ShutdownHooks;
 import dev.akkad.sim.Fault;
 import dev.akkad.sim.Setting;
 import dev.akkad.sim.Venue;
@@ -83,7 +84,7 @@ final class Processes {
                 failed.accept(life, e);
             }
             if (!role.isDaemon) {
-                scheduler.onLoop(() -> {
+                ShutdownHooks.run(() -> {
                     unfinished--;
                     afterwards.run();
                 });

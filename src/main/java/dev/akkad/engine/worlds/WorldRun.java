@@ -6,6 +6,7 @@ import dev.akkad.engine.rewrite.ClassFiles;
 import dev.akkad.engine.rewrite.WorldLoader;
 import dev.akkad.engine.threads.Life;
 import dev.akkad.engine.threads.Scheduler;
+import dev.akkad.engine.threads.UnseenAssertions;
 import dev.akkad.sim.Findings;
 import dev.akkad.sim.Options;
 import dev.akkad.sim.Setting;
@@ -15,6 +16,7 @@ import dev.akkad.wire.KeyValues;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +83,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
             processes.endDaemons();
         }
         runStep("atEnd", me -> tearDown.run());
+        scheduler.assertions().first().ifPresent(this::failUnseen);
         Map<String, Long> counts = new TreeMap<>(story.counts());
         if (!isSound()) {
             calls.reportPending();
@@ -168,6 +171,19 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         if (failure == null) {
             failure = found;
         }
+    }
+
+    /** Beside another failure it is shown as well, as the likely cause. */
+    private void failUnseen(UnseenAssertions.Kept kept) {
+        Failure other = failure;
+        failure = null;
+        failed(kept.life(), kept.failure());
+        Failure unseen = Objects.requireNonNull(failure);
+        String text = unseen.text() + "\n  That failed after " + TimeUnit.NANOSECONDS.toMillis(kept.nanos())
+                + " ms, in a future that nobody has joined.";
+        failure = other == null || other.kind().equals(Failure.SKIPPED)
+                ? new Failure(unseen.kind(), text, unseen.cause())
+                : new Failure(other.kind(), other.text() + "\n  Also " + text, other.cause());
     }
 
     private void found(Findings.Finding finding) {

@@ -8,6 +8,8 @@ import dev.akkad.embed.sim.EtcdWorlds;
 import dev.akkad.embed.sim.World;
 import dev.failsafe.Failsafe;
 import dev.failsafe.Fallback;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +36,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -367,8 +370,17 @@ final class ThreadTrials {
     }
 
     @EtcdWorlds(value = 1, set = CALM)
-    void aWaitOnTheRealClockIsFound(World world) {
-        world.process("p", me -> new CyclicBarrier(2).await(600, SECONDS));
+    void aWaitOnTheRealClockIsFound(World world) throws ReflectiveOperationException {
+        // A call through a method handle is not rewritten.
+        MethodHandle await =
+                MethodHandles.lookup().unreflect(CyclicBarrier.class.getMethod("await", long.class, TimeUnit.class));
+        world.process("p", me -> {
+            try {
+                await.invoke(new CyclicBarrier(2), 600L, SECONDS);
+            } catch (Throwable e) {
+                throw new IllegalStateException(e);
+            }
+        });
     }
 
     @EtcdWorlds(value = 1, set = CALM)
