@@ -21,10 +21,20 @@ final class TierTest {
 
     /** The classes that Maven does not find by their names, and the file that runs each. */
     private static final Map<String, Path> RUN_BY_NAME = Map.of(
-            "ClientTrials", TestSources.find("WorldsIT").orElseThrow(),
-            "KillTrials", TestSources.find("WorldsIT").orElseThrow(),
-            "ThreadTrials", TestSources.find("WorldsIT").orElseThrow(),
-            "FrameworkSamples", Path.of("bin/check"));
+            "ClientTrials",
+            TestSources.find("WorldsIT").orElseThrow(),
+            "DifferentialTrials",
+            TestSources.find("WorldsIT").orElseThrow(),
+            "JdkTrials",
+            TestSources.find("WorldsIT").orElseThrow(),
+            "UnjoinedTrials",
+            TestSources.find("WorldsIT").orElseThrow(),
+            "KillTrials",
+            TestSources.find("WorldsIT").orElseThrow(),
+            "ThreadTrials",
+            TestSources.find("WorldsIT").orElseThrow(),
+            "FrameworkSamples",
+            Path.of("bin/check"));
 
     /** The source of each class that has tests. */
     private static final Map<Path, String> SOURCES = new HashMap<>();

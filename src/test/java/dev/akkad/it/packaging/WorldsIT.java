@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,7 +54,7 @@ final class WorldsIT {
                 "-cp",
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                         .map(entry -> Path.of(entry).toAbsolutePath().toString())
-                        .collect(Collectors.joining(File.pathSeparator)),
+                        .collect(Collectors.joining(File.pathSeparator, "", File.pathSeparator + directory)),
                 Trials.class.getName()));
         Stream.of(classes).forEach(name -> command.add(TRIALS + name));
         return Shell.run(
@@ -122,6 +123,52 @@ final class WorldsIT {
     @Test
     void aDeadProcessHoldsUpNoOther() {
         passAndReplay("KillTrials", 8);
+    }
+
+    @Test
+    void poolsMapsHooksAndJoinsWork() {
+        passAndReplay("JdkTrials", 8);
+    }
+
+    @Test
+    void theThreadsOfJava25Work() {
+        Shell.run(
+                        LIMIT,
+                        Map.of(),
+                        List.of(
+                                jdk25().resolve("bin/javac").toString(),
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                "-d",
+                                directory.toString(),
+                                Path.of("src/test/resources/worlds/Java25Trials.java")
+                                        .toAbsolutePath()
+                                        .toString()))
+                .ok();
+
+        passAndReplay("Java25Trials", 1);
+    }
+
+    @Test
+    void seededProgramsSeeTheSameAsOnTheRealJdk() {
+        String output = trials(jdk25(), "-XX:hashCode=0", "DifferentialTrials");
+        Function<String, List<String>> seenOn = side -> output.lines()
+                .filter(line -> line.startsWith(side))
+                .map(line -> line.substring(side.length()))
+                .distinct()
+                .toList();
+
+        assertThat(output.lines()).noneMatch(line -> line.startsWith("FAILED"));
+        assertThat(seenOn.apply("WORLD "))
+                .containsExactlyInAnyOrderElementsOf(seenOn.apply("REAL "))
+                .hasSize(200);
+    }
+
+    @Test
+    void anAssertionThatNobodyJoinsFailsTheWorld() {
+        assertThat(trials(jdk25(), "-XX:hashCode=0", "UnjoinedTrials").split("(?m)^FAILED ", -1))
+                .filteredOn(failure -> failure.contains(": the lost assertion"))
+                .hasSize(15);
     }
 
     /** The twins have 1,000 worlds each, of which 50 run here. */
