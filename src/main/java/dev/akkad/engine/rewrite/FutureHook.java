@@ -23,7 +23,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * A call of ours before a call of a future, by which {@link UnseenAssertions} learns of failures. It replaces an operand, or, if it returns nothing, only looks at it.
+ * A call of ours before a call of a future, by which {@link UnseenAssertions} learns of failures. It replaces an
+ * operand, or, if it returns nothing, only looks at it.
  *
  * @param isBelowTop whether one more reference lies above that operand
  */

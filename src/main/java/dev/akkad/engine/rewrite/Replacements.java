@@ -42,7 +42,9 @@ import org.objectweb.asm.Type;
 final class Replacements {
     private static final String THREAD_LOCAL_RANDOM = "java/util/concurrent/ThreadLocalRandom";
 
-    /** Replaced wherever they are named, as ours are no subclasses: one is final, the other needs another superclass. */
+    /**
+     * Replaced wherever they are named, as ours are no subclasses: one is final, the other needs another superclass.
+     */
     static final Map<String, String> RENAMED = Map.of(
             THREAD_LOCAL_RANDOM,
             "java/util/Random",

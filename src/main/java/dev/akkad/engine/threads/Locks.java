@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 /**
- * Releases the locks of a process that ends, as {@link Monitors} does its monitors. The nested classes take the place of
- * the JDK's only to become known here.
+ * Releases the locks of a process that ends, as {@link Monitors} does its monitors. The nested classes take the place
+ * of the JDK's only to become known here.
  */
 public final class Locks {
     /** A {@link ReentrantLock}. */

@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Takes the place of a ForkJoinPool that libraries use as a plain executor. A task that forks is refused. It adds a thread for
- * every task that waits, where the JDK's does so for some. Public methods without {@code @Override} came after Java 17.
+ * Takes the place of a ForkJoinPool that libraries use as a plain executor. A task that forks is refused. It adds a
+ * thread for every task that waits, where the JDK's does so for some. Public methods without {@code @Override} came
+ * after Java 17.
  */
 public class PlainForkJoinPool extends ForkJoinPool {
     private static final long QUIESCENCE_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

@@ -40,8 +40,8 @@ public final class ShutdownHooks {
     }
 
     /**
-     * Starts the hooks of the calling process, and runs {@code then} on the carrier after the last. It does not wait, as a hook may
-     * join the caller. The life of the test method has no end, so its hooks never run.
+     * Starts the hooks of the calling process, and runs {@code then} on the carrier after the last. It does not wait,
+     * as a hook may join the caller. The life of the test method has no end, so its hooks never run.
      */
     public static void run(Runnable then) {
         Life life = Life.current();

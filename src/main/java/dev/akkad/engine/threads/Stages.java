@@ -8,7 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Wraps the work that a program gives to a future, so that {@link UnseenAssertions} hears what it throws or handles. */
+/**
+ * Wraps the work that a program gives to a future, so that {@link UnseenAssertions} hears what it throws or handles.
+ */
 @SuppressWarnings({"overloads", "FunctionalInterfaceClash"}) // rewritten classes choose by the descriptor
 public final class Stages {
     private interface Work<T, E extends Exception> {

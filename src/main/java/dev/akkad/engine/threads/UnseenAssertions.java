@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Failed assertions that a future keeps to itself. They fail the world, unless the program has seen them by its end. */
+/**
+ * Failed assertions that a future keeps to itself. They fail the world, unless the program has seen them by its end.
+ */
 public final class UnseenAssertions {
     /** Causes may form a cycle. */
     private static final int CAUSES_MAX = 20;

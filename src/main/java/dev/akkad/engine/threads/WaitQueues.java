@@ -16,8 +16,9 @@ import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cancels the wait of a dead thread, which would otherwise use up the wake-up or the element of a live one. An interrupt
- * cannot do that: the thread would have to run, and some waits ignore it. Futures and phasers need nothing, because they wake all waiters at once.
+ * Cancels the wait of a dead thread, which would otherwise use up the wake-up or the element of a live one. An
+ * interrupt cannot do that: the thread would have to run, and some waits ignore it. Futures and phasers need nothing,
+ * because they wake all waiters at once.
  */
 final class WaitQueues {
     private WaitQueues() {}

@@ -10,11 +10,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the place of ConcurrentHashMap, which calls the program's functions inside a monitor of the JVM. Here they hold one of
- * {@link Monitors} for their key, so they may wait, and their process may die.
+ * Takes the place of ConcurrentHashMap, which calls the program's functions inside a monitor of the JVM. Here they hold
+ * one of {@link Monitors} for their key, so they may wait, and their process may die.
  */
 public class WorldConcurrentMap<K, V> extends ConcurrentHashMap<K, V> {
-    /** The monitor of each key whose function is running. Null at first: a constructor and deserialization come before an initializer. */
+    /**
+     * The monitor of each key whose function is running. Null at first: a constructor and deserialization come before
+     * an initializer.
+     */
     private transient @Nullable Map<Object, Object> computing;
 
     public WorldConcurrentMap() {}
@@ -100,19 +103,19 @@ public class WorldConcurrentMap<K, V> extends ConcurrentHashMap<K, V> {
     }
 
     @Override
-    public V put(K key, V value) {
+    public @Nullable V put(K key, V value) {
         awaitKey(key);
         return super.put(key, value);
     }
 
     @Override
-    public V putIfAbsent(K key, V value) {
+    public @Nullable V putIfAbsent(K key, V value) {
         awaitKey(key);
         return super.putIfAbsent(key, value);
     }
 
     @Override
-    public V remove(Object key) {
+    public @Nullable V remove(Object key) {
         awaitKey(key);
         return super.remove(key);
     }
@@ -124,7 +127,7 @@ public class WorldConcurrentMap<K, V> extends ConcurrentHashMap<K, V> {
     }
 
     @Override
-    public V replace(K key, V value) {
+    public @Nullable V replace(K key, V value) {
         awaitKey(key);
         return super.replace(key, value);
     }

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes the place of ThreadPoolExecutor. The superclass only checks and keeps the settings.
  *
- * <p>A task belongs to the process that submits it, so each process has its own {@link Lane}, and a pool in a static field
- * outlives each. A process is told the counts of its lane; a caller that has submitted nothing, those of all.
+ * <p>A task belongs to the process that submits it, so each process has its own {@link Lane}, and a pool in a static
+ * field outlives each. A process is told the counts of its lane; a caller that has submitted nothing, those of all.
  */
 public class WorldPool extends ThreadPoolExecutor {
     private final Map<Life, Lane> lanes = new LinkedHashMap<>();

@@ -41,8 +41,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs seeded programs on the real JDK and in worlds, and prints what they see; {@code WorldsIT} compares that. No result depends on real
- * time: a short limit is for what never happens, a limit of an hour for what is sure to.
+ * Runs seeded programs on the real JDK and in worlds, and prints what they see; {@code WorldsIT} compares that. No
+ * result depends on real time: a short limit is for what never happens, a limit of an hour for what is sure to.
  */
 @SuppressWarnings("FutureReturnValueIgnored")
 final class DifferentialTrials {
@@ -180,7 +180,7 @@ final class DifferentialTrials {
                 () -> pool.invokeAny(ending.get(), Long.MAX_VALUE, HOURS),
                 () -> pool.invokeAny(List.of(FAILS, NEVER), 1, MILLISECONDS),
                 () -> service.poll(1, MILLISECONDS),
-                () -> service.submit(FAILS).equals(service.poll(1, HOURS)),
+                () -> outcomes(List.of(service.submit(FAILS), service.poll(1, HOURS))),
                 () -> CompletableFuture.supplyAsync(() -> 0, pool)
                         .thenApplyAsync(zero -> 1 / zero)
                         .handle((value, thrown) -> thrown.getClass())
@@ -219,7 +219,6 @@ final class DifferentialTrials {
                 () -> phaser.awaitAdvanceInterruptibly(phaser.arrive(), limit, MILLISECONDS),
                 () -> new Exchanger<>().exchange(1, limit, MILLISECONDS),
                 () -> {
-                    Thread.sleep(limit);
                     Thread.currentThread().interrupt();
                     return new CountDownLatch(1).await(limit, MILLISECONDS);
                 });

@@ -45,7 +45,7 @@ final class JdkTrials {
             }
             assertThatThrownBy(() -> pool.submit(() -> 0)).isInstanceOf(RejectedExecutionException.class);
             while (pool.getActiveCount() > 0 || !pool.getQueue().isEmpty()) {
-                Thread.sleep(100);
+                me.sleep(Duration.ofMillis(100));
             }
             assertThat(pool.getCompletedTaskCount()).isEqualTo(3);
             assertThat(pool.getPoolSize()).isEqualTo(2);
@@ -165,7 +165,7 @@ final class JdkTrials {
             })));
             assertThat(runtime.removeShutdownHook(removed)).isTrue();
             for (int i = 0; i < 20; i++) {
-                Thread.sleep(1);
+                me.sleep(Duration.ofMillis(1));
             }
             hasReturned.set(true);
         });
@@ -183,7 +183,7 @@ final class JdkTrials {
                                 monitor.notifyAll();
                             }
                         }));
-                Thread.sleep(1);
+                me.sleep(Duration.ofMillis(1));
                 assertThat(threads.stream().map(Thread::getState))
                         .containsExactly(Thread.State.WAITING, Thread.State.TIMED_WAITING, Thread.State.BLOCKED);
             }

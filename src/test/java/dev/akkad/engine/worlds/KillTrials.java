@@ -45,8 +45,8 @@ final class KillTrials {
     private int scenes;
 
     /**
-     * A thread of a victim waits, then a survivor does. The victim runs {@code first} before both, and {@code last} in the
-     * very turn in which it ends. A third process runs {@code later}. The world fails if the survivor does not end.
+     * A thread of a victim waits, then a survivor does. The victim runs {@code first} before both, and {@code last} in
+     * the very turn in which it ends. A third process runs {@code later}. The world fails if the survivor does not end.
      */
     private void scene(World world, Step first, Step waits, Step survives, Step last, Step later) {
         int scene = ++scenes;

@@ -3,6 +3,7 @@ package dev.akkad.engine.worlds;
 import static java.util.concurrent.TimeUnit.HOURS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import dev.akkad.Eventually;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -21,10 +22,11 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Random steps on a random ThreadPoolExecutor. The pool comes to rest after each, so that all its counts are defined. */
+/**
+ * Random steps on a random ThreadPoolExecutor. The pool comes to rest after each, so that all its counts are defined.
+ */
 final class PoolProgram {
     private static final int STEPS = 16;
-    private static final int POLLS_MAX = 20_000;
 
     private final class Job implements Runnable, Comparable<Job> {
         private final int number = submitted++;
@@ -108,10 +110,12 @@ final class PoolProgram {
     }
 
     List<String> run() throws InterruptedException {
-        boolean isAtRest = true;
-        for (int i = 0; i < STEPS && isAtRest; i++) {
+        for (int i = 0; i < STEPS; i++) {
             step(random.nextInt(i < STEPS - 4 ? 10 : 12));
-            isAtRest = awaitRest();
+            Eventually.holds("the pool comes to rest after " + log, () -> {
+                String before = state();
+                return isAtRest() && state().equals(before);
+            });
             log.add(state());
         }
         log.add("dropped " + pool.shutdownNow() + ", terminated " + pool.awaitTermination(1, HOURS));
@@ -135,17 +139,6 @@ final class PoolProgram {
                 }
             }
         }
-    }
-
-    private boolean awaitRest() throws InterruptedException {
-        for (int i = 0; i < POLLS_MAX; i++) {
-            String before = state();
-            if (isAtRest() && state().equals(before)) {
-                return true;
-            }
-            Thread.sleep(1);
-        }
-        return false;
     }
 
     private boolean isAtRest() {
