@@ -102,7 +102,7 @@ final class TestLifecycle {
                 TOP_DOWN);
         if (!fields.isEmpty()) {
             throw new ExtensionConfigurationException(
-                    "a world injects no fields; use constructor parameters for " + fields);
+                    "a world cannot inject the arguments of a parameterized class: " + fields);
         }
     }
 

@@ -222,9 +222,11 @@ final class CallStory {
         Line write = line.about(revision, changes);
         // etcd itself refuses a put whose lease has ended.
         if (changes.stream().allMatch(change -> change.getLease() == 0)) {
+            // A prompt write beside an unlock is most likely another thread's, under another lock.
+            boolean isLate = venue.madeAtNanos(revision) - calledNanos > SLOW_NANOS;
             for (LeasedKeys.Hold hold : held) {
                 long lostAt = hold.deletedAt();
-                if (lostAt > 0 && lostAt < revision) {
+                if (lostAt > 0 && lostAt < revision && (isLate || hold.wentWithItsLease())) {
                     return orOvertaken(
                             write.with("AFTER IT LOST " + hold.key(), Kind.LOST_LEASE, List.of(lostAt)), lostAt);
                 }

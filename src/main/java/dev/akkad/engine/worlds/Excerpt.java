@@ -23,12 +23,15 @@ final class Excerpt {
     private static final int WORDS_MAX = 3;
     private static final Pattern SEPARATORS = Pattern.compile("[\\s,;=<>(){}\\[\\]\"']+|[:.](?!\\S)");
 
+    /** Between the two sides in the messages of JUnit, Hamcrest and AssertJ. */
+    private static final Pattern COMPARISON = Pattern.compile("but:? was|to contain|to be equal");
+
     private final List<Line> lines;
     private final List<String> words;
     private final SortedSet<Integer> shown = new TreeSet<>();
 
     private Excerpt(List<Line> lines, String failure) {
-        this.lines = lines;
+        this.lines = lines.stream().distinct().toList();
         this.words = disputed(lines, failure);
     }
 
@@ -37,14 +40,21 @@ final class Excerpt {
         return lines.size() <= LINES_MAX ? lines : new Excerpt(lines, failure).choose();
     }
 
-    /** The keys and values in the message. One that occurs twice is taken to be both expected and found. */
+    /** The keys and values in the message, without those that were expected as often as they were found. */
     private static List<String> disputed(List<Line> lines, String failure) {
         Set<String> changed =
                 lines.stream().flatMap(line -> line.changes().stream()).collect(Collectors.toSet());
-        Map<String, Integer> times = new LinkedHashMap<>();
-        SEPARATORS.splitAsStream(failure).filter(changed::contains).forEach(word -> times.merge(word, 1, Integer::sum));
-        times.values().removeIf(count -> count == 2);
-        return times.keySet().stream().limit(WORDS_MAX).toList();
+        Map<String, Integer> surplus = new LinkedHashMap<>();
+        String[] sides = COMPARISON.split(failure, 2);
+        for (int side = 0; side < sides.length; side++) {
+            int sign = side == 0 ? 1 : -1;
+            SEPARATORS
+                    .splitAsStream(sides[side])
+                    .filter(changed::contains)
+                    .forEach(word -> surplus.merge(word, sign, Integer::sum));
+        }
+        surplus.values().removeIf(count -> count == 0);
+        return surplus.keySet().stream().limit(WORDS_MAX).toList();
     }
 
     private List<Line> choose() {

@@ -50,6 +50,15 @@ final class LeasedKeys {
             return next != null && next.getVersion() == 0 ? next.getModRevision() : 0;
         }
 
+        boolean wentWithItsLease() {
+            return deletedAt() > 0 && writesMeanwhile().noneMatch(this::isDeletedBy);
+        }
+
+        private Stream<Message> writesMeanwhile() {
+            return arrivals.subMap(entry.getModRevision(), deletedAt()).values().stream()
+                    .flatMap(List::stream);
+        }
+
         private boolean isDeletedBy(Message request) {
             return request instanceof UnlockRequest unlock && unlock.getKey().equals(entry.getKey())
                     || request instanceof ResignRequest resign
@@ -138,18 +147,12 @@ final class LeasedKeys {
 
     /** A line for each key that went with its lease. */
     Stream<Line> losses() {
-        return all.values().stream().filter(hold -> hold.deletedAt() > 0).flatMap(this::loss);
+        return all.values().stream().filter(Hold::wentWithItsLease).map(this::loss);
     }
 
-    private Stream<Line> loss(Hold hold) {
+    private Line loss(Hold hold) {
         long revision = hold.deletedAt();
-        List<Message> meanwhile = arrivals.subMap(hold.entry.getModRevision(), revision).values().stream()
-                .flatMap(List::stream)
-                .toList();
-        if (meanwhile.stream().anyMatch(hold::isDeletedBy)) {
-            return Stream.empty();
-        }
-        boolean isRevoked = meanwhile.stream().anyMatch(hold::isRevokedBy);
+        boolean isRevoked = hold.writesMeanwhile().anyMatch(hold::isRevokedBy);
         String text = "loses %s at revision %d: %s %s"
                 .formatted(
                         hold.key(),
@@ -157,7 +160,7 @@ final class LeasedKeys {
                         Messages.lease(hold.entry.getLease()),
                         isRevoked ? "was revoked" : "EXPIRED");
         Line.Kind kind = isRevoked || hold.releasedAt < revision ? Line.Kind.ORDINARY : Line.Kind.LOST_LEASE;
-        return Stream.of(new Line(venue.madeAtNanos(revision), hold.process, text, hold.site, kind)
-                .about(revision, List.of(hold.entry)));
+        return new Line(venue.madeAtNanos(revision), hold.process, text, hold.site, kind)
+                .about(revision, List.of(hold.entry));
     }
 }

@@ -127,9 +127,9 @@ final class Processes {
             return;
         }
         if (role.mayDie && random.nextInt(1000) < killPermille) {
+            end(life);
             story.befalls(role.name, Line.Kind.KILL, "is killed");
             story.count("kills");
-            end(life);
             down++;
             venue.later(random.nextLong(DOWN_NANOS_MAX), () -> {
                 down--;
