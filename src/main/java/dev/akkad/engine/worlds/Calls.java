@@ -10,11 +10,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 
 /** The network between the user's processes and the members, and the calls that are on it. */
 final class Calls {
     /** Of {@code client-loss-permille}, half goes to requests and half to answers. */
     private static final int LOSS_SCALE = 2000;
+
+    private static final long WATCH_DELAY_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
     private final Venue venue;
     private final Scheduler scheduler;
@@ -57,6 +60,15 @@ final class Calls {
     /** The world has failed. */
     void reportPending() {
         open.forEach(Exchange::reportPending);
+    }
+
+    /** Under faults, every second watch starts late. Or no write would fall between a list and its watch. */
+    long startDelayNanos(String method) {
+        boolean isLate = method.endsWith("/Watch")
+                && venue.isInFaultPhase()
+                && !WorldOptions.isCalm(venue.options())
+                && random.nextBoolean();
+        return isLate ? random.nextLong(WATCH_DELAY_NANOS_MAX) : 0;
     }
 
     boolean loses() {

@@ -65,7 +65,12 @@ final class Exchange implements Wire.Call {
         }
         life.after(head.timeoutNanos(), () -> end(GrpcErrors.DEADLINE_EXCEEDED));
         toMember.add(() -> calls.ports().start(Objects.requireNonNull(door), head.method(), transport));
-        dial();
+        long delay = calls.startDelayNanos(head.method());
+        if (delay == 0) {
+            dial();
+        } else {
+            venue.loop().later(life.host(), delay, this::dial);
+        }
     }
 
     private void dial() {

@@ -83,7 +83,7 @@ final class WorldOptions {
         all.put(
                 Setting.CLIENT_LOSS_PERMILLE.key(),
                 LOSS_PERMILLE[Chance.stream(seed, "loss").nextInt(LOSS_PERMILLE.length)]);
-        if (isCalm(given)) {
+        if (turnsFaultsOff(given)) {
             OFF_WHEN_CALM.forEach(setting -> all.put(setting.key(), 0L));
             FAST_WHEN_CALM.forEach(setting -> all.put(setting.key(), Math.min(drawn.of(setting), FAST_MICROS)));
         }
@@ -92,14 +92,17 @@ final class WorldOptions {
         return Options.of(seed, all);
     }
 
-    private static boolean isCalm(Map<String, Long> given) {
+    private static boolean turnsFaultsOff(Map<String, Long> given) {
         return given.getOrDefault(FAULTS, FAULTS_FACTOR) == 0;
     }
 
     /** Whether the test has turned the faults off, and none on again. */
     static boolean wantsNoFaults(Map<String, Long> given) {
-        Options options = of(1, given);
-        return isCalm(given) && isClusterCalm(options) && options.of(Setting.CLIENT_LOSS_PERMILLE) == 0;
+        return turnsFaultsOff(given) && isCalm(of(1, given));
+    }
+
+    static boolean isCalm(Options options) {
+        return isClusterCalm(options) && options.of(Setting.CLIENT_LOSS_PERMILLE) == 0;
     }
 
     static boolean isClusterCalm(Options options) {
