@@ -1,5 +1,7 @@
 package dev.akkad.embed.internal;
 
+import java.util.Optional;
+
 /** Simulated worlds, implemented behind the engine's class loader. */
 public interface WorldEngine {
     String SEED_PROPERTY = "akkad.worlds.seed";
@@ -25,11 +27,11 @@ public interface WorldEngine {
     /** The worlds of one test method. */
     interface Sweep {
         /**
-         * Rethrows a failed assumption; that world then covers nothing.
+         * Returns the failed assumption, if one skips that world. It then covers nothing.
          *
          * @throws AssertionError with the explanation, if that world fails
          */
-        void run(long seed) throws InterruptedException;
+        Optional<RuntimeException> run(long seed) throws InterruptedException;
 
         /** What happened in the worlds so far. */
         String summary();

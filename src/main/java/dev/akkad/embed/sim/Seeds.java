@@ -2,9 +2,9 @@ package dev.akkad.embed.sim;
 
 import dev.akkad.embed.internal.WorldEngine;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.opentest4j.TestAbortedException;
 
 /**
  * Which worlds of a test method have run. A build tool reruns only the test that failed, and that test must not pass in
@@ -33,20 +33,18 @@ final class Seeds {
         return isOver;
     }
 
-    void run(long seed) throws InterruptedException {
+    /** Returns the failed assumption, if one skips that world. */
+    Optional<RuntimeException> run(long seed) throws InterruptedException {
         FailedWorld world = new FailedWorld(testId, seed);
         try {
+            started.add(seed);
+            Optional<RuntimeException> skip = sweep.run(seed);
             if (FAILED.remove(world)) {
                 isOver = true;
-                runIfMissing(seed);
                 runMissing();
                 sweep.requireCoverage();
-            } else {
-                started.add(seed);
-                sweep.run(seed);
             }
-        } catch (TestAbortedException e) {
-            throw e;
+            return skip;
         } catch (InterruptedException | RuntimeException | Error e) {
             isOver = true;
             FAILED.add(world);
@@ -56,17 +54,9 @@ final class Seeds {
 
     void runMissing() throws InterruptedException {
         for (long seed = 1; seed <= count; seed++) {
-            runIfMissing(seed);
-        }
-    }
-
-    private void runIfMissing(long seed) throws InterruptedException {
-        try {
             if (started.add(seed)) {
                 sweep.run(seed);
             }
-        } catch (TestAbortedException e) {
-            // The sweep counts it as skipped.
         }
     }
 }

@@ -54,11 +54,12 @@ final class WorldsExtension implements TestTemplateInvocationContextProvider, Ex
         long only = worlds.seed() != 0 ? worlds.seed() : property(context, WorldEngine.SEED_PROPERTY, 0);
         WorldEngine.Sweep sweep = sweep(context, worlds.set(), only != 0);
         if (only != 0) {
-            return Stream.of(new OneTest("seed " + only, () -> sweep.run(only)));
+            return Stream.of(new OneTest("seed " + only, () -> sweep.run(only).ifPresent(WorldsExtension::skip)));
         }
         Seeds seeds = new Seeds(sweep, context.getUniqueId(), count);
-        Stream<TestTemplateInvocationContext> tests =
-                LongStream.rangeClosed(1, count).mapToObj(seed -> new OneTest("seed " + seed, () -> seeds.run(seed)));
+        Stream<TestTemplateInvocationContext> tests = LongStream.rangeClosed(1, count)
+                .mapToObj(seed ->
+                        new OneTest("seed " + seed, () -> seeds.run(seed).ifPresent(WorldsExtension::skip)));
         OneTest coverage = new OneTest("enough happened", () -> {
             seeds.runMissing();
             System.out.println(method.getName() + ": " + sweep.summary());
@@ -66,6 +67,10 @@ final class WorldsExtension implements TestTemplateInvocationContextProvider, Ex
         });
         // JUnit takes the next from the stream only after it has run the one before.
         return Stream.concat(tests, Stream.of(coverage)).takeWhile(next -> !seeds.isOver());
+    }
+
+    private static void skip(RuntimeException assumption) {
+        throw assumption;
     }
 
     /** JUnit's configuration includes the system properties. Build scripts pass an unset one on as empty. */

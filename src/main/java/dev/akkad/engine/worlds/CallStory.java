@@ -54,7 +54,7 @@ final class CallStory {
         this.calledNanos = venue.loop().nowNanos();
         this.held = story.leasedKeys().heldBy(process);
         String caller = story.sites().current();
-        // A stream of renewals may end before its first request.
+        // A reopened stream of renewals may be for another lease.
         this.site = isRenewal() ? story.sites().orLast(caller, List.of(process, method)) : caller;
     }
 
@@ -134,7 +134,9 @@ final class CallStory {
     }
 
     void ends(GrpcError status) {
-        if (status.code() == GrpcCode.OK || status.code() == GrpcCode.CANCELLED && (isHeard || isRenewal())) {
+        if (request == null && isRenewal()
+                || status.code() == GrpcCode.OK
+                || status.code() == GrpcCode.CANCELLED && (isHeard || isRenewal())) {
             return;
         }
         boolean isLeaseLost = status.code() == GrpcCode.NOT_FOUND && !method.endsWith("LeaseRevoke");

@@ -60,9 +60,8 @@ final class Story {
                             site,
                             Line.Kind.BLOCKED_EVENT_LOOP),
                     Function.identity());
-            notices.add(
-                    site
-                            + " blocks jetcd's event loop: while a listener or dependent stage waits, its client sends and receives nothing");
+            notices.add(site + " blocks jetcd's event loop: while a listener or dependent stage waits,"
+                    + " its client sends and receives nothing");
         }
     }
 

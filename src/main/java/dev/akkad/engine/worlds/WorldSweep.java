@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,7 +56,7 @@ final class WorldSweep implements WorldEngine.Sweep {
     }
 
     @Override
-    public void run(long seed) throws InterruptedException {
+    public Optional<RuntimeException> run(long seed) throws InterruptedException {
         Options options = WorldOptions.of(seed, given);
         Path trace = file(seed, ".jsonl");
         // One seed is run once, so that a breakpoint is met as the story tells it.
@@ -64,7 +65,7 @@ final class WorldSweep implements WorldEngine.Sweep {
         if (failure != null && failure.skips() && failure.cause() instanceof RuntimeException assumption) {
             skipped++;
             lastSkip = failure;
-            throw assumption;
+            return Optional.of(assumption);
         }
         add(outcome);
         boolean hasLeft = failure != null && failure.kind().equals(Failure.BORDER);
@@ -76,7 +77,7 @@ final class WorldSweep implements WorldEngine.Sweep {
             write(outcome, story);
         }
         if (failure == null) {
-            return;
+            return Optional.empty();
         }
         List<String> text = new ArrayList<>(List.of(failure.text()));
         List<Line> excerpt = Excerpt.of(outcome.story(), failure.text());
