@@ -19,22 +19,9 @@ final class TierTest {
             "(?m)^\\s*@(Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest|EtcdWorlds|BothDrivers)\\b");
     private static final Pattern DISABLED = Pattern.compile("(?m)^\\s*@(Disabled|EnabledIf)");
 
-    /** The classes that Maven does not find by their names, and the file that runs each. */
-    private static final Map<String, Path> RUN_BY_NAME = Map.of(
-            "ClientTrials",
-            TestSources.find("WorldsIT").orElseThrow(),
-            "DifferentialTrials",
-            TestSources.find("WorldsIT").orElseThrow(),
-            "JdkTrials",
-            TestSources.find("WorldsIT").orElseThrow(),
-            "UnjoinedTrials",
-            TestSources.find("WorldsIT").orElseThrow(),
-            "KillTrials",
-            TestSources.find("WorldsIT").orElseThrow(),
-            "ThreadTrials",
-            TestSources.find("WorldsIT").orElseThrow(),
-            "FrameworkSamples",
-            Path.of("bin/check"));
+    /** The endings of the class names that Maven does not find, and the file that must name each such class. */
+    private static final Map<String, Path> RUN_BY_NAME =
+            Map.of("Trials", TestSources.find("WorldsIT").orElseThrow(), "FrameworkSamples", Path.of("bin/check"));
 
     /** The source of each class that has tests. */
     private static final Map<Path, String> SOURCES = new HashMap<>();
@@ -55,13 +42,22 @@ final class TierTest {
     @Test
     void everyClassWithTestsIsRun() {
         assertThat(SOURCES.keySet().stream().filter(file -> !isRun(file))).isEmpty();
-        RUN_BY_NAME.forEach((name, runner) -> assertThat(runner).content().contains(name));
+        RUN_BY_NAME.forEach((ending, runner) -> assertThat(runner)
+                .content()
+                .contains(SOURCES.keySet().stream()
+                        .map(TierTest::className)
+                        .filter(name -> name.endsWith(ending))
+                        .toList()));
+    }
+
+    private static String className(Path file) {
+        return file.getFileName().toString().replace(".java", "");
     }
 
     private static boolean isRun(Path file) {
-        String name = file.getFileName().toString().replace(".java", "");
+        String name = className(file);
         return name.matches(".*(Test|IT)")
-                || RUN_BY_NAME.containsKey(name)
+                || RUN_BY_NAME.keySet().stream().anyMatch(name::endsWith)
                 || Stream.of("abstract class " + name, "@interface " + name).anyMatch(SOURCES.get(file)::contains);
     }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,7 +28,12 @@ import org.junit.jupiter.api.io.TempDir;
 @SharesTheMachine
 @Tier.Packaging
 final class WorldsIT {
-    private static final Duration LIMIT = Duration.ofMinutes(10);
+    /** For each of the jetcd programs, whose worlds take a second or two. */
+    private static final int WORLDS = Integer.getInteger("akkad.it.worlds", 2);
+
+    private static final int WORLDS_OF_A_BUG = 50;
+    private static final Duration LIMIT = Duration.ofMinutes(10).plusSeconds(20L * WORLDS);
+    private static final Pattern FAILURE = Pattern.compile("(?m)^FAILED (\\w*): (.*(?:\\R  .*)*)");
     private static final String TRIALS = "dev.akkad.engine.worlds.";
     private static final Pattern SUMMARY = Pattern.compile("(?m)^(\\w+): \\d+ worlds?, .* digest (\\w+)");
 
@@ -43,7 +49,7 @@ final class WorldsIT {
         return jdk;
     }
 
-    private String trials(Path jdk, String option, String... classes) {
+    private String trials(Path jdk, String option, String... steps) {
         List<String> command = new ArrayList<>(List.of(
                 "env",
                 "--chdir=" + directory,
@@ -56,7 +62,7 @@ final class WorldsIT {
                         .map(entry -> Path.of(entry).toAbsolutePath().toString())
                         .collect(Collectors.joining(File.pathSeparator, "", File.pathSeparator + directory)),
                 Trials.class.getName()));
-        Stream.of(classes).forEach(name -> command.add(TRIALS + name));
+        Stream.of(steps).forEach(step -> command.add(step.contains("=") ? step : TRIALS + step));
         return Shell.run(
                         LIMIT,
                         Map.of("AKKAD_CACHE_DIR", directory.resolve("cache").toString()),
@@ -73,7 +79,7 @@ final class WorldsIT {
     @Test
     void programsRunReplayInAnotherJvmAndAreToldWhereTheyCannot() {
         String output = trials(jdk25(), "-XX:hashCode=0", "ThreadTrials", "ClientTrials");
-        Map<String, String> failures = byFirstGroup(Pattern.compile("(?m)^FAILED (\\w*): (.*(?:\\R  .*)*)"), output);
+        Map<String, String> failures = byFirstGroup(FAILURE, output);
 
         assertThat(failures).as(output).hasSize(10);
         assertThat(failures.get("anAssertionInAFutureThatNobodyAsksIsFound")).contains("[submitted]");
@@ -169,6 +175,154 @@ final class WorldsIT {
         assertThat(trials(jdk25(), "-XX:hashCode=0", "UnjoinedTrials").split("(?m)^FAILED ", -1))
                 .filteredOn(failure -> failure.contains(": the lost assertion"))
                 .hasSize(15);
+    }
+
+    private String run(String... steps) {
+        return trials(jdk25(), "-XX:+UseSerialGC", steps);
+    }
+
+    private static List<String> failures(String output, String method) {
+        return FAILURE.matcher(output)
+                .results()
+                .filter(found -> found.group(1).equals(method))
+                .map(found -> found.group(2))
+                .toList();
+    }
+
+    @Test
+    void jetcdHangsInAWorldWhereItHangsOnARealCluster() {
+        String output = run("EventLoopTrials");
+
+        assertThat(byFirstGroup(FAILURE, output)).containsOnlyKeys("aListenerThatWaitsForEverFails");
+        assertThat(output)
+                .contains(
+                        "inAWorld: 3 worlds",
+                        "BLOCKS jetcd's event loop  [EventLoopTrials.java:",
+                        "reads k: no answer yet");
+    }
+
+    @Test
+    void noAssumptionOrRerunHidesAFailure() {
+        String output = run(
+                "SweepTrials",
+                "SweepTrials#isNeverCovered#3",
+                "SweepTrials#failsAfterASkippedWorld#2",
+                "SweepTrials#hidesABugBehindAFlakyWorld#1");
+
+        assertThat(failures(output, "failsAfterASkippedWorld"))
+                .hasSize(2)
+                .allSatisfy(text -> assertThat(text).contains("the bug", "-Dakkad.worlds.seed=2"));
+        assertThat(failures(output, "isNeverCovered"))
+                .hasSize(2)
+                .allSatisfy(text -> assertThat(text).contains("pigs fly", "2 worlds"));
+        assertThat(failures(output, "hidesABugBehindAFlakyWorld"))
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("seed 1, does not replay"),
+                        rerun -> assertThat(rerun).contains("seed 2"));
+        assertThat(output)
+                .contains("happensOnlyInASkippedWorld is not covered: in no world it happened that it rains")
+                .contains("skipsEveryWorld is not covered: an assumption skipped every world");
+        assertThat(output.lines())
+                .filteredOn(line -> line.startsWith("ABORTED isDisabled"))
+                .hasSize(3);
+    }
+
+    @Test
+    void eachWorldHasJunitsLifeCycle() {
+        String output = run("SweepTrials$Lifecycle", "SweepTrials$ByField");
+
+        assertThat(byFirstGroup(FAILURE, output)).containsOnlyKeys("hasAParameterField");
+        assertThat(output)
+                .contains(
+                        "[beforeAll, new Inner, before test(World), atEnd, inner afterAll]",
+                        "cannot inject the arguments of a parameterized class");
+    }
+
+    @Test
+    void propertiesSetTheCountAndTheSeed() {
+        String test = "SweepTrials#isNeverCovered";
+        String output = run("akkad.worlds.count=3", test, "akkad.worlds.seed=77", test, "akkad.worlds.count=0", test);
+
+        assertThat(failures(output, "isNeverCovered"))
+                .satisfiesExactly(
+                        three -> assertThat(three).contains("3 worlds"),
+                        none -> assertThat(none).contains("akkad.worlds.count=0 (expected: a number from 1)"));
+        assertThat(directory.resolve("target/akkad/isNeverCovered-77.jsonl")).exists();
+    }
+
+    @Test
+    void faultsKeepToTheirPhase() {
+        String output = run("PhaseTrials");
+
+        assertThat(output).doesNotContain("FAILED");
+        assertThat(byFirstGroup(SUMMARY, output)).hasSize(3);
+    }
+
+    @Test
+    void eachPlantedBugIsFoundAndItsStoryShowsTheWrongStep() throws IOException {
+        List<String> bugs = List.of(
+                "ElectionTrials#trustsItsLeadership",
+                "RegistryTrials#registersOnce",
+                "RegistryTrials#watchesFromNow",
+                "QueueTrials#paysAndThenDeletes");
+        // A sweep stops at its first failure, so further stories come from single seeds.
+        List<String> steps = new ArrayList<>(bugs);
+        for (int seed = 2; seed <= Math.min(WORLDS, WORLDS_OF_A_BUG); seed++) {
+            steps.add("akkad.worlds.seed=" + seed);
+            steps.addAll(bugs);
+        }
+        String output = run(steps.toArray(String[]::new));
+
+        assertThat(failures(output, "trustsItsLeadership"))
+                .isNotEmpty()
+                .allSatisfy(story -> assertThat(story)
+                        .containsPattern("puts orders/.* at revision " + find("wrote revision #(\\d+)", story)
+                                + "\\b.*OVERTAKEN"));
+        assertThat(failures(output, "registersOnce"))
+                .isNotEmpty()
+                .allSatisfy(story -> assertThat(story).contains("loses " + missingService(story)));
+        assertThat(failures(output, "watchesFromNow"))
+                .isNotEmpty()
+                .allSatisfy(story -> assertThat(story).containsPattern("IT MISSES .*" + missingService(story)));
+        assertThat(failures(output, "paysAndThenDeletes")).isNotEmpty().allSatisfy(story -> {
+            String payment = ".* puts paid/\\S+ = " + find("(jobs/\\d), \\1", story) + ":.* at revision .*";
+            assertThat(story.lines())
+                    .as(story)
+                    .filteredOn(line -> line.matches(payment))
+                    .hasSizeGreaterThan(1);
+        });
+        for (MatchResult failure : FAILURE.matcher(output).results().toList()) {
+            assertThat(Files.readAllLines(directory.resolve(find("all lines: (.*)", failure.group()))))
+                    .filteredOn(line -> line.matches("\\d\\d:\\S+ +\\w+ +(?! |stands still|is killed).*"))
+                    .isNotEmpty()
+                    .allMatch(line -> line.matches(".*\\[\\w+\\.java:\\d+]") && !line.contains(" calls "));
+        }
+    }
+
+    private static String missingService(String failure) {
+        return find("but was: (.*)", failure).contains("svc/p1") ? "svc/p2" : "svc/p1";
+    }
+
+    private static String find(String group, String text) {
+        assertThat(text).containsPattern(group);
+        return Pattern.compile(group)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+    }
+
+    @Test
+    void theMendedProgramsPass() {
+        String output = run(
+                "akkad.worlds.count=" + WORLDS,
+                "ElectionTrials#fencesItsOrders",
+                "RegistryTrials#registersAgainAndWatchesFromTheList",
+                "QueueTrials#paysAndDeletesAtOnce");
+
+        assertThat(output).doesNotContain("FAILED", "event loop");
+        assertThat(byFirstGroup(SUMMARY, output)).hasSize(3);
     }
 
     /** The twins have 1,000 worlds each, of which 50 run here. */

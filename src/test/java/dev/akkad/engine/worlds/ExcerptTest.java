@@ -1,0 +1,59 @@
+package dev.akkad.engine.worlds;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.engine.worlds.Line.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class ExcerptTest {
+    private final List<Line> story = new ArrayList<>();
+
+    private Line add(Kind kind, String... changes) {
+        Line line = new Line(story.size(), "p", kind.name(), "", kind, 0, List.of(changes), List.of());
+        story.add(line);
+        return line;
+    }
+
+    private void addMany(Kind kind) {
+        IntStream.range(0, 100).forEach(n -> add(kind));
+    }
+
+    @Test
+    void lostAnswersAndLeasesComeBeforePauses() {
+        Line answer = add(Kind.LOST_ANSWER);
+        addMany(Kind.ORDINARY);
+        Line lease = add(Kind.LOST_LEASE);
+        addMany(Kind.ORDINARY);
+        addMany(Kind.PAUSE);
+
+        assertThat(Excerpt.of(story, ""))
+                .contains(answer, lease)
+                .filteredOn(line -> line.kind() == Kind.PAUSE)
+                .hasSize(3);
+    }
+
+    @Test
+    void onlyWhatDiffersInAnAssertionIsLookedUp() {
+        Line right = add(Kind.ORDINARY, "a/1");
+        addMany(Kind.ORDINARY);
+        Line wrong = add(Kind.ORDINARY, "a/2");
+        addMany(Kind.ORDINARY);
+
+        assertThat(Excerpt.of(story, "expected: <[a/1, a/2]> but was: <[a/1, a/2, a/2]>"))
+                .contains(wrong)
+                .doesNotContain(right);
+        assertThat(Excerpt.of(story, "nobody has seen a/2.")).contains(wrong).doesNotContain(right);
+    }
+
+    @Test
+    void itStaysShortAndInOrder() {
+        Stream.of(Kind.values()).forEach(this::addMany);
+
+        assertThat(Excerpt.of(story, "")).hasSize(30).isSortedAccordingTo(Comparator.comparingLong(Line::nanos));
+    }
+}
