@@ -91,8 +91,10 @@ public final class AkkadCluster implements AutoCloseable {
     }
 
     /**
-     * Heals, then removes all keys, leases, alarms, users and roles, and turns authentication off. Revisions count on,
-     * and watches see the deletions.
+     * Heals, then removes all keys, leases, alarms, users, roles and members that a client added, and turns
+     * authentication off. Revisions count on, and watches see the deletions. A removed member does not return.
+     *
+     * @throws AkkadException if added voters, which never start, leave the cluster without a majority
      */
     public void reset() {
         cluster.reset();

@@ -4,10 +4,12 @@ import dev.akkad.base.Bytes;
 import dev.akkad.embed.AkkadException;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.Member;
+import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Reply;
 import dev.akkad.mvcc.KeyRange;
 import java.util.LinkedHashMap;
@@ -37,8 +39,12 @@ final class Administrator {
             EtcdError.TOO_MANY_REQUESTS);
 
     /** What was to be removed is gone already. */
-    private static final Set<EtcdError> GONE =
-            Set.of(EtcdError.LEASE_NOT_FOUND, EtcdError.USER_NOT_FOUND, EtcdError.ROLE_NOT_FOUND, EtcdError.COMPACTED);
+    private static final Set<EtcdError> GONE = Set.of(
+            EtcdError.LEASE_NOT_FOUND,
+            EtcdError.USER_NOT_FOUND,
+            EtcdError.ROLE_NOT_FOUND,
+            EtcdError.MEMBER_NOT_FOUND,
+            EtcdError.COMPACTED);
 
     private final Readiness readiness;
     private final ClusterLog log;
@@ -79,6 +85,31 @@ final class Administrator {
         readiness.awaitCaughtUp();
     }
 
+    /** Undoes what clients have added to the membership or updated in it. A removed member's id cannot return. */
+    void restoreMembers(Map<Long, List<String>> peerUrlsOfFounders) {
+        List<MemberInfo> members = readiness.root().members();
+        for (MemberInfo member : members) { // first, because an added member may hold a founder's URL
+            if (!peerUrlsOfFounders.containsKey(member.id())) {
+                change(MemberChange.Kind.REMOVE, member.id(), List.of());
+                // As in etcd, the same URL added within the same second would get the removed id, and be refused.
+                readiness.awaitNextSecond();
+            }
+        }
+        for (MemberInfo member : members) {
+            List<String> peerUrls = peerUrlsOfFounders.get(member.id());
+            if (peerUrls != null && !peerUrls.equals(member.peerUrls())) {
+                change(MemberChange.Kind.UPDATE, member.id(), peerUrls);
+            }
+        }
+        readiness.awaitCaughtUp();
+    }
+
+    private void change(MemberChange.Kind kind, long id, List<String> peerUrls) {
+        requireDone(
+                kind + " of member " + Long.toHexString(id),
+                ask((root, reply) -> root.changeMembers(kind, id, peerUrls, reply)));
+    }
+
     /** @return whether there was a NOSPACE alarm */
     private boolean disarm() {
         List<Response.AlarmMember> alarms = readiness.root().status().alarms();
@@ -110,8 +141,11 @@ final class Administrator {
     }
 
     private void remove(Request request) {
-        if (ask((root, reply) -> root.submit(request, reply)) instanceof Outcome.Refused refused
-                && !GONE.contains(refused.error())) {
+        requireDone(request.toString(), ask((root, reply) -> root.submit(request, reply)));
+    }
+
+    private void requireDone(String request, Outcome outcome) {
+        if (outcome instanceof Outcome.Refused refused && !GONE.contains(refused.error())) {
             throw log.failure(request + " failed: " + refused.error().text());
         }
     }

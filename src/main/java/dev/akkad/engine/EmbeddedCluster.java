@@ -108,7 +108,10 @@ final class EmbeddedCluster implements Engine.Cluster {
     public void reset() {
         run("resetting", () -> {
             healHere();
-            new Administrator(readiness, log).removeEverything();
+            Administrator administrator = new Administrator(readiness, log);
+            administrator.removeEverything();
+            administrator.restoreMembers(
+                    members.stream().collect(Collectors.toMap(EmbeddedMember::id, EmbeddedMember::peerUrls)));
         });
     }
 
@@ -148,6 +151,7 @@ final class EmbeddedCluster implements Engine.Cluster {
             }
         }
         members.forEach(readiness::awaitStarted);
+        readiness.requirePossibleMajority();
         readiness.awaitCaughtUp();
     }
 

@@ -9,6 +9,7 @@ import dev.akkad.server.config.StartupException;
 import dev.akkad.store.Identity;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +56,10 @@ final class EmbeddedMember {
 
     String name() {
         return settings.name();
+    }
+
+    List<String> peerUrls() {
+        return settings.peer().advertiseUrls().stream().map(Object::toString).toList();
     }
 
     Duration electionTimeout() {

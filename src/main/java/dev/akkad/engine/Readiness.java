@@ -3,9 +3,11 @@ package dev.akkad.engine;
 import dev.akkad.embed.AkkadException;
 import dev.akkad.machine.Outcome;
 import dev.akkad.member.Member;
+import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Startup;
 import dev.akkad.member.auth.Credentials;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -97,6 +99,26 @@ final class Readiness {
         return some.size() > (voters == 0 ? members.size() : voters) / 2;
     }
 
+    /** Fails at once where waiting cannot help: clients have added so many voters that the rest are no majority. */
+    void requirePossibleMajority() {
+        List<Incarnation> running = members.stream()
+                .map(EmbeddedMember::running)
+                .filter(Objects::nonNull)
+                .toList();
+        if (!running.isEmpty() && running.stream().allMatch(this::isOutnumbered)) {
+            throw log.failure("no majority is possible: a client has added voters, and added members never start");
+        }
+    }
+
+    private boolean isOutnumbered(Incarnation judge) {
+        List<MemberInfo> voters =
+                judge.node().members().stream().filter(info -> !info.learner()).toList();
+        long added = voters.stream()
+                .filter(info -> members.stream().noneMatch(own -> own.id() == info.id()))
+                .count();
+        return added > 0 && 2 * added >= voters.size();
+    }
+
     EmbeddedMember awaitLeader() {
         return leader(members.get(0).electionTimeout().multipliedBy(LEADER_TIMEOUTS))
                 .member();
@@ -140,6 +162,11 @@ final class Readiness {
                 return get(answer) instanceof Outcome.Done || each.member().running() != each.running();
             });
         }
+    }
+
+    void awaitNextSecond() {
+        long second = Instant.now().getEpochSecond();
+        await("the clock has not advanced", LIMIT, () -> Instant.now().getEpochSecond() != second);
     }
 
     /** The answer of a member, which may have been paused meanwhile. */

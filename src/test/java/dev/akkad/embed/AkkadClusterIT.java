@@ -11,6 +11,8 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import io.etcd.jetcd.Auth;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.Cluster;
+import io.etcd.jetcd.cluster.Member;
 import io.etcd.jetcd.options.PutOption;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchEvent;
@@ -20,7 +22,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
@@ -227,6 +231,47 @@ final class AkkadClusterIT {
             assertThat(await(client.client().getMaintenanceClient().listAlarms())
                             .getAlarms())
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void resetRemovesAddedMembersAndRestoresPeerUrls() {
+        try (AkkadCluster etcd = AkkadCluster.builder()
+                        .withNodes(3)
+                        .withAdditionalArgs(List.of("--strict-reconfig-check=false"))
+                        .start();
+                Jetcd client = Jetcd.of(etcd)) {
+            Cluster cluster = client.client().getClusterClient();
+            Map<Long, List<URI>> founders = peerUrls(cluster);
+            long moved = founders.keySet().iterator().next();
+            await(cluster.updateMember(moved, List.of(URI.create("http://moved.invalid:2380"))));
+            await(cluster.addMember(founders.get(moved), true));
+            await(cluster.addMember(List.of(URI.create("http://voter.invalid:2380"))));
+
+            etcd.reset();
+
+            assertThat(peerUrls(cluster)).isEqualTo(founders);
+        }
+    }
+
+    private static Map<Long, List<URI>> peerUrls(Cluster cluster) {
+        return await(cluster.listMember()).getMembers().stream()
+                .collect(Collectors.toMap(Member::getId, Member::getPeerURIs));
+    }
+
+    @Test
+    void aSingleMemberIsResetAfterALearnerButNotAfterAVoter() {
+        try (AkkadCluster etcd = AkkadCluster.start();
+                Jetcd client = Jetcd.of(etcd)) {
+            Cluster cluster = client.client().getClusterClient();
+            List<URI> added = List.of(URI.create("http://added.invalid:2380"));
+            await(cluster.addMember(added, true));
+            etcd.reset();
+            assertThat(peerUrls(cluster)).hasSize(1);
+
+            await(cluster.addMember(added));
+
+            assertThatThrownBy(etcd::reset).isInstanceOf(AkkadException.class).hasMessageContaining("never start");
         }
     }
 }
