@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.event.Level;
 
 /** The last lines that one cluster's members have logged. Thread-safe. */
 final class ClusterLog {
@@ -24,6 +25,9 @@ final class ClusterLog {
     private static final System.Logger HOST = System.getLogger("dev.akkad");
 
     private final int cluster;
+    /** By {@link EngineThreads#member}. */
+    private final Map<String, MemberLog> settings = new ConcurrentHashMap<>();
+
     private final Deque<String> lines = new ArrayDeque<>();
 
     private ClusterLog(int cluster) {
@@ -36,16 +40,41 @@ final class ClusterLog {
         return log;
     }
 
-    /** Gives a line to the cluster for which the current thread works, and to the host's logging as a debug line. */
-    static void write(String level, String text) {
-        EngineThreads owner = EngineThreads.current();
-        String line = (owner == null ? "" : owner.member() + " ") + level + " "
-                + text.substring(0, Math.min(text.length(), LINE_CHARS_MAX));
+    /** The cluster's own threads log as its first member does. */
+    void configure(EngineThreads threads, MemberLog member) {
+        settings.put(threads.member(), member);
+        settings.computeIfAbsent(
+                EngineThreads.ofCluster(cluster).member(), all -> new MemberLog(all, member.level(), member.outputs()));
+    }
+
+    /** Whether the current thread works for a member with {@code --log-level=debug}. */
+    static boolean isDebugging() {
+        EngineThreads owner = OPEN.isEmpty() ? null : EngineThreads.current();
         ClusterLog log = owner == null ? null : OPEN.get(owner.cluster());
-        if (log != null) {
-            log.add(TIME.format(LocalTime.now(ZoneId.systemDefault())) + " " + line);
+        return owner != null && log != null && log.settingsOf(owner).takes(Level.DEBUG);
+    }
+
+    /** Gives a line to the cluster for which the current thread works, and to the host's logging as a debug line. */
+    static void write(Level level, String text) {
+        String line = level.name().toLowerCase(Locale.ROOT) + " "
+                + text.substring(0, Math.min(text.length(), LINE_CHARS_MAX));
+        EngineThreads owner = EngineThreads.current();
+        ClusterLog log = owner == null ? null : OPEN.get(owner.cluster());
+        if (owner == null || log == null) {
+            HOST.log(System.Logger.Level.DEBUG, owner == null ? line : owner.member() + " " + line);
+            return;
         }
-        HOST.log(System.Logger.Level.DEBUG, line);
+        MemberLog member = log.settingsOf(owner);
+        if (member.takes(level)) {
+            String named = member.name() + " " + line;
+            log.add(TIME.format(LocalTime.now(ZoneId.systemDefault())) + " " + named, member);
+            HOST.log(System.Logger.Level.DEBUG, named);
+        }
+    }
+
+    private MemberLog settingsOf(EngineThreads owner) {
+        MemberLog member = settings.get(owner.member());
+        return member == null ? new MemberLog(owner.member(), Level.INFO, List.of()) : member;
     }
 
     /** For what no test asked for, and must not stay unnoticed. */
@@ -53,11 +82,12 @@ final class ClusterLog {
         HOST.log(System.Logger.Level.WARNING, text);
     }
 
-    private synchronized void add(String line) {
+    private synchronized void add(String line, MemberLog member) {
         if (lines.size() == LINES_MAX) {
             lines.remove();
         }
         lines.add(line);
+        member.outputs().forEach(output -> output.accept(line));
     }
 
     synchronized List<String> lines() {

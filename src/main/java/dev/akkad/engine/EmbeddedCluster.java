@@ -71,6 +71,9 @@ final class EmbeddedCluster implements Engine.Cluster {
             ports.add(port);
             endpoints.add(flags.endpoint(port.port()));
             ServerSettings settings = flags.settings(place, port.port());
+            log.configure(threads.ofMember(settings.name()), MemberLog.of(settings));
+            settings.warnings().forEach(LOG::warn);
+            flags.warnings().forEach(LOG::warn);
             members.add(new EmbeddedMember(
                     threads.ofMember(settings.name()),
                     settings,

@@ -105,6 +105,7 @@ final class EmbeddedMember {
             throw e;
         }
         running = next;
+        LOG.debug("flags: {}", settings.flags());
         LOG.info("started as member {}", Long.toHexString(id));
     }
 

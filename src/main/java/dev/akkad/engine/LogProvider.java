@@ -2,7 +2,6 @@ package dev.akkad.engine;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.IMarkerFactory;
@@ -45,7 +44,7 @@ public final class LogProvider implements SLF4JServiceProvider {
     @Override
     public void initialize() {}
 
-    /** Ours from info, the libraries' from warnings, as in a server. */
+    /** Ours from info, the libraries' from warnings unless the level is debug, as in a server. */
     private static final class Lines extends LegacyAbstractLogger implements LoggingEventAware {
         Lines(String name) {
             this.name = name;
@@ -58,12 +57,12 @@ public final class LogProvider implements SLF4JServiceProvider {
 
         @Override
         public boolean isDebugEnabled() {
-            return false;
+            return ClusterLog.isDebugging();
         }
 
         @Override
         public boolean isInfoEnabled() {
-            return name.startsWith("dev.akkad.");
+            return name.startsWith("dev.akkad.") || isDebugEnabled();
         }
 
         @Override
@@ -105,8 +104,7 @@ public final class LogProvider implements SLF4JServiceProvider {
             if (failure != null) {
                 failure.printStackTrace(new PrintWriter(text.append(": ")));
             }
-            ClusterLog.write(
-                    level.name().toLowerCase(Locale.ROOT), text.toString().stripTrailing());
+            ClusterLog.write(level, text.toString().stripTrailing());
         }
     }
 }

@@ -21,6 +21,8 @@ final class MemberFlags {
                     + "auto-tls|initial-cluster(-state)?|[a-z-]*-urls?|lab|discovery[a-z-]*)(=.*)?",
             Pattern.DOTALL);
     private static final Pattern CERTIFICATE = Pattern.compile("--?cert-file(=.+)?", Pattern.DOTALL);
+    private static final Pattern WITHOUT_EFFECT =
+            Pattern.compile("--?(log-format|enable-log-rotation)(=.*)?|(--?log-outputs=)?systemd/journal");
 
     private final Engine.Plan plan;
     private final List<String> common = new ArrayList<>();
@@ -55,6 +57,13 @@ final class MemberFlags {
     /** Nothing listens there. It never changes, because ids are derived from it. */
     private static String peerUrl(int place) {
         return "http://" + name(place) + ".invalid:2380";
+    }
+
+    List<String> warnings() {
+        return plan.arguments().stream()
+                .filter(WITHOUT_EFFECT.asMatchPredicate())
+                .map(argument -> argument + " has no effect on an embedded cluster")
+                .toList();
     }
 
     URI endpoint(int port) {
