@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AkkadCluster implements AutoCloseable {
     private static final int MEMBERS_MAX = 7;
+    private static final int PORT_MAX = 65535;
 
     private final Engine.Cluster cluster;
     private final List<AkkadMember> members;
@@ -73,11 +76,24 @@ public final class AkkadCluster implements AutoCloseable {
      * @throws IllegalStateException unless the cluster was started {@link Builder#withSsl with TLS}
      */
     public X509Certificate caCertificate() {
-        X509Certificate certificate = cluster.caCertificate();
-        if (certificate == null) {
+        return authority().certificate();
+    }
+
+    /**
+     * {@link #caCertificate} as a PEM file, which exists until {@link #close}.
+     *
+     * @throws IllegalStateException unless the cluster was started {@link Builder#withSsl with TLS}
+     */
+    public Path caCertificateFile() {
+        return authority().file();
+    }
+
+    private Engine.Authority authority() {
+        Engine.Authority authority = cluster.authority();
+        if (authority == null) {
             throw new IllegalStateException("the cluster was not started withSsl(true)");
         }
-        return certificate;
+        return authority;
     }
 
     /** All members, dead ones too. */
@@ -195,6 +211,9 @@ public final class AkkadCluster implements AutoCloseable {
     public static final class Builder {
         private final List<String> arguments = new ArrayList<>();
         private int members = 1;
+        private List<Integer> ports = List.of();
+        private IntFunction<String> names = place -> "m" + (place + 1);
+        private IntFunction<List<String>> memberArguments = place -> List.of();
         private @Nullable Path dataDirectory;
         private boolean hasTls;
 
@@ -211,10 +230,41 @@ public final class AkkadCluster implements AutoCloseable {
 
         /**
          * Adds flags of etcd for every member, such as {@code --quota-backend-bytes=65536}. The cluster chooses names,
-         * addresses and directories itself, and refuses flags for those.
+         * addresses and directories itself, and refuses flags for those. {@code --bcrypt-cost} defaults to 4.
+         *
+         * <p>{@code --log-level} also applies to {@link #log}. {@code --log-outputs} takes {@code stdout}, {@code
+         * stderr} and files. {@code --log-format}, rotation and {@code systemd/journal} only log a warning.
          */
         public Builder withAdditionalArgs(Collection<String> args) {
             arguments.addAll(List.copyOf(args));
+            return this;
+        }
+
+        /** See {@link #withAdditionalArgs(Collection)}. */
+        public Builder withAdditionalArgs(String... args) {
+            return withAdditionalArgs(List.of(args));
+        }
+
+        /** Flags for single members, by index from 0. They override the flags for all. */
+        public Builder withMemberArgs(IntFunction<List<String>> args) {
+            this.memberArguments = Objects.requireNonNull(args);
+            return this;
+        }
+
+        /** The members' names, by index from 0: letters, digits, dots, hyphens and underscores. */
+        public Builder withMemberNames(IntFunction<String> names) {
+            this.names = Objects.requireNonNull(names);
+            return this;
+        }
+
+        /** Client ports on {@code 127.0.0.1}, one for each member; 0 is any free port. With none, all are free ones. */
+        public Builder withPorts(int... ports) {
+            for (int port : ports) {
+                if (port < 0 || port > PORT_MAX) {
+                    throw new IllegalArgumentException("port: " + port + " (expected: 0.." + PORT_MAX + ")");
+                }
+            }
+            this.ports = IntStream.of(ports).boxed().toList();
             return this;
         }
 
@@ -236,15 +286,35 @@ public final class AkkadCluster implements AutoCloseable {
         /**
          * Returns when all members serve.
          *
-         * @throws AkkadException for a wrong flag or an unusable directory, or if they do not serve within 30 seconds
+         * @throws AkkadException for a wrong flag, a port in use or an unusable directory, or if they do not serve
+         *     within 30 seconds
+         * @throws IllegalArgumentException if the ports or the names do not fit the members
          */
         public AkkadCluster start() {
-            Engine.Plan plan = new Engine.Plan(members, List.copyOf(arguments), dataDirectory, hasTls);
+            Engine.Plan plan = new Engine.Plan(memberPlans(), dataDirectory, hasTls);
             try {
                 return new AkkadCluster(EngineLoader.engine().start(plan));
             } catch (IOException e) {
                 throw new AkkadException("cannot load akkad's engine: " + e.getMessage(), e);
             }
+        }
+
+        private List<Engine.MemberPlan> memberPlans() {
+            if (!ports.isEmpty() && ports.size() != members) {
+                throw new IllegalArgumentException("ports: " + ports + " (expected: " + members + ", one per member)");
+            }
+            List<Engine.MemberPlan> plans = new ArrayList<>();
+            Set<String> taken = new HashSet<>();
+            for (int place = 0; place < members; place++) {
+                String name = names.apply(place);
+                if (!name.matches("[\\w.-]+") || !taken.add(name)) {
+                    throw new IllegalArgumentException("name: " + name + " (expected: unique, of A-Z a-z 0-9 . - _)");
+                }
+                List<String> flags = new ArrayList<>(arguments);
+                flags.addAll(memberArguments.apply(place));
+                plans.add(new Engine.MemberPlan(name, ports.isEmpty() ? 0 : ports.get(place), flags));
+            }
+            return plans;
         }
     }
 }

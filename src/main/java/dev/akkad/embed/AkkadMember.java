@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /** One member of an {@link AkkadCluster}. */
 public interface AkkadMember {
-    /** {@code m1}, {@code m2}, and so on. */
+    /** {@code m1}, {@code m2}, and so on, unless the builder names it. */
     String name();
 
     /** Never changes, whatever dies. */

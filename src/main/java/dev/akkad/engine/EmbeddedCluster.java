@@ -9,7 +9,6 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.net.URI;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,22 +64,18 @@ final class EmbeddedCluster implements Engine.Cluster {
 
     private void found(Engine.Plan plan) throws IOException {
         certificate = plan.hasTls() ? TemporaryCertificate.make() : null;
-        MemberFlags flags = new MemberFlags(plan, certificate == null ? null : certificate.files());
-        for (int place = 0; place < plan.members(); place++) {
-            StablePort port = new StablePort(relay.next());
+        for (int place = 0; place < plan.members().size(); place++) {
+            MemberFlags flags = new MemberFlags(plan, place, certificate == null ? null : certificate.files());
+            StablePort port =
+                    new StablePort(relay.next(), plan.members().get(place).port());
             ports.add(port);
             endpoints.add(flags.endpoint(port.port()));
-            ServerSettings settings = flags.settings(place, port.port());
-            log.configure(threads.ofMember(settings.name()), MemberLog.of(settings));
+            ServerSettings settings = flags.settings(port.port());
+            EngineThreads own = threads.ofMember(MemberFlags.label(place));
+            log.configure(own, MemberLog.of(settings));
             settings.warnings().forEach(LOG::warn);
             flags.warnings().forEach(LOG::warn);
-            members.add(new EmbeddedMember(
-                    threads.ofMember(settings.name()),
-                    settings,
-                    plan.dataDirectory() == null,
-                    port,
-                    network,
-                    lostAnswers));
+            members.add(new EmbeddedMember(own, settings, plan.dataDirectory() == null, port, network, lostAnswers));
         }
         members.forEach(EmbeddedMember::start);
         members.forEach(readiness::awaitStarted);
@@ -97,8 +92,11 @@ final class EmbeddedCluster implements Engine.Cluster {
     }
 
     @Override
-    public @Nullable X509Certificate caCertificate() {
-        return certificate == null ? null : certificate.certificate();
+    public Engine.@Nullable Authority authority() {
+        return certificate == null
+                ? null
+                : new Engine.Authority(
+                        certificate.certificate(), certificate.files().certificate());
     }
 
     @Override

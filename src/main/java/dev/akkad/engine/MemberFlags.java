@@ -25,14 +25,18 @@ final class MemberFlags {
             Pattern.compile("--?(log-format|enable-log-rotation)(=.*)?|(--?log-outputs=)?systemd/journal");
 
     private final Engine.Plan plan;
+    private final int place;
+    private final List<String> arguments;
     private final List<String> common = new ArrayList<>();
     private final String scheme;
 
     /** @param made the certificate of {@code withSsl}; null = none */
-    MemberFlags(Engine.Plan plan, @Nullable TlsFiles made) {
+    MemberFlags(Engine.Plan plan, int place, @Nullable TlsFiles made) {
         this.plan = plan;
-        boolean hasOwnCertificate = plan.arguments().stream().anyMatch(CERTIFICATE.asMatchPredicate());
-        for (String argument : plan.arguments()) {
+        this.place = place;
+        this.arguments = plan.members().get(place).arguments();
+        boolean hasOwnCertificate = arguments.stream().anyMatch(CERTIFICATE.asMatchPredicate());
+        for (String argument : arguments) {
             if (CHOSEN.matcher(argument).matches()) {
                 throw StartupException.refused(argument + " cannot be set for an embedded cluster");
             }
@@ -44,23 +48,25 @@ final class MemberFlags {
             common.addAll(List.of("--cert-file=" + made.certificate(), "--key-file=" + made.key()));
         }
         this.scheme = made != null || hasOwnCertificate ? "https" : "http";
-        common.add(IntStream.range(0, plan.members())
-                .mapToObj(place -> name(place) + "=" + peerUrl(place))
+        common.add(IntStream.range(0, plan.members().size())
+                .mapToObj(each -> plan.members().get(each).name() + "=" + peerUrl(each))
                 .collect(Collectors.joining(",", "--initial-cluster=", "")));
-        common.addAll(plan.arguments());
+        common.add("--bcrypt-cost=4"); // the minimum; a flag of the test comes later and wins
+        common.addAll(arguments);
     }
 
-    static String name(int place) {
+    /** Stands for a member in threads, URLs and directories, whatever its name. */
+    static String label(int place) {
         return "m" + (place + 1);
     }
 
     /** Nothing listens there. It never changes, because ids are derived from it. */
     private static String peerUrl(int place) {
-        return "http://" + name(place) + ".invalid:2380";
+        return "http://" + label(place) + ".invalid:2380";
     }
 
     List<String> warnings() {
-        return plan.arguments().stream()
+        return arguments.stream()
                 .filter(WITHOUT_EFFECT.asMatchPredicate())
                 .map(argument -> argument + " has no effect on an embedded cluster")
                 .toList();
@@ -71,11 +77,11 @@ final class MemberFlags {
     }
 
     /** Variables such as {@code ETCD_NAME} are not read: they are meant for some other program. */
-    ServerSettings settings(int place, int stablePort) {
+    ServerSettings settings(int stablePort) {
         Path directory = plan.dataDirectory();
         List<String> flags = new ArrayList<>(List.of(
-                "--name=" + name(place),
-                "--data-dir=" + (directory == null ? "memory" : directory.resolve(name(place))),
+                "--name=" + plan.members().get(place).name(),
+                "--data-dir=" + (directory == null ? "memory" : directory.resolve(label(place))),
                 "--listen-client-urls=" + endpoint(0),
                 "--advertise-client-urls=" + endpoint(stablePort),
                 "--initial-advertise-peer-urls=" + peerUrl(place)));

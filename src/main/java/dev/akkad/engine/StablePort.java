@@ -1,5 +1,6 @@
 package dev.akkad.engine;
 
+import dev.akkad.embed.AkkadException;
 import dev.akkad.member.port.Relay;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
@@ -32,9 +33,10 @@ final class StablePort {
 
     private @Nullable InetSocketAddress target;
 
-    StablePort(EventLoop loop) {
+    /** @param port 0 = any free one */
+    StablePort(EventLoop loop, int port) {
         this.loop = loop;
-        this.listener = new ServerBootstrap()
+        ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
@@ -45,9 +47,15 @@ final class StablePort {
                         accept(client);
                     }
                 })
-                .bind(HOST, 0)
-                .syncUninterruptibly()
-                .channel();
+                .bind(HOST, port)
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new AkkadException(
+                    "cannot listen on " + HOST + ":" + port + ": "
+                            + bound.cause().getMessage(),
+                    bound.cause());
+        }
+        this.listener = bound.channel();
     }
 
     int port() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
+import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import io.etcd.jetcd.Auth;
@@ -17,9 +18,14 @@ import io.etcd.jetcd.options.PutOption;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchEvent;
 import io.grpc.netty.GrpcSslContexts;
+import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +121,62 @@ final class AkkadClusterIT {
 
             assertThat(client.all()).containsExactly("k=v");
             assertThat(etcd.clientEndpoints()).extracting(URI::getScheme).containsOnly("https");
+        }
+    }
+
+    @Test
+    void theAuthorityIsAFileUntilTheEnd() throws IOException, CertificateException {
+        AkkadCluster etcd = AkkadCluster.builder().withSsl(true).start();
+        try (etcd;
+                InputStream pem = Files.newInputStream(etcd.caCertificateFile())) {
+            assertThat(CertificateFactory.getInstance("X.509").generateCertificate(pem))
+                    .isEqualTo(etcd.caCertificate());
+        }
+
+        assertThat(etcd.caCertificateFile()).doesNotExist();
+    }
+
+    @Test
+    void aFixedPortInUseIsNamedAndServesOnceItIsFree() {
+        List<Integer> ports = Ports.free(2);
+        AkkadCluster.Builder both = AkkadCluster.builder().withNodes(2).withPorts(ports.get(0), ports.get(1));
+        try (AkkadCluster holder =
+                        AkkadCluster.builder().withPorts(ports.get(1)).start();
+                Jetcd client = Jetcd.of(holder)) {
+            client.put("k", "v");
+            assertThatThrownBy(both::start)
+                    .isInstanceOf(AkkadException.class)
+                    .hasMessage("cannot listen on 127.0.0.1:" + ports.get(1) + ": Address already in use");
+        }
+
+        try (AkkadCluster etcd = both.start();
+                Jetcd client = Jetcd.of(etcd)) {
+            assertThat(etcd.clientEndpoints()).extracting(URI::getPort).isEqualTo(ports);
+            assertThat(client.all()).isEmpty();
+        }
+    }
+
+    @Test
+    void portsAndNamesMustFitTheMembers() {
+        assertThatThrownBy(() -> AkkadCluster.builder().withPorts(65536)).hasMessageContaining("0..65535");
+        assertThatThrownBy(AkkadCluster.builder().withNodes(3).withPorts(0)::start)
+                .hasMessageContaining("3, one per member");
+        assertThatThrownBy(AkkadCluster.builder().withNodes(2).withMemberNames(place -> "same")::start)
+                .hasMessageStartingWith("name: same");
+        assertThatThrownBy(AkkadCluster.builder().withMemberNames(place -> "a,b")::start)
+                .hasMessageStartingWith("name: a,b");
+    }
+
+    @Test
+    void passwordsAreCheapUnlessAFlagSaysOtherwise() {
+        try (AkkadCluster etcd = AkkadCluster.builder()
+                .withNodes(2)
+                .withAdditionalArgs("--log-level=debug")
+                .withMemberArgs(place -> place == 0 ? List.of() : List.of("--bcrypt-cost=10"))
+                .start()) {
+            assertThat(etcd.log())
+                    .anyMatch(line -> line.contains("m1 debug flags") && line.contains("bcrypt-cost=4,"))
+                    .anyMatch(line -> line.contains("m2 debug flags") && line.contains("bcrypt-cost=10,"));
         }
     }
 

@@ -12,11 +12,14 @@ import dev.akkad.embed.junit.AkkadTest;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -37,6 +40,10 @@ final class AkkadExtensionIT {
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
     private TestExecutionSummary run(Class<?> tests) {
+        return run(tests, Map.of());
+    }
+
+    private TestExecutionSummary run(Class<?> tests, Map<String, String> parameters) {
         SEEN.clear();
         SummaryGeneratingListener summary = new SummaryGeneratingListener();
         PrintStream err = System.err;
@@ -46,6 +53,7 @@ final class AkkadExtensionIT {
                     .execute(
                             LauncherDiscoveryRequestBuilder.request()
                                     .selectors(selectClass(tests))
+                                    .configurationParameters(parameters)
                                     .build(),
                             summary);
         } finally {
@@ -155,6 +163,46 @@ final class AkkadExtensionIT {
             void inner(AkkadCluster etcd) {
                 use(etcd);
             }
+        }
+    }
+
+    @Test
+    void theAnnotationTakesFlagsAndResetsBeforeEachTest() {
+        assertThat(run(Resetting.class).getFailures()).isEmpty();
+        assertThat(SEEN).hasSize(2).containsOnly(SEEN.get(0));
+    }
+
+    @Test
+    void aResetOfConcurrentTestsIsRefused() {
+        Map<String, String> parallel = Map.of(
+                "junit.jupiter.execution.parallel.enabled",
+                "true",
+                "junit.jupiter.execution.parallel.mode.default",
+                "concurrent");
+
+        assertThat(run(Resetting.class, parallel).getFailures())
+                .hasSize(2)
+                .allSatisfy(failure -> assertThat(failure.getException()).hasMessageContaining("SAME_THREAD"));
+    }
+
+    @AkkadTest(flags = "--max-request-bytes=1000", reset = true)
+    static final class Resetting {
+        @BeforeEach
+        void seed(AkkadCluster etcd) {
+            try (Jetcd client = Jetcd.of(etcd)) {
+                client.put("seeded", "v");
+            }
+        }
+
+        @RepeatedTest(2)
+        void leavesDataAndAFault(AkkadCluster etcd) {
+            try (Jetcd client = Jetcd.of(etcd)) {
+                assertThat(client.all()).containsExactly("seeded=v");
+                client.put("left", "v");
+                assertThatThrownBy(() -> client.put("k", "v".repeat(2000))).hasMessageContaining("too large");
+            }
+            use(etcd);
+            etcd.leader().kill();
         }
     }
 }

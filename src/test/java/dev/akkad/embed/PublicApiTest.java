@@ -67,9 +67,15 @@ final class PublicApiTest {
             if (Modifier.isPublic(method.getModifiers())) {
                 Object preset = method.getDefaultValue();
                 signatures.add(method.toGenericString().replace("synchronized ", "")
-                        + (preset == null ? "" : " default " + preset));
+                        + (preset == null ? "" : " default " + text(preset)));
             }
         }
         Arrays.stream(type.getDeclaredClasses()).forEach(nested -> add(nested, signatures));
+    }
+
+    private static String text(Object preset) {
+        return preset instanceof Object[] objects
+                ? Arrays.toString(objects)
+                : preset instanceof int[] numbers ? Arrays.toString(numbers) : preset.toString();
     }
 }

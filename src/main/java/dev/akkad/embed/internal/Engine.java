@@ -11,8 +11,13 @@ import org.jspecify.annotations.Nullable;
 /** Implemented behind the engine's class loader. */
 public interface Engine {
     /** @param dataDirectory null = in memory */
-    record Plan(
-            int members, List<String> arguments, @Nullable Path dataDirectory, boolean hasTls) {}
+    record Plan(List<MemberPlan> members, @Nullable Path dataDirectory, boolean hasTls) {}
+
+    /** @param port 0 = any free one */
+    record MemberPlan(String name, int port, List<String> arguments) {}
+
+    /** What a client of a cluster with TLS must trust. */
+    record Authority(X509Certificate certificate, Path file) {}
 
     /** Returns when every member serves. */
     Cluster start(Plan plan);
@@ -25,7 +30,7 @@ public interface Engine {
 
         /** Null unless the plan asked for TLS. */
         @Nullable
-        X509Certificate caCertificate();
+        Authority authority();
 
         int leader();
 

@@ -14,10 +14,12 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestWatcher;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
@@ -34,11 +36,14 @@ public final class AkkadExtension
                 TestWatcher {
     private static final ExtensionContext.Namespace ANNOTATED = ExtensionContext.Namespace.create(AkkadExtension.class);
     private static final int LINES_ON_FAILURE = 50;
+    private static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
 
     /**
      * Null in the instance that JUnit makes for {@link AkkadTest}: each annotated class gets an extension of its own.
      */
     private final AkkadCluster.@Nullable Builder builder;
+
+    private final boolean resetsBeforeEach;
 
     /** The classes and tests that have begun and not ended. A static field of a base class serves many. */
     private final Set<String> users = new HashSet<>();
@@ -49,11 +54,12 @@ public final class AkkadExtension
     private boolean isClosed;
 
     AkkadExtension() {
-        this.builder = null;
+        this(null, false);
     }
 
-    private AkkadExtension(AkkadCluster.Builder builder) {
+    private AkkadExtension(AkkadCluster.@Nullable Builder builder, boolean resetsBeforeEach) {
         this.builder = builder;
+        this.resetsBeforeEach = resetsBeforeEach;
     }
 
     /** One member, in memory. */
@@ -63,7 +69,16 @@ public final class AkkadExtension
 
     /** A cluster with these settings. */
     public static AkkadExtension of(AkkadCluster.Builder builder) {
-        return new AkkadExtension(Objects.requireNonNull(builder));
+        return new AkkadExtension(Objects.requireNonNull(builder), false);
+    }
+
+    private static AkkadExtension from(AkkadTest test) {
+        return new AkkadExtension(
+                AkkadCluster.builder()
+                        .withNodes(test.members())
+                        .withAdditionalArgs(test.flags())
+                        .withPorts(test.ports()),
+                test.reset());
     }
 
     /** Starts the cluster if JUnit has not done so yet, as when a static initializer asks for its address. */
@@ -104,7 +119,22 @@ public final class AkkadExtension
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        inCharge(context).begin(context);
+        AkkadExtension extension = inCharge(context);
+        extension.begin(context);
+        if (extension.resetsBeforeEach) {
+            requireSequential(context);
+            extension.cluster().reset();
+        }
+    }
+
+    private static void requireSequential(ExtensionContext context) {
+        if (context.getExecutionMode() == ExecutionMode.CONCURRENT
+                && context.getConfigurationParameter(PARALLEL)
+                        .map(Boolean::parseBoolean)
+                        .orElse(false)) {
+            throw new ExtensionConfigurationException(
+                    "@AkkadTest(reset = true) would remove the data of concurrent tests: add @Execution(SAME_THREAD)");
+        }
     }
 
     @Override
@@ -127,11 +157,11 @@ public final class AkkadExtension
                 && scope.getParent().flatMap(ExtensionContext::getTestClass).isPresent()) {
             scope = scope.getParent().orElseThrow();
         }
-        int members = annotation(scope).map(AkkadTest::members).orElse(1);
+        Optional<AkkadTest> test = annotation(scope);
         return scope.getStore(ANNOTATED)
                 .getOrComputeIfAbsent(
                         scope.getUniqueId(),
-                        absent -> of(AkkadCluster.builder().withNodes(members)),
+                        absent -> test.map(AkkadExtension::from).orElseGet(AkkadExtension::create),
                         AkkadExtension.class);
     }
 
