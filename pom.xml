@@ -673,6 +673,7 @@
               <skip>${akkad.packages.skip}</skip>
               <sourceFileIncludes>
                 <sourceFileInclude>dev/akkad/embed/*.java</sourceFileInclude>
+                <sourceFileInclude>dev/akkad/embed/jetcd/*.java</sourceFileInclude>
                 <sourceFileInclude>dev/akkad/embed/junit/*.java</sourceFileInclude>
                 <sourceFileInclude>dev/akkad/embed/sim/*.java</sourceFileInclude>
               </sourceFileIncludes>

@@ -52,6 +52,8 @@ final class ArchitectureTest {
     /** Loaded only by a test that has gRPC itself. */
     private static final String GRPC_ADAPTERS = "dev.akkad.embed.sim.Simulated";
 
+    private static final String GRPC_RESOLVER = "dev.akkad.embed.jetcd.ClusterResolver";
+
     /** Tests that run akkadctl in their own JVM would not miss a class. */
     @ArchTest
     static void akkadctlsJarHasEveryClassThatItUses(JavaClasses classes) throws IOException {
@@ -159,7 +161,8 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule THE_EMBEDDING_API_BRINGS_NO_LIBRARY = classes()
-            .that(resideInAnyPackage(tree("embed")).and(DescribedPredicate.not(nameStartingWith(GRPC_ADAPTERS))))
+            .that(resideInAnyPackage(tree("embed"))
+                    .and(DescribedPredicate.not(nameStartingWith(GRPC_ADAPTERS).or(nameStartingWith(GRPC_RESOLVER)))))
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(tree("embed"), "java..", "org.junit..", "org.jspecify.."))
             .because("it shares the class path of somebody else's test");

@@ -7,6 +7,8 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.embed.jetcd.Etcd;
+import dev.akkad.embed.jetcd.EtcdClusterExtension;
 import dev.akkad.embed.junit.AkkadExtension;
 import dev.akkad.embed.junit.AkkadTest;
 import java.io.ByteArrayOutputStream;
@@ -203,6 +205,28 @@ final class AkkadExtensionIT {
             }
             use(etcd);
             etcd.leader().kill();
+        }
+    }
+
+    @Test
+    void jetcdsExtensionServesAClassOrOneTestAndMayBeExtended() {
+        assertThat(run(InJetcdsStyle.class).getFailures()).isEmpty();
+        assertThat(SEEN).hasSize(4);
+        assertThat(Set.copyOf(SEEN)).hasSize(3);
+    }
+
+    static final class InJetcdsStyle {
+        @RegisterExtension
+        static final EtcdClusterExtension SHARED =
+                EtcdClusterExtension.builder().build();
+
+        @RegisterExtension
+        final EtcdClusterExtension own = new EtcdClusterExtension(Etcd.builder().build()) {};
+
+        @RepeatedTest(2)
+        void both() {
+            use(SHARED.cluster().akkad());
+            use(own.cluster().akkad());
         }
     }
 }

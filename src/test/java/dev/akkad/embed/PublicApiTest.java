@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class PublicApiTest {
     private static final Path RECORDED = Path.of("src/test/resources/embed/api.txt");
     private static final List<String> PROMISED =
-            List.of("dev.akkad.embed", "dev.akkad.embed.junit", "dev.akkad.embed.sim");
+            List.of("dev.akkad.embed", "dev.akkad.embed.jetcd", "dev.akkad.embed.junit", "dev.akkad.embed.sim");
 
     @Test
     void theApiIsAsRecorded() throws IOException, ClassNotFoundException {

@@ -2,6 +2,7 @@ package dev.akkad.embed.junit;
 
 import dev.akkad.embed.AkkadCluster;
 import dev.akkad.embed.AkkadMember;
+import dev.akkad.embed.internal.FailureLog;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
@@ -23,9 +24,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * A cluster for JUnit 5, with the method names of jetcd's {@code EtcdClusterExtension}. In a static field marked
- * {@code @RegisterExtension} it lives as long as the class; in an instance field, as long as one test. A test that
- * fails prints the members' last 50 log lines.
+ * A cluster for JUnit 5. In a static field marked {@code @RegisterExtension} it lives as long as the class; in an
+ * instance field, as long as one test. A test that fails prints the members' last 50 log lines.
+ *
+ * <p>Tests written for jetcd-test use {@link dev.akkad.embed.jetcd.EtcdClusterExtension} instead.
  */
 public final class AkkadExtension
         implements BeforeAllCallback,
@@ -35,7 +37,6 @@ public final class AkkadExtension
                 ParameterResolver,
                 TestWatcher {
     private static final ExtensionContext.Namespace ANNOTATED = ExtensionContext.Namespace.create(AkkadExtension.class);
-    private static final int LINES_ON_FAILURE = 50;
     private static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
 
     /**
@@ -198,9 +199,7 @@ public final class AkkadExtension
 
     private synchronized void printLog(String test) {
         if (cluster != null) {
-            List<String> lines = cluster.log();
-            List<String> last = lines.subList(Math.max(0, lines.size() - LINES_ON_FAILURE), lines.size());
-            System.err.println("akkad's log before " + test + " failed:\n  " + String.join("\n  ", last));
+            FailureLog.print(test, cluster.log());
         }
     }
 }

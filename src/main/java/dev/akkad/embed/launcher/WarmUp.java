@@ -2,6 +2,8 @@ package dev.akkad.embed.launcher;
 
 import dev.akkad.embed.AkkadCluster;
 import dev.akkad.embed.AkkadException;
+import dev.akkad.embed.jetcd.EtcdCluster;
+import dev.akkad.embed.jetcd.EtcdClusterExtension;
 import dev.akkad.embed.junit.AkkadExtension;
 import dev.akkad.embed.junit.AkkadTest;
 import java.lang.annotation.Annotation;
@@ -89,6 +91,9 @@ public final class WarmUp implements TestExecutionListener {
         return Stream.concat(
                         Arrays.stream(type.getDeclaredFields()).map(Field::getType),
                         Arrays.stream(type.getDeclaredMethods()).map(Method::getReturnType))
-                .anyMatch(held -> held == AkkadCluster.class || held == AkkadExtension.class);
+                .anyMatch(held -> held == AkkadCluster.class
+                        || held == AkkadExtension.class
+                        || held == EtcdCluster.class
+                        || EtcdClusterExtension.class.isAssignableFrom(held));
     }
 }
