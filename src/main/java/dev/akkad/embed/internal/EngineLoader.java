@@ -1,8 +1,11 @@
 package dev.akkad.embed.internal;
 
 import java.io.IOException;
+import java.lang.module.ResolvedModule;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,12 @@ public final class EngineLoader extends URLClassLoader {
 
     private static final String WORLDS = "dev.akkad.engine.worlds.EmbeddedWorlds";
 
+    /** The platform's loader also finds the packages of the application's modules, such as its own Vert.x. */
+    private static final Set<String> ON_MODULE_PATH = ModuleLayer.boot().configuration().modules().stream()
+            .filter(module -> !isOfJdk(module))
+            .flatMap(module -> module.reference().descriptor().packages().stream())
+            .collect(Collectors.toUnmodifiableSet());
+
     private static @Nullable EngineLoader loader;
     private static @Nullable Engine engine;
     private static @Nullable WorldEngine worlds;
@@ -29,7 +38,7 @@ public final class EngineLoader extends URLClassLoader {
         super("akkad-engine", jars, ClassLoader.getPlatformClassLoader());
     }
 
-    /** @throws IOException when the engine's jars cannot be unpacked */
+    /** @throws IOException when the engine's jars cannot be unpacked or run */
     public static synchronized Engine engine() throws IOException {
         if (engine == null) {
             engine = instantiate(ENGINE, Engine.class);
@@ -37,7 +46,7 @@ public final class EngineLoader extends URLClassLoader {
         return engine;
     }
 
-    /** @throws IOException when the engine's jars cannot be unpacked */
+    /** @throws IOException when the engine's jars cannot be unpacked or run */
     public static synchronized WorldEngine worlds() throws IOException {
         if (worlds == null) {
             worlds = instantiate(WORLDS, WorldEngine.class);
@@ -47,6 +56,7 @@ public final class EngineLoader extends URLClassLoader {
 
     private static <T> T instantiate(String name, Class<T> type) throws IOException {
         if (loader == null) {
+            requireUnsafe();
             loader = new EngineLoader(EngineJars.unpack());
         }
         try {
@@ -56,8 +66,29 @@ public final class EngineLoader extends URLClassLoader {
         }
     }
 
+    /** Akka needs it. {@code java -m} does not resolve it by default, and an automatic module cannot require it. */
+    private static void requireUnsafe() throws IOException {
+        if (ModuleLayer.boot().findModule("jdk.unsupported").isEmpty()) {
+            throw new IOException("sun.misc.Unsafe is missing: add \"requires jdk.unsupported;\" to module-info.java,"
+                    + " or run java with --add-modules=jdk.unsupported");
+        }
+    }
+
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        return name.startsWith(API) ? Engine.class.getClassLoader().loadClass(name) : super.loadClass(name, resolve);
+        if (name.startsWith(API)) {
+            return Engine.class.getClassLoader().loadClass(name);
+        }
+        if (!ON_MODULE_PATH.contains(name.substring(0, Math.max(0, name.lastIndexOf('.'))))) {
+            return super.loadClass(name, resolve);
+        }
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> loaded = findLoadedClass(name);
+            return loaded == null ? findClass(name) : loaded;
+        }
+    }
+
+    private static boolean isOfJdk(ResolvedModule module) {
+        return module.name().startsWith("java.") || module.name().startsWith("jdk.");
     }
 }

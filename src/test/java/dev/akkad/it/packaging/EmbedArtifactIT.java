@@ -68,6 +68,38 @@ final class EmbedArtifactIT {
         assertThat(directory.resolve("tmp")).isEmptyDirectory();
     }
 
+    @ParameterizedTest
+    @MethodSource("dev.akkad.Jdks#all")
+    void aModuleIsToldItsOneRequirementAndNeedsNeitherGrpcNorJunit(Path jdk) throws IOException {
+        String sources = "src/test/resources/embed/module/";
+        String classes = directory.resolve("classes").toString();
+        String modules = "--module-path=" + JAR + File.pathSeparator + classes;
+        Shell.run(
+                        LIMIT,
+                        Map.of(),
+                        List.of(
+                                jdk.resolve("bin/javac").toString(),
+                                modules,
+                                "-d",
+                                classes,
+                                sources + "module-info.java",
+                                sources + "app/Main.java"))
+                .ok();
+
+        Shell.Result bare = java(jdk, modules, "--module=app/app.Main", directory + "/data");
+        Shell.Result run = java(
+                jdk,
+                "-XX:TieredStopAtLevel=1",
+                "--add-modules=jdk.unsupported",
+                modules,
+                "--module=app/app.Main",
+                directory + "/data");
+
+        assertThat(bare.stderr()).contains("requires jdk.unsupported;", "--add-modules=jdk.unsupported");
+        assertThat(run.ok()).contains("\"revision\":\"2\"", "etcd_server_has_leader 1");
+        assertThat(run.stderr()).isEmpty();
+    }
+
     @Test
     void itStartsWithoutACacheAndPrintsHowFast() throws IOException {
         Files.createFile(directory.resolve("cache"));

@@ -2,6 +2,7 @@ package dev.akkad.it.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Jdks;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import java.io.IOException;
@@ -42,6 +43,12 @@ final class EmbedSamplesIT {
     void thePlainSampleSurvivesItsLeaderAndEnds() throws IOException {
         assertThat(samples.build(samples.copy("plain"), "--quiet", "compile", "exec:exec"))
                 .containsPattern("m\\d leads now and has hello");
+    }
+
+    @Test
+    void clustersAndWorldsRunOnSurefiresModulePath() throws IOException {
+        assertThat(samples.run(Jdks.newest(), samples.copy("module"), "test").ok())
+                .contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
     }
 
     @Test
