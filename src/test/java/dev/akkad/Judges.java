@@ -96,6 +96,16 @@ public final class Judges {
         return findAnywhere("AKKAD_CURL", "curl");
     }
 
+    /** Builds the Kotlin sample. */
+    public static Path gradle() {
+        String given = System.getenv().getOrDefault("AKKAD_GRADLE", "");
+        Path program = given.isEmpty() ? FETCHED.resolveSibling("gradle/bin/gradle") : Path.of(given);
+        assertThat(program)
+                .as("Gradle: install micromamba and run 'bin/check --samples', or set AKKAD_GRADLE")
+                .isExecutable();
+        return program;
+    }
+
     /** The directory with the programs of a Kubernetes control plane. */
     public static Path kubernetes() {
         String given = System.getenv().getOrDefault("AKKAD_KUBERNETES", "");

@@ -82,8 +82,9 @@ final class VersionScriptTest {
 
         assertThat(Path.of("CHANGELOG.md")).content().contains("\n## " + pom.group(2));
         assertThat(Path.of("docs/EMBEDDING.md")).content().contains("<version>" + pom.group(1) + "</version>");
+        assertThat(Path.of("src/it/kotlin/gradle.properties")).hasContent("akkad.version=" + pom.group(1));
         try (Stream<Path> samples = Files.list(Path.of("src/it"))) {
-            assertThat(samples.filter(Files::isDirectory))
+            assertThat(samples.filter(sample -> Files.isDirectory(sample) && !sample.endsWith("kotlin")))
                     .isNotEmpty()
                     .allSatisfy(sample -> assertThat(sample.resolve("pom.xml"))
                             .content()

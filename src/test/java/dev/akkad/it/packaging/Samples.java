@@ -1,5 +1,6 @@
 package dev.akkad.it.packaging;
 
+import dev.akkad.Judges;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Shell;
 import java.io.IOException;
@@ -10,11 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Builds a Maven project outside the checkout against the packaged {@code akkad-embed}. */
+/** Builds a Maven or Gradle project outside the checkout against the packaged {@code akkad-embed}. */
 record Samples(Path directory) {
     static final Path PACKED = Path.of("target/embed").toAbsolutePath();
 
     private static final Duration LIMIT = Duration.ofMinutes(15);
+    private static final String QUICK = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
     /** No build installs this version, so the local repository cannot hold an older artifact under it. */
     private static final String VERSION = "0-checked";
@@ -43,12 +45,29 @@ record Samples(Path directory) {
             command.add("-Dmaven.repo.local=" + local);
         }
         command.addAll(List.of(arguments));
-        String quick = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
-        Map<String, String> environment = Map.of(
-                "MAVEN_OPTS", quick,
+        return Shell.run(LIMIT, environment(jdk), command);
+    }
+
+    /** Gradle's output; fails unless the tests pass. Leaves no daemon. */
+    String testWithGradle(Path project) throws IOException {
+        List<String> command = List.of(
+                Judges.gradle().toString(),
+                "--no-daemon",
+                "--project-dir=" + project,
+                "-Dorg.gradle.jvmargs=" + QUICK,
+                "-Pkotlin.compiler.execution.strategy=in-process",
+                "-Dmaven.repo.local=" + repository(),
+                "-Pakkad.version=" + VERSION,
+                "test");
+        return Shell.run(LIMIT, environment(Path.of(System.getProperty("java.home"))), command)
+                .ok();
+    }
+
+    private Map<String, String> environment(Path jdk) {
+        return Map.of(
+                "MAVEN_OPTS", QUICK,
                 "JAVA_HOME", jdk.toString(),
                 "AKKAD_CACHE_DIR", directory.resolve("cache").toString());
-        return Shell.run(LIMIT, environment, command);
     }
 
     private Path repository() throws IOException {

@@ -1,0 +1,23 @@
+plugins {
+    kotlin("jvm") version "2.3.0"
+}
+
+repositories {
+    exclusiveContent {
+        forRepository { mavenLocal() }
+        filter { includeGroup("dev.akkad") }
+    }
+    mavenCentral()
+}
+
+dependencies {
+    implementation("io.etcd:jetcd-core:0.8.6")
+    testImplementation("dev.akkad:akkad-embed:${property("akkad.version")}")
+    testImplementation("org.junit.jupiter:junit-jupiter:5.14.4")
+    testRuntimeOnly("org.junit.platform:junit-platform-launcher")
+}
+
+tasks.test {
+    useJUnitPlatform()
+    testLogging.events("passed", "failed")
+}
