@@ -859,6 +859,67 @@
 
   <profiles>
     <profile>
+      <!-- ./mvnw -Pembed install: only akkad-embed and its sources, without what publishing needs. -->
+      <id>embed</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <skipITs>true</skipITs>
+        <embed.local>true</embed.local>
+      </properties>
+      <build>
+        <!-- Apart, so that bin/akkad does not take it for a complete build. -->
+        <directory>${project.basedir}/target/embed-only</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>mutants</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>embed</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>embed</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-install-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-install</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>embed</id>
+                <configuration>
+                  <javadoc combine.self="override" />
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- `deploy` signs akkad-embed and puts it into the repository at this URL; see docs/EMBEDDING.md. -->
       <id>publish</id>
       <activation>

@@ -87,31 +87,35 @@
     </apply>
   </target>
 
-  <target name="licences" depends="engine">
+  <target name="licences" depends="engine" unless="embed.local">
     <loadfile property="index" srcfile="${inside}/index.txt" />
     <xslt in="${project.build.directory}/bom.xml" out="${inside}/bom.cdx.xml" style="deploy/maven/bom.xsl">
       <param name="packed" expression="${index}" />
       <param name="group" expression="${akkad.embed.group}" />
     </xslt>
     <xslt in="${inside}/bom.cdx.xml" out="${inside}/THIRD-PARTY.txt" style="deploy/maven/licences.xsl" />
+  </target>
+
+  <target name="javadoc" depends="engine" unless="embed.local">
+    <pack from="${project.build.directory}/reports/apidocs" to="${out}/akkad-embed-javadoc.jar" />
+  </target>
+
+  <target name="pack" depends="licences, javadoc">
     <copy todir="${jar}/META-INF">
       <filelist dir="${basedir}" files="LICENSE NOTICE" />
     </copy>
-  </target>
-
-  <target name="pack" depends="licences">
     <copy todir="${jar}">
       <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/embed/**" />
       <fileset dir="${basedir}/deploy/maven/api" />
     </copy>
     <pack from="${jar}" to="${out}/akkad-embed.jar">
       <attributes>
+        <!-- No module-info: an explicit module cannot read the class path, where Surefire puts JUnit's launcher. -->
         <attribute name="Automatic-Module-Name" value="dev.akkad.embed" />
         <attribute name="Implementation-Version" value="${project.version}" />
       </attributes>
     </pack>
     <pack from="${project.build.sourceDirectory}" to="${out}/akkad-embed-sources.jar" />
-    <pack from="${project.build.directory}/reports/apidocs" to="${out}/akkad-embed-javadoc.jar" />
     <copy file="${basedir}/deploy/maven/pom.xml" tofile="${out}/akkad-embed.pom">
       <filterset>
         <filter token="group" value="${akkad.embed.group}" />
