@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -33,6 +32,7 @@ public final class Client implements AutoCloseable {
     private final ClientSettings settings;
     private final Loops loops;
     private final Dialer dialer;
+    private @Nullable Connection pinned;
     private String token;
     private Consumer<String> warnings = warning -> {};
     private String reported = "";
@@ -53,6 +53,17 @@ public final class Client implements AutoCloseable {
     /** Returns a new client with the same settings but other endpoints. */
     public Client at(List<Address> addresses) {
         return new Client(settings.at(addresses), loops);
+    }
+
+    /**
+     * Returns a client that shares this one's connection and never dials another, so that all its answers come from one
+     * member process. It may be used by another thread, and needs no closing.
+     */
+    public Client pinned(Deadline deadline) throws RpcException, InterruptedException {
+        Client client = copy();
+        client.pinned = ready(AuthCalls.STATUS, deadline);
+        client.token = token;
+        return client;
     }
 
     /** Makes this client, but not its copies, warn as soon as no endpoint can be reached; returns it. */
@@ -184,9 +195,12 @@ public final class Client implements AutoCloseable {
 
     /** Returns an open connection, after logging in if necessary. */
     private Connection ready(Rpc<?> rpc, Deadline deadline) throws RpcException, InterruptedException {
+        if (pinned != null && !pinned.isOpen()) {
+            throw new RpcException(GrpcStatus.UNAVAILABLE, "the connection is closed", "");
+        }
         int pause = PAUSE_MILLIS;
         while (true) {
-            Connection connection = dialer.connection(deadline);
+            Connection connection = pinned == null ? dialer.connection(deadline) : pinned;
             if (connection != null) {
                 reported = "";
                 boolean mustAuthenticate = !settings.user().isEmpty() && token.isEmpty();
@@ -254,8 +268,7 @@ public final class Client implements AutoCloseable {
     }
 
     private static int pause(int millis, Deadline deadline) throws InterruptedException {
-        // An interruptible sleep: the latch is never counted down.
-        boolean unused = new CountDownLatch(1).await(deadline.atMost(millis), TimeUnit.MILLISECONDS);
+        deadline.within(Duration.ofMillis(millis)).await();
         return Math.min(2 * millis, PAUSE_MILLIS_MAX);
     }
 

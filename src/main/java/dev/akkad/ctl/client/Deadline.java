@@ -1,6 +1,8 @@
 package dev.akkad.ctl.client;
 
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** A point in time on the monotonic clock, or {@link #NEVER}. */
 public final class Deadline {
@@ -23,6 +25,12 @@ public final class Deadline {
 
     public boolean isOver() {
         return this != NEVER && System.nanoTime() - atNanos >= 0;
+    }
+
+    /** Blocks until it is over. */
+    public void await() throws InterruptedException {
+        // An interruptible sleep: the latch is never counted down.
+        boolean unused = new CountDownLatch(1).await(atMost(Long.MAX_VALUE), TimeUnit.MILLISECONDS);
     }
 
     /** The remaining milliseconds, clamped to between 1 and {@code millis}. */

@@ -69,6 +69,11 @@ public final class RpcException extends Exception {
                 || text.equals(ETCD + "too many requests");
     }
 
+    /** Whether the requested revision has been compacted. */
+    public boolean isCompacted() {
+        return text.equals(ETCD + "mvcc: required revision has been compacted");
+    }
+
     /** Whether logging in again helps. */
     public boolean isStaleToken() {
         return text.equals(ETCD + "invalid auth token")

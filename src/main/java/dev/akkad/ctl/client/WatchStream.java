@@ -24,7 +24,7 @@ public final class WatchStream implements AutoCloseable {
 
     private static final long TIMEOUT_SECONDS_MAX = 32;
     /** Makes a member without a leader refuse or end the stream, so that we move to another. */
-    private static final List<String> METADATA = List.of("hasleader", "true");
+    static final List<String> METADATA = List.of("hasleader", "true");
 
     private final Client client;
     private final Consumer<WatchResponse> events;

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 
 /** history, diff: show past revisions of keys, back to the last compaction. */
 final class HistoryCommands {
-    private static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
 
     static final Command<Session> HISTORY = Command.<Session>of(
                     "history",
@@ -128,7 +127,7 @@ final class HistoryCommands {
                     RangeRequest.newBuilder().setKey(key).setRevision(revision).build();
             return session.client().call(KvCalls.RANGE, request, session.deadline());
         } catch (RpcException e) {
-            if (e.text().equals(COMPACTED)) {
+            if (e.isCompacted()) {
                 return null;
             }
             throw Session.failure(Failure.ERROR, e);

@@ -1,0 +1,97 @@
+package dev.akkad.ctl.client;
+
+import com.google.protobuf.ByteString;
+import dev.akkad.ctl.client.Rpcs.WatchCalls;
+import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
+import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.wire.pb.mvccpb.Event;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Every revision of a cluster, whole and in order, from a watch on all keys. It does not reconnect: only the caller can
+ * tell whether it would meet the same history. While nobody polls, flow control pauses the watch. Not thread-safe.
+ */
+public final class ChangeFeed implements AutoCloseable {
+    private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
+
+    /** The events of one revision, and when the last of them arrived. */
+    public record Revision(long number, List<Event> events, Instant arrival) {}
+
+    /** The cluster no longer has the next revision. */
+    public static final class GapException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        GapException(String message) {
+            super(message);
+        }
+    }
+
+    private record Callback(Runnable task, Instant arrival) {}
+
+    private final BlockingQueue<Callback> callbacks = new LinkedBlockingQueue<>();
+    private final RevisionJoiner joiner;
+    private final Client.Stream stream;
+    private @Nullable WatchResponse response;
+    private @Nullable RpcException end;
+
+    /** @param deadline for connecting */
+    public ChangeFeed(Client client, long firstRevision, Deadline deadline) throws RpcException, InterruptedException {
+        WatchCreateRequest watch = WatchCreateRequest.newBuilder()
+                .setKey(ALL)
+                .setRangeEnd(ALL)
+                .setStartRevision(firstRevision)
+                .setFragment(true)
+                .build();
+        this.joiner = new RevisionJoiner(firstRevision);
+        this.stream = client.open(
+                WatchCalls.WATCH,
+                WatchRequest.newBuilder().setCreateRequest(watch).build(),
+                false,
+                WatchStream.METADATA,
+                task -> callbacks.add(new Callback(task, Instant.now())),
+                received -> response = received,
+                failure -> end = failure == null ? RpcException.lost() : failure,
+                deadline);
+    }
+
+    /**
+     * Returns the revisions that have arrived, perhaps none. An error is thrown after all revisions before it.
+     *
+     * @param timeout how long to wait for a response if there is none
+     */
+    public List<Revision> poll(Duration timeout) throws RpcException, GapException, InterruptedException {
+        joiner.requireUnbroken();
+        if (end != null) {
+            throw end;
+        }
+        List<Revision> revisions = new ArrayList<>();
+        Callback first = callbacks.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        if (first != null) {
+            List<Callback> due = new ArrayList<>(List.of(first));
+            callbacks.drainTo(due);
+            due.forEach(callback -> run(callback, revisions));
+        }
+        return revisions;
+    }
+
+    private void run(Callback callback, List<Revision> revisions) {
+        callback.task().run();
+        if (response != null) {
+            joiner.add(response, callback.arrival(), revisions::add);
+            response = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        stream.cancel();
+    }
+}
