@@ -1,7 +1,9 @@
 package dev.akkad.ctl.cli;
 
+import dev.akkad.input.FileText;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -12,18 +14,25 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /**
  * Writes a file that holds keys or password hashes and is readable only by its owner. It is named {@code NAME.part}
  * until it is complete and synced; a failure or a signal deletes it.
  */
 public final class PrivateFile implements Closeable {
+    private static final long SYNC_BYTES = 64 << 20;
+
     private final Path file;
     private final Path part;
     private final FileChannel channel;
     private final Thread hook;
     private final String inode;
+    private CompletableFuture<Void> sync = CompletableFuture.allOf();
+    private long unsyncedBytes;
 
     public PrivateFile(Path file) throws IOException {
         if (Files.exists(file) && !Files.isRegularFile(file)) { // the rename would replace a device or a named pipe
@@ -74,13 +83,30 @@ public final class PrivateFile implements Closeable {
 
     public void write(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
-            channel.write(bytes);
+            unsyncedBytes += channel.write(bytes);
+        }
+        // Otherwise the disk would idle until the end, and then write gigabytes.
+        if (unsyncedBytes >= SYNC_BYTES && sync.isDone()) {
+            unsyncedBytes = 0;
+            sync = sync.thenRunAsync(this::force);
+        }
+    }
+
+    private void force() {
+        try {
+            channel.force(true);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     /** Syncs the file and durably renames it to its final name. */
     public void publish() throws IOException {
-        channel.force(true);
+        try {
+            sync.thenRun(this::force).join(); // the kernel reports a failed write to only one sync
+        } catch (CompletionException e) {
+            throw new IOException(FileText.of(Objects.requireNonNullElse(e.getCause(), e)), e);
+        }
         if (!inode(part).equals(inode)) {
             throw new IOException("another process has replaced " + part);
         }
