@@ -13,6 +13,8 @@ import java.io.Closeable;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -62,13 +64,20 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
+    /** Opens a snapshot that ends in a hash, without verifying it. Closing the snapshot closes the file. */
+    public static SnapshotFile open(FileChannel file) throws IOException {
+        return new SnapshotFile(BoltFile.open(file, file.size() - HASH_BYTES));
+    }
+
     /** Opens a snapshot after verifying its hash. */
     public static SnapshotFile openVerified(Path file, ReadProgress progress) throws IOException {
         long bytes = size(file);
         if (!hasHash(bytes)) {
             throw new DamagedException("snapshot missing hash but --skip-hash-check=false");
         }
-        verifyHash(file, bytes - HASH_BYTES, progress);
+        try (FileChannel channel = FileChannel.open(file)) {
+            verifyHash(channel, progress);
+        }
         return open(file);
     }
 
@@ -89,23 +98,22 @@ public final class SnapshotFile implements Closeable {
         return bytes % BLOCK_BYTES == HASH_BYTES;
     }
 
-    private static void verifyHash(Path file, long bytes, ReadProgress progress) throws IOException {
+    public static void verifyHash(FileChannel file, ReadProgress progress) throws IOException {
+        long bytes = file.size() - HASH_BYTES;
         MessageDigest sha = sha256();
-        byte[] expected;
-        try (InputStream input = Files.newInputStream(file)) {
-            byte[] buffer = new byte[BUFFER_BYTES];
-            long left = bytes;
-            while (left > 0) {
-                int read = input.readNBytes(buffer, 0, (int) Math.min(left, buffer.length));
-                if (read == 0) {
-                    throw new DamagedException(file + " became shorter while it was read");
-                }
-                sha.update(buffer, 0, read);
-                left -= read;
-                progress.at(ReadProgress.Phase.VERIFYING, bytes - left, bytes);
+        InputStream input = Channels.newInputStream(file.position(0));
+        byte[] buffer = new byte[BUFFER_BYTES];
+        long left = bytes;
+        while (left > 0) {
+            int read = input.readNBytes(buffer, 0, (int) Math.min(left, buffer.length));
+            if (read == 0) {
+                throw new DamagedException("the snapshot became shorter while it was read");
             }
-            expected = input.readNBytes(HASH_BYTES);
+            sha.update(buffer, 0, read);
+            left -= read;
+            progress.at(ReadProgress.Phase.VERIFYING, bytes - left, bytes);
         }
+        byte[] expected = input.readNBytes(HASH_BYTES);
         byte[] found = sha.digest();
         if (!Arrays.equals(expected, found)) {
             throw new DamagedException("expected sha256 " + decimal(expected) + ", got " + decimal(found));
@@ -133,7 +141,7 @@ public final class SnapshotFile implements Closeable {
         return new DamagedException(file + " is not an intact snapshot: " + e.getMessage(), e);
     }
 
-    BoltFile database() {
+    public BoltFile database() {
         return database;
     }
 

@@ -46,7 +46,11 @@ public final class BoltFile implements Closeable {
      * @param bytes length of the database, without a trailing hash
      */
     public static BoltFile open(Path file, long bytes) throws IOException {
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
+        return open(FileChannel.open(file, StandardOpenOption.READ), bytes);
+    }
+
+    /** The same for an open file, which the database then owns. */
+    public static BoltFile open(FileChannel channel, long bytes) throws IOException {
         try {
             BoltMeta meta = newestMeta(channel, Math.min(bytes, channel.size()));
             if (meta == null) {
