@@ -6,6 +6,7 @@ import dev.akkad.ctl.cli.StandardOutput;
 import dev.akkad.input.TypedPaths;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,21 @@ public final class SnapshotTarget implements Closeable {
         } catch (Failure e) {
             throw new IOException(e.text().isEmpty() ? StandardOutput.FAILED : e.text(), e);
         }
+    }
+
+    /** Writes here, unbuffered. */
+    public OutputStream stream() {
+        return new OutputStream() {
+            @Override
+            public void write(int value) throws IOException {
+                write(new byte[] {(byte) value});
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                SnapshotTarget.this.write(ByteBuffer.wrap(bytes, offset, length));
+            }
+        };
     }
 
     public long size() {

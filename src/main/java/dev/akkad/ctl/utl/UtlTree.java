@@ -28,6 +28,7 @@ public final class UtlTree {
                 "An administrative command line tool for etcd v3 and akkad.",
                 List.of(
                         snapshot(),
+                        BackupCommands.BACKUP,
                         Command.<Job>of(
                                         "defrag",
                                         "",

@@ -1,0 +1,35 @@
+package dev.akkad.ctl.backup;
+
+import dev.akkad.input.FileText;
+import dev.akkad.store.level.DamagedException;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Collects damage, so that one damaged object does not hide the next. */
+final class Findings {
+    @FunctionalInterface
+    interface Check {
+        void run() throws IOException;
+    }
+
+    private final Map<String, Name> subjects = new LinkedHashMap<>();
+
+    void check(Name subject, Check check) throws IOException {
+        try {
+            check.run();
+        } catch (DamagedException e) {
+            subjects.put(FileText.of(e), subject);
+        }
+    }
+
+    /** Without what a running program's retention has deleted since {@code listed}. */
+    List<String> confirmed(Repository repository, Catalog listed) throws IOException {
+        Catalog now = subjects.isEmpty() ? listed : repository.catalog();
+        subjects.values()
+                .removeIf(name -> now.isPruned(name)
+                        && !(listed.isPruned(name) && now.all().contains(name)));
+        return List.copyOf(subjects.keySet());
+    }
+}

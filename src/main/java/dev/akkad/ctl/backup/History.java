@@ -1,0 +1,225 @@
+package dev.akkad.ctl.backup;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.input.FileText;
+import dev.akkad.machine.MachineStore.Bucket;
+import dev.akkad.mvcc.Keyspace;
+import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionCodec;
+import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.bolt.BoltDamagedException;
+import dev.akkad.store.bolt.BoltFile;
+import dev.akkad.store.level.DamagedException;
+import dev.akkad.wire.pb.backuppb.Change;
+import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
+import dev.akkad.wire.pb.mvccpb.Event;
+import dev.akkad.wire.pb.mvccpb.KeyValue;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.zip.CRC32C;
+
+/** A snapshot and the changes after it, as the records that the cluster stored. They stay on disk. */
+public final class History implements Closeable {
+    static final Bytes SCHEDULED_COMPACTION = Bytes.utf8("scheduledCompactRev");
+    static final Bytes FINISHED_COMPACTION = Bytes.utf8("finishedCompactRev");
+
+    private final SnapshotFile snapshot;
+    private final Workspace workspace;
+    private final Heads heads;
+    private final ScratchFile appended;
+    private final Map<Long, Long> leaseTtls = new HashMap<>();
+    private long appendedRecords;
+    private long revision = Keyspace.EMPTY_REVISION;
+    private long snapshotCompaction;
+    private long finishedCompaction;
+    private long compaction;
+
+    private History(SnapshotFile snapshot, Workspace workspace) throws IOException {
+        this.snapshot = snapshot;
+        this.workspace = workspace;
+        this.heads = new Heads(
+                new ScratchFile(workspace.directory()), Runtime.getRuntime().maxMemory() / 4);
+        this.appended = new ScratchFile(workspace.directory());
+    }
+
+    /** Closing the history closes the snapshot. */
+    public static History of(SnapshotFile snapshot, Workspace workspace) throws IOException {
+        History history = new History(snapshot, workspace);
+        try {
+            history.readSnapshot();
+            return history;
+        } catch (IOException e) {
+            history.close();
+            throw e;
+        }
+    }
+
+    private void readSnapshot() throws IOException {
+        long[] read = {0};
+        try {
+            database().scan(Bucket.REVISIONS_NAME, (key, value) -> {
+                heads.add(key, value);
+                revision = main(key);
+                read[0] += value.length;
+                workspace.progress("reading the snapshot", read[0], database().bytes());
+            });
+            finishedCompaction = meta(FINISHED_COMPACTION);
+            snapshotCompaction = Math.max(finishedCompaction, meta(SCHEDULED_COMPACTION));
+        } catch (BoltDamagedException | IllegalArgumentException e) {
+            throw new DamagedException(FileText.of(e), e);
+        }
+        compaction = snapshotCompaction;
+        revision = Math.max(revision, compaction); // before 3.5.16, etcd could compact its newest record away
+    }
+
+    private long meta(Bytes key) throws IOException {
+        Bytes value = bucket(Bucket.META.etcdName()).get(key);
+        return value == null ? 0 : RevisionCodec.decode(value).main();
+    }
+
+    private static long main(byte[] key) {
+        return RevisionCodec.decode(Bytes.wrap(key)).main();
+    }
+
+    /** Appends the next revision. */
+    void append(Change change) throws IOException {
+        revision = change.getRevision();
+        int sub = 0;
+        for (Event event : change.getEventsList()) {
+            boolean isDelete = event.getType() == Event.EventType.DELETE;
+            KeyValue stored = isDelete
+                    ? KeyValue.newBuilder().setKey(event.getKv().getKey()).build()
+                    : event.getKv();
+            append(RevisionCodec.encode(new Revision(revision, sub++), isDelete).unsafeArray(), stored.toByteArray());
+        }
+        change.getLeaseTtlsMap()
+                .forEach((lease, ttl) -> leaseTtls.merge(lease, ttl, (known, last) -> last > 0 ? last : known));
+        if (change.getCompactRevision() < revision) { // or the compaction came later
+            compaction = Math.max(compaction, change.getCompactRevision());
+        }
+    }
+
+    private void append(byte[] key, byte[] value) throws IOException {
+        heads.add(key, value);
+        for (byte[] part : List.of(key, value)) {
+            appended.out().writeInt(part.length);
+            appended.out().write(part);
+        }
+        appendedRecords++;
+    }
+
+    public long revision() {
+        return revision;
+    }
+
+    /** The oldest revision whose keys the records still hold. */
+    public long oldestRevision() {
+        return Math.max(Keyspace.EMPTY_REVISION, snapshotCompaction);
+    }
+
+    /** The cluster's compact revision at {@link #revision}; 0 = none. */
+    long compactRevision() {
+        return compaction;
+    }
+
+    /** Visits the records that a reader of this prefix sees at this revision. */
+    public void scanVisible(Bytes prefix, long at, BoltFile.Visitor visitor) throws IOException {
+        BitSet omitted = supersededAt(at);
+        heads.scan((number, head) -> {
+            boolean isWanted = !head.key().isEmpty() && head.key().startsWith(prefix);
+            if (!isWanted || head.isTombstone() || head.revision().main() > at) {
+                omitted.set(number);
+            }
+        });
+        scan("reading revision " + at, omitted, visitor);
+    }
+
+    /** Visits the records of etcd's bucket {@code key}, oldest first. */
+    void scan(String step, BitSet omitted, BoltFile.Visitor visitor) throws IOException {
+        int[] number = {0};
+        BoltFile.Visitor filter = (key, value) -> {
+            if (!omitted.get(number[0]++)) {
+                visitor.visit(key, value);
+            }
+            workspace.progress(step, number[0], heads.count());
+        };
+        database().scan(Bucket.REVISIONS_NAME, filter);
+        DataInputStream in = appended.in();
+        for (long i = 0; i < appendedRecords; i++) {
+            filter.visit(part(in), part(in));
+        }
+    }
+
+    private static byte[] part(DataInputStream in) throws IOException {
+        byte[] part = new byte[in.readInt()];
+        in.readFully(part);
+        return part;
+    }
+
+    /** The records that a reader at this revision no longer sees because of a later one. */
+    BitSet supersededAt(long at) throws IOException {
+        return heads.superseded(finishedCompaction, at);
+    }
+
+    /** Whether the records that this hash covers are all here. */
+    boolean covers(HashKVResponse hash) {
+        return hash.getHashRevision() <= revision && Math.max(0, hash.getCompactRevision()) >= snapshotCompaction;
+    }
+
+    /** Of the compacted records, HashKV counts the visible ones; but all that were kept, if no key is left. */
+    boolean matches(HashKVResponse hash) throws IOException {
+        return hashKv(hash, hash.getHashRevision()) == hash.getHash()
+                || hashKv(hash, hash.getCompactRevision()) == hash.getHash();
+    }
+
+    private int hashKv(HashKVResponse bounds, long seenAt) throws IOException {
+        BitSet omitted = supersededAt(seenAt);
+        heads.scan((number, head) -> {
+            long main = head.revision().main();
+            boolean isHidden = main <= bounds.getCompactRevision() && (omitted.get(number) || head.isTombstone());
+            omitted.set(number, isHidden || main > bounds.getHashRevision());
+        });
+        CRC32C crc = new CRC32C();
+        crc.update(Bytes.utf8(Bucket.REVISIONS_NAME).unsafeArray());
+        scan("hashing", omitted, (key, value) -> {
+            crc.update(key);
+            crc.update(value);
+        });
+        return (int) crc.getValue();
+    }
+
+    Heads heads() {
+        return heads;
+    }
+
+    /** Of the leases that the changes name; 0 = unknown. */
+    Map<Long, Long> leaseTtls() {
+        return leaseTtls;
+    }
+
+    BoltFile database() {
+        return snapshot.database();
+    }
+
+    /** A copy of one of the snapshot's small buckets. */
+    SortedMap<Bytes, Bytes> bucket(String name) throws IOException {
+        SortedMap<Bytes, Bytes> records = new TreeMap<>();
+        database().scan(name, (key, value) -> records.put(Bytes.wrap(key), Bytes.wrap(value)));
+        return records;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (snapshot;
+                heads) {
+            appended.close();
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package dev.akkad.ctl.backup;
+
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The name of an object. Within a kind, names sort from oldest to newest.
+ *
+ * @param revision of a snapshot, or the first of some changes
+ * @param time of a snapshot
+ * @param marked when a marker was set; the other fields are those of its snapshot
+ */
+public record Name(Kind kind, long generation, long revision, Instant time, Instant marked)
+        implements Comparable<Name> {
+    /** The last two are markers. */
+    public enum Kind {
+        START,
+        CHANGES,
+        SNAPSHOT,
+        VERIFIED,
+        PRUNED
+    }
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final Pattern FORM = Pattern.compile("(?<generation>\\d+)/(start\\.gz|changes-(?<first>\\d+)\\.gz"
+            + "|full-(?<revision>\\d+)-(?<time>[^Z]+Z)\\.db\\.gz(\\.(?<marker>verified|pruned)-(?<marked>.+))?)");
+    private static final Comparator<Name> ORDER = Comparator.comparingLong(Name::generation)
+            .thenComparingLong(Name::revision)
+            .thenComparing(Name::time)
+            .thenComparing(Name::marked)
+            .thenComparing(Name::kind);
+
+    public static Name start(long generation) {
+        return new Name(Kind.START, generation, 0, Instant.EPOCH, Instant.EPOCH);
+    }
+
+    public static Name changes(long generation, long firstRevision) {
+        return new Name(Kind.CHANGES, generation, firstRevision, Instant.EPOCH, Instant.EPOCH);
+    }
+
+    public static Name snapshot(long generation, long revision, Instant time) {
+        return new Name(Kind.SNAPSHOT, generation, revision, time.truncatedTo(ChronoUnit.MILLIS), Instant.EPOCH);
+    }
+
+    /** The snapshot of this marker. */
+    public Name snapshot() {
+        return snapshot(generation, revision, time);
+    }
+
+    /** A marker of this snapshot. */
+    public Name marker(Kind marker, Instant at) {
+        return new Name(marker, generation, revision, time, at.truncatedTo(ChronoUnit.MILLIS));
+    }
+
+    /** Empty for any name that a backup does not write. */
+    public static Optional<Name> parse(String text) {
+        Matcher parts = FORM.matcher(text);
+        try {
+            return parts.matches()
+                    ? Optional.of(of(parts)).filter(name -> name.toString().equals(text))
+                    : Optional.empty();
+        } catch (NumberFormatException | DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Name of(Matcher parts) {
+        long generation = Long.parseLong(parts.group("generation"));
+        if (parts.group("first") != null) {
+            return changes(generation, Long.parseLong(parts.group("first")));
+        }
+        if (parts.group("revision") == null) {
+            return start(generation);
+        }
+        Name snapshot = snapshot(
+                generation, Long.parseLong(parts.group("revision")), TIME.parse(parts.group("time"), Instant::from));
+        String marker = parts.group("marker");
+        return marker == null
+                ? snapshot
+                : snapshot.marker(
+                        Kind.valueOf(marker.toUpperCase(Locale.ROOT)),
+                        TIME.parse(parts.group("marked"), Instant::from));
+    }
+
+    @Override
+    public int compareTo(Name other) {
+        return ORDER.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return switch (kind) {
+            case START -> String.format(Locale.ROOT, "%06d/start.gz", generation);
+            case CHANGES -> String.format(Locale.ROOT, "%06d/changes-%019d.gz", generation, revision);
+            case SNAPSHOT ->
+                String.format(Locale.ROOT, "%06d/full-%019d-%s.db.gz", generation, revision, TIME.format(time));
+            case VERIFIED -> snapshot() + ".verified-" + TIME.format(marked);
+            case PRUNED -> snapshot() + ".pruned-" + TIME.format(marked);
+        };
+    }
+}

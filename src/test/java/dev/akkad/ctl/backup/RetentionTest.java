@@ -1,0 +1,95 @@
+package dev.akkad.ctl.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.ctl.backup.Name.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Ten days with a snapshot every twelve hours. A revision is an hour, and an object holds five. */
+final class RetentionTest {
+    private static final Retention RULES = new Retention(Duration.ofDays(2), 5);
+
+    private final Set<Name> objects = new TreeSet<>(Set.of(Name.start(1)));
+
+    RetentionTest() {
+        LongStream.iterate(0, hour -> hour < 240, hour -> hour + 12).forEach(hour -> objects.add(snapshot(hour)));
+        LongStream.iterate(1, hour -> hour < 240, hour -> hour + 5).forEach(hour -> objects.add(Name.changes(1, hour)));
+    }
+
+    @Test
+    void keepsEveryRecentRevisionAndTheLastSnapshotOfEachDay() {
+        objects.add(snapshot(228).marker(Kind.VERIFIED, at(229)));
+
+        Catalog left = prunedAt(241);
+
+        assertThat(left.all(Kind.SNAPSHOT))
+                .map(Name::revision)
+                .containsExactly(132L, 156L, 180L, 192L, 204L, 216L, 228L);
+        assertThat(left.all(Kind.CHANGES).first().revision()).isEqualTo(191);
+        assertThat(left.all()).contains(Name.start(1));
+    }
+
+    @Test
+    void keepsTheVerifiedSnapshotAndAllAfterItWhateverTheClockSays() {
+        objects.add(snapshot(24).marker(Kind.VERIFIED, at(25)));
+
+        Catalog left = prunedAt(1_000_000);
+
+        assertThat(left.all(Kind.SNAPSHOT)).hasSize(18).startsWith(snapshot(24));
+        assertThat(left.all(Kind.CHANGES).first().revision()).isEqualTo(21);
+    }
+
+    @Test
+    void deletesNothingWithoutAVerifiedSnapshot() {
+        assertThat(RULES.horizon(catalog(), at(1000))).isEmpty();
+
+        objects.add(snapshot(228).marker(Kind.VERIFIED, at(229)));
+        objects.remove(snapshot(228));
+
+        assertThat(RULES.horizon(catalog(), at(1000))).isEmpty();
+    }
+
+    @Test
+    void anOldGenerationKeepsOnlyItsDailySnapshots() {
+        Name restored = Name.snapshot(2, 7, at(250));
+        objects.addAll(List.of(Name.start(2), restored, restored.marker(Kind.VERIFIED, at(251))));
+
+        assertThat(prunedAt(300).all().headSet(Name.start(2)))
+                .containsExactly(snapshot(156), snapshot(180), snapshot(204), snapshot(228));
+    }
+
+    @Test
+    void theLastSnapshotBeforeAWipeOutlivesItsChanges() {
+        Name empty = Name.snapshot(2, 1, at(239));
+        objects.addAll(List.of(empty, empty.marker(Kind.VERIFIED, at(240))));
+
+        assertThat(prunedAt(300).all()).contains(snapshot(228)).doesNotContain(snapshot(216));
+    }
+
+    private Catalog prunedAt(long hour) {
+        List<Name> expired =
+                RULES.expired(catalog(), RULES.horizon(catalog(), at(hour)).orElseThrow());
+        assertThat(expired).isSorted();
+        expired.forEach(objects::remove);
+        return catalog();
+    }
+
+    private Catalog catalog() {
+        return new Catalog(objects.stream().collect(Collectors.toMap(Name::toString, name -> 1L)));
+    }
+
+    private static Name snapshot(long hour) {
+        return Name.snapshot(1, hour, at(hour));
+    }
+
+    private static Instant at(long hour) {
+        return Instant.EPOCH.plus(Duration.ofHours(hour));
+    }
+}
