@@ -1,5 +1,7 @@
 package dev.akkad.ctl;
 
+import dev.akkad.ctl.backup.run.RunCommand;
+import dev.akkad.ctl.backup.undo.UndoCommand;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Parser;
@@ -13,14 +15,17 @@ import dev.akkad.ctl.utl.SnapshotFiles;
 import dev.akkad.input.Typed;
 import dev.akkad.server.log.LogProvider;
 import java.util.List;
+import java.util.Map;
 
 /**
- * {@code akkadctl snapshot restore} and {@code status}, which need akkadutl's class path and JVM options. Like etcdctl
- * 3.5, they accept and ignore the flags and variables of a connection.
+ * The commands of akkadctl that need akkadutl's class path and JVM options. Like etcdctl 3.5, {@code snapshot restore}
+ * and {@code status} accept and ignore the flags and variables of a connection.
  */
 public final class OfflineAkkadctl {
     private static final String RESTORE = "akkadctl snapshot restore";
     private static final String STATUS = "akkadctl snapshot status";
+    private static final String BACKUP = "akkadctl backup run";
+    private static final String UNDO = "akkadctl undo";
 
     private OfflineAkkadctl() {}
 
@@ -32,20 +37,29 @@ public final class OfflineAkkadctl {
             return;
         }
         LogProvider.install();
-        Io io = Runner.standardIo();
-        System.exit(Runner.run(tree, GlobalFlags.ALL, arguments, io, (unused, line) -> {
-            if (line.title().equals(RESTORE)) {
-                SnapshotFiles.restore(new Job(io, line));
-            } else {
-                SnapshotFiles.status(new Job(io, line), format(line.values()));
+        // After a signal, exit would wait for the hook that waits for this thread.
+        Runtime.getRuntime().halt(run(arguments, Typed.environment(), Runner.standardIo()));
+    }
+
+    /** Runs one of these commands to its end; returns the exit code. */
+    public static int run(List<String> arguments, Map<String, String> environment, Io io) throws InterruptedException {
+        return Runner.run(Tree.of("akkadctl"), GlobalFlags.ALL, arguments, io, (action, line) -> {
+            try (Session session = new Session(io, environment, line)) {
+                switch (line.title()) {
+                    case RESTORE -> SnapshotFiles.restore(new Job(io, line));
+                    case STATUS -> SnapshotFiles.status(new Job(io, line), format(line.values()));
+                    case BACKUP -> RunCommand.run(session);
+                    case UNDO -> UndoCommand.run(session);
+                    default -> action.run(session);
+                }
             }
-        }));
+        });
     }
 
     /** The launcher cannot tell a flag's value from a command, so it may send other lines here too. */
     private static boolean isOffline(Command<Session> tree, List<String> arguments) {
         try {
-            return List.of(RESTORE, STATUS)
+            return List.of(RESTORE, STATUS, BACKUP, UNDO)
                     .contains(
                             new Parser<>(tree, GlobalFlags.ALL).parse(arguments).title());
         } catch (Failure e) {

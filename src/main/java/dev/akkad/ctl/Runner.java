@@ -18,8 +18,8 @@ import java.util.Set;
 /** Parses a command line, runs the command and returns its exit code, for akkadctl and akkadutl. */
 final class Runner {
     /** Commands that wait by design, or draw their own progress. All others show the elapsed time when slow. */
-    private static final Set<String> WITHOUT_TICKER =
-            Set.of("watch", "lock", "elect", "keep-alive", "make-mirror", "txn", "save", "restore", "import", "export");
+    private static final Set<String> WITHOUT_TICKER = Set.of(
+            "watch", "lock", "elect", "keep-alive", "make-mirror", "txn", "save", "restore", "import", "export", "run");
 
     private Runner() {}
 

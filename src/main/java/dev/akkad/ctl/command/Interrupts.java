@@ -1,12 +1,12 @@
 package dev.akkad.ctl.command;
 
 /** Turns SIGINT and SIGTERM into an interrupt of the creating thread, and delays exit until that thread ends. */
-final class Interrupts implements AutoCloseable {
+public final class Interrupts implements AutoCloseable {
     private final Thread owner = Thread.currentThread();
     private final Thread hook = new Thread(this::signalled, "signal");
     private boolean ignoresSignals;
 
-    Interrupts() {
+    public Interrupts() {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** Reads many keys page by page, all of them at one revision. */
-final class Pages {
+public final class Pages {
     private static final int PAGE_KEYS = 500;
 
     private Pages() {}
@@ -23,15 +23,15 @@ final class Pages {
     }
 
     @FunctionalInterface
-    interface KeyConsumer {
+    public interface KeyConsumer {
         void accept(KeyValue keyValue, Scan scan) throws Failure, InterruptedException, IOException;
     }
 
     /** The revision being read, and the number of keys in all pages together. */
-    record Scan(long revision, long keys) {}
+    public record Scan(long revision, long keys) {}
 
     /** Reads all keys with a prefix, at the current revision if {@code revision} is 0; returns the revision read. */
-    static long each(Session session, ByteString prefix, long revision, KeyConsumer consumer)
+    public static long each(Session session, ByteString prefix, long revision, KeyConsumer consumer)
             throws Failure, InterruptedException {
         return after(request -> session.call(KvCalls.RANGE, request), prefix, ByteString.EMPTY, revision, consumer);
     }

@@ -57,7 +57,7 @@ public final class Session implements AutoCloseable {
         return environment;
     }
 
-    Values flags() {
+    public Values flags() {
         return line.values();
     }
 
@@ -65,16 +65,16 @@ public final class Session implements AutoCloseable {
         return line.words();
     }
 
-    String word(int index) {
+    public String word(int index) {
         return line.words().get(index);
     }
 
     /** An argument's exact bytes. */
-    ByteString bytes(int index) {
+    public ByteString bytes(int index) {
         return Arguments.bytes(word(index));
     }
 
-    Client client() throws Failure {
+    public Client client() throws Failure {
         if (client == null) {
             readEnvironment();
             // Reject an unknown output format before any request can take effect.
@@ -90,7 +90,7 @@ public final class Session implements AutoCloseable {
         return newClient(client().at(List.of(address)).reportingTo(this::warn));
     }
 
-    Client newClient(Client fresh) {
+    public Client newClient(Client fresh) {
         clients.add(fresh);
         return fresh;
     }
@@ -119,7 +119,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** Flushes the output, and ends the command if it cannot be written. */
-    void flush() throws Failure {
+    public void flush() throws Failure {
         StandardOutput.requireWritten(io.out());
     }
 
@@ -131,7 +131,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** Makes a call within {@code --command-timeout} and the message size limits. */
-    <A extends MessageLite> A call(Rpc<A> rpc, MessageLite request) throws Failure, InterruptedException {
+    public <A extends MessageLite> A call(Rpc<A> rpc, MessageLite request) throws Failure, InterruptedException {
         Client ready = client();
         long sent = flags().number("max-request-bytes");
         requireAtMost("trying to send", request, sent == 0 ? REQUEST_BYTES_MAX : sent);
@@ -199,7 +199,7 @@ public final class Session implements AutoCloseable {
         return String.valueOf(cause == null ? e.getMessage() : cause.getMessage());
     }
 
-    static Failure failure(int exitCode, RpcException e) {
+    public static Failure failure(int exitCode, RpcException e) {
         return failure(exitCode, String.valueOf(e.getMessage()), e);
     }
 
@@ -215,7 +215,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** @throws Failure with {@code complaint} unless there are that many arguments */
-    void requireWords(int count, String message) throws Failure {
+    public void requireWords(int count, String message) throws Failure {
         if (words().size() != count) {
             throw Failure.arguments(message);
         }

@@ -4,13 +4,13 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 
 /** Shows stored bytes on a terminal in the page's notation, so that they cannot control it. Pipes get them raw. */
-final class Visible {
+public final class Visible {
     private static final int CONTROL_PICTURES = 0x2400;
 
     private Visible() {}
 
     /** @param text as {@link Arguments#text} returns it */
-    static String text(Io io, String text) {
+    public static String text(Io io, String text) {
         return io.isTerminal() ? escaped(text, "") : text;
     }
 

@@ -52,6 +52,12 @@ public final class ApiClient {
         return text(answer(request));
     }
 
+    public String delete(String path) throws IOException {
+        HttpsURLConnection request = request(path);
+        request.setRequestMethod("DELETE");
+        return text(answer(request));
+    }
+
     private HttpsURLConnection request(String path) throws IOException {
         var request = (HttpsURLConnection) URI.create(server + path).toURL().openConnection(Proxy.NO_PROXY);
         request.setSSLSocketFactory(sockets);

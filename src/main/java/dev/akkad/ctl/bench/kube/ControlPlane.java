@@ -133,9 +133,18 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Ends the programs with SIGKILL. They may be started again on the same store. */
     public void kill() {
-        processes.values().forEach(Process::destroyForcibly);
-        processes.values().forEach(process -> process.onExit().join());
-        processes.clear();
+        kill(List.copyOf(processes.keySet()));
+    }
+
+    /** The same, but the API server keeps running. */
+    public void killControllers() {
+        kill(List.of(Programs.CONTROLLER_MANAGER, Programs.SCHEDULER));
+    }
+
+    private void kill(List<String> names) {
+        List<Process> killed = names.stream().map(processes::remove).toList();
+        killed.forEach(Process::destroyForcibly);
+        killed.forEach(process -> process.onExit().join());
     }
 
     @Override

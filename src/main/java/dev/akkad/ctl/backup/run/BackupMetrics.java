@@ -1,0 +1,86 @@
+package dev.akkad.ctl.backup.run;
+
+import dev.akkad.ctl.backup.Catalog;
+import dev.akkad.ctl.backup.Name;
+import dev.akkad.ctl.backup.Verification;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** What {@code --listen-metrics-url} serves. Thread-safe. */
+final class BackupMetrics {
+    private final List<Task> tasks = new ArrayList<>();
+    private Catalog catalog = new Catalog(Map.of());
+    private Instant completeUntil = Instant.EPOCH;
+    private long revision;
+    private long generation;
+    private Instant generationStart = Instant.EPOCH;
+    private int damage;
+
+    synchronized void add(Task task) {
+        tasks.add(task);
+    }
+
+    synchronized void listed(Catalog listing) {
+        catalog = listing;
+    }
+
+    synchronized void began(long number, Instant start) {
+        generation = number;
+        generationStart = start;
+    }
+
+    /** Changes count only once there is a snapshot to apply them to. */
+    synchronized void recorded(Recorder.Recording recording) {
+
+        if (catalog.newest(Name.Kind.SNAPSHOT, generation).isPresent()) {
+            revision = recording.backlog().stored();
+            completeUntil = recording.backlog().currentUntil(revision).orElse(completeUntil);
+        }
+    }
+
+    synchronized void verified(Verification.Result result) {
+        damage = result.damage().size();
+    }
+
+    /** In Prometheus' text format. */
+    synchronized String text() {
+        StringBuilder text = new StringBuilder();
+        Instant snapshot = catalog.newest(Name.Kind.SNAPSHOT).map(Name::time).orElse(Instant.EPOCH);
+        Instant verified = catalog.newest(Name.Kind.VERIFIED).map(Name::marked).orElse(Instant.EPOCH);
+        gauge(
+                text,
+                "last_success_timestamp_seconds",
+                "Every write before this time can be restored.",
+                completeUntil.getEpochSecond());
+        gauge(text, "last_snapshot_timestamp_seconds", "Time of the newest snapshot.", snapshot.getEpochSecond());
+        gauge(
+                text,
+                "last_verification_timestamp_seconds",
+                "When a snapshot last passed a verification.",
+                verified.getEpochSecond());
+        gauge(text, "damaged_objects", "Findings of this program's last verification.", damage);
+        gauge(text, "revision", "The newest revision that can be restored.", revision);
+        gauge(text, "generation", "Rises after a gap, or a restore of the cluster.", generation);
+        gauge(
+                text,
+                "generation_start_timestamp_seconds",
+                "When the generation began.",
+                generationStart.getEpochSecond());
+        gauge(text, "size_bytes", "Size of all objects at the last listing.", catalog.bytes(catalog.all()));
+        describe(text, "failures_total", "Failed attempts.", "counter");
+        tasks.forEach(task ->
+                text.append("akkad_backup_failures_total{task=\"" + task.name() + "\"} " + task.failures() + "\n"));
+        return text.toString();
+    }
+
+    private static void gauge(StringBuilder text, String name, String help, long value) {
+        describe(text, name, help, "gauge");
+        text.append("akkad_backup_" + name + " " + value + "\n");
+    }
+
+    private static void describe(StringBuilder text, String name, String help, String type) {
+        text.append("# HELP akkad_backup_" + name + " " + help + "\n# TYPE akkad_backup_" + name + " " + type + "\n");
+    }
+}

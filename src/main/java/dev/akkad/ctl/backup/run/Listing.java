@@ -1,0 +1,40 @@
+package dev.akkad.ctl.backup.run;
+
+import dev.akkad.ctl.backup.Catalog;
+import dev.akkad.ctl.backup.Repository;
+import dev.akkad.ctl.client.Deadline;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+
+/** The last catalog. Listing takes a request for each thousand objects, so it is reused until something is due. */
+final class Listing {
+    private static final Duration AGE_MAX = Duration.ofMinutes(5);
+
+    private final Repository repository;
+    private final BackupMetrics metrics;
+    private Catalog catalog = new Catalog(Map.of());
+    private Deadline expiry = Deadline.after(Duration.ZERO);
+
+    Listing(Repository repository, BackupMetrics metrics) {
+        this.repository = repository;
+        this.metrics = metrics;
+    }
+
+    synchronized Catalog recent() throws IOException {
+        return expiry.isOver() ? refresh() : catalog;
+    }
+
+    synchronized Catalog refresh() throws IOException {
+        catalog = repository.catalog();
+        expiry = Deadline.after(AGE_MAX);
+        metrics.listed(catalog);
+        return catalog;
+    }
+
+    /** Also if {@code since} is that far ahead: a clock was wrong. */
+    static boolean hasPassed(Duration interval, Instant since) {
+        return Duration.between(since, Instant.now()).abs().compareTo(interval) >= 0;
+    }
+}

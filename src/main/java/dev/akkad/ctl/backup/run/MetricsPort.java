@@ -1,0 +1,51 @@
+package dev.akkad.ctl.backup.run;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.input.FileText;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Serves {@code /metrics}. */
+final class MetricsPort implements AutoCloseable {
+    private static final Pattern URL = Pattern.compile("http://([^/@]+):(\\d{1,5})/?");
+    private static final int THREADS = 4;
+
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+
+    MetricsPort(String url, BackupMetrics metrics) throws Failure {
+        Matcher parts = URL.matcher(url);
+        if (!parts.matches()) {
+            throw Failure.arguments("--listen-metrics-url must be http://HOST:PORT");
+        }
+        System.setProperty("sun.net.httpserver.maxReqTime", "10"); // seconds; or a silent client would keep a thread
+        try {
+            server = HttpServer.create(new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2))), 0);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new Failure(Failure.ERROR, "cannot listen on " + url + ": " + FileText.of(e));
+        }
+        server.createContext("/metrics", exchange -> {
+            try (exchange) {
+                byte[] page = metrics.text().getBytes(StandardCharsets.UTF_8);
+                exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
+                exchange.sendResponseHeaders(200, page.length);
+                exchange.getResponseBody().write(page);
+            }
+        });
+        server.setExecutor(threads);
+        server.start();
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.akkad.ctl.backup.run;
+
+import dev.akkad.ctl.backup.CommandWorkspace;
+import dev.akkad.ctl.backup.Repository;
+import dev.akkad.ctl.backup.ScratchFile;
+import dev.akkad.ctl.backup.storage.Storage;
+import dev.akkad.ctl.backup.storage.Targets;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Values;
+import dev.akkad.ctl.client.Client;
+import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.command.Interrupts;
+import dev.akkad.ctl.command.Session;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/** The action of {@code akkadctl backup run}. */
+public final class RunCommand {
+
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
+    private RunCommand() {}
+
+    @SuppressWarnings("try") // the port only has to be open
+    public static void run(Session session) throws Failure, IOException, InterruptedException {
+        session.requireWords(1, "backup run expects one argument <directory or s3://bucket/prefix>");
+        Client client = session.newClient(session.client().copy());
+        Values flags = session.flags();
+        String url = flags.text("listen-metrics-url");
+        try (Storage storage = Targets.open(session.word(0), flags);
+                CommandWorkspace workspace = new CommandWorkspace(
+                        session.io(),
+                        CommandWorkspace.workDirectory(flags),
+                        () -> Instant.now().truncatedTo(ChronoUnit.SECONDS) + " ");
+                Run run = new Run(Settings.of(flags), new Repository(storage), workspace);
+                MetricsPort unused = url.isEmpty() ? null : new MetricsPort(url, run.metrics())) {
+            new ScratchFile(workspace.directory()).close();
+            run(run, client);
+        }
+    }
+
+    /** Until the work of {@code --once} is done, or until a signal or an interrupt. */
+    @SuppressWarnings("try")
+    static void run(Run run, Client client) throws Failure, InterruptedException {
+        Recorder recorder = new Recorder(client, run);
+
+        try (Interrupts unused = new Interrupts()) {
+            run.await("snapshot", new Schedule(run, recorder)::run, Deadline.NEVER);
+        } catch (InterruptedException e) {
+            if (!run.await("stop", recorder::stop, Deadline.after(STOP_TIMEOUT))) {
+                throw new Failure(Failure.INTERRUPTED, "stopped before the last changes were stored");
+            }
+            if (run.settings().once()) {
+                throw new Failure(Failure.INTERRUPTED, "interrupted");
+            }
+        }
+    }
+}

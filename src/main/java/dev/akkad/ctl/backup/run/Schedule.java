@@ -1,0 +1,115 @@
+package dev.akkad.ctl.backup.run;
+
+import dev.akkad.ctl.backup.storage.Storage;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.client.RpcException;
+import dev.akkad.input.FileText;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+
+/** Which task runs when. Retention never waits for an upload, which on full storage waits for retention. */
+final class Schedule {
+    /** An empty object, created twice to learn whether the storage refuses to overwrite. */
+    private static final String PROBE = "akkad-backup";
+
+    private static final Duration TICK_MAX = Duration.ofSeconds(5);
+
+    private final Run run;
+    private final Recorder recorder;
+    private final Snapshots snapshots;
+    private final Verifier verifier;
+    private final Pruner pruner;
+    private final Task start;
+    private final Task snapshot;
+    private final Task verification;
+    private final Task retention;
+
+    Schedule(Run run, Recorder recorder) {
+        this.run = run;
+        this.recorder = recorder;
+        this.snapshots = new Snapshots(run);
+        this.verifier = new Verifier(run, snapshots::request);
+        this.pruner = new Pruner(run);
+        this.start = run.task("start", Duration.ofSeconds(2));
+        this.snapshot = run.task("snapshot", Duration.ofMinutes(1));
+        this.verification = run.task("verification", Duration.ofHours(1));
+        this.retention = run.task("retention", Duration.ofMinutes(1));
+    }
+
+    /** Returns only with {@code --once}. */
+    void run() throws Failure, InterruptedException {
+        while (!start.attempt(this::probe)) {
+            retention.attempt(pruner::prune);
+            start.awaitRetry();
+        }
+        if (run.settings().once()) {
+            once();
+            return;
+        }
+        run.start("watch", recorder::run);
+        run.start(
+                "retention",
+                () -> repeat(() -> {
+                    retention.attempt(pruner::prune);
+                    verification.attempt(verifier::verifyIfDue);
+                }));
+        repeat(this::snapshotIfDue);
+    }
+
+    private void repeat(Run.Work work) throws Failure, InterruptedException {
+        while (true) {
+            work.run();
+            Deadline.after(run.settings().changesInterval()).within(TICK_MAX).await();
+        }
+    }
+
+    private void once() throws Failure, InterruptedException {
+        retention.attempt(pruner::prune);
+        run.start("watch", recorder::run);
+        snapshotIfDue();
+        verification.complete(verifier::verifyIfDue);
+        snapshot.complete(this::catchUp);
+        retention.complete(pruner::prune);
+        if (verifier.hasFoundDamage()) {
+            throw new Failure(Failure.ERROR, "the backup is damaged before its newest snapshot");
+        }
+    }
+
+    private void snapshotIfDue() throws Failure, InterruptedException {
+        snapshot.complete(() -> {
+            Recorder.Recording recording = recorder.awaitRecording();
+            recorder.requireNewest(recording);
+            snapshots.takeIfDue(recording);
+        });
+    }
+
+    private void catchUp() throws IOException, RpcException, Failure, InterruptedException {
+        Recorder.Recording recording = recorder.awaitRecording();
+        recorder.requireNewest(recording);
+        snapshots.takeIfMissing(recording);
+        long revision = recording.source().position().revision();
+        if (!recording.backlog().awaitStored(revision)) {
+            throw new IOException("the watch ended before revision " + revision);
+        }
+        run.workspace().log("backed up to revision " + revision);
+    }
+
+    /** A wrong target or wrong credentials are not retried. */
+    private void probe() throws IOException, Failure {
+        Storage storage = run.repository().storage();
+        try {
+            boolean isNew = storage.create(PROBE, out -> {});
+            if (isNew && storage.create(PROBE, out -> {})) {
+                run.workspace()
+                        .log("warning: " + storage + " ignores If-None-Match; only one program may back up to it");
+            }
+        } catch (FileSystemException e) {
+            if (FileText.of(e).matches(".*(No space left|quota exceeded).*")) {
+                throw e;
+            }
+            throw new Failure(Failure.ERROR, "cannot write to " + storage + ": " + FileText.of(e));
+        }
+    }
+}

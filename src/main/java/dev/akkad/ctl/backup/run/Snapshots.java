@@ -1,0 +1,166 @@
+package dev.akkad.ctl.backup.run;
+
+import dev.akkad.ctl.backup.Catalog;
+import dev.akkad.ctl.backup.History;
+import dev.akkad.ctl.backup.Name;
+import dev.akkad.ctl.backup.Name.Kind;
+import dev.akkad.ctl.backup.Repository;
+import dev.akkad.ctl.backup.ScratchFile;
+import dev.akkad.ctl.backup.Workspace;
+import dev.akkad.ctl.backup.run.Recorder.Recording;
+import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.print.Sizes;
+import dev.akkad.input.FileText;
+import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.level.DamagedException;
+import dev.akkad.wire.pb.backuppb.Header;
+import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Decides when a snapshot is due, and takes it. */
+final class Snapshots {
+    private static final long CHANGES_BYTES_MIN = 256 << 20;
+
+    /** The backup is listed again after so many bytes of changes. */
+    private static final long LISTING_BYTES = 64 << 20;
+
+    private final Repository repository;
+    private final Listing listing;
+    private final Workspace workspace;
+
+    /** Up to a tenth shorter, so that one of two programs comes first. A cron job always gets the whole tenth. */
+    private final Duration interval;
+
+    private volatile boolean isRequested;
+    private long bytesAtListing;
+
+    Snapshots(Run run) {
+        Duration full = run.settings().fullInterval();
+        this.repository = run.repository();
+        this.listing = run.listing();
+        this.workspace = run.workspace();
+        this.interval = full.minus(full.dividedBy(1000)
+                .multipliedBy(
+                        run.settings().once()
+                                ? 100
+                                : ThreadLocalRandom.current().nextInt(100)));
+    }
+
+    /** After damage; from any thread. */
+    void request() {
+        isRequested = true;
+    }
+
+    void takeIfDue(Recording recording) throws IOException, RpcException, InterruptedException {
+        long bytes = recording.backlog().storedBytes();
+        if (Math.abs(bytes - bytesAtListing) > LISTING_BYTES
+                || reason(listing.recent(), recording).isPresent()) {
+            Optional<String> reason = reason(listing.refresh(), recording); // another program may have taken it
+            bytesAtListing = bytes;
+            if (reason.isPresent()) {
+                take(recording, reason.get());
+                isRequested = false;
+                listing.refresh();
+            }
+        }
+    }
+
+    /** Only if the newest revision could not be restored otherwise. */
+    void takeIfMissing(Recording recording) throws IOException, RpcException, InterruptedException {
+        if (isRequested
+                || listing.recent()
+                        .newest(Kind.SNAPSHOT, recording.generation())
+                        .isEmpty()) {
+            takeIfDue(recording);
+        }
+    }
+
+    private Optional<String> reason(Catalog catalog, Recording recording)
+            throws IOException, RpcException, InterruptedException {
+        Name newest = catalog.newest(Kind.SNAPSHOT, recording.generation()).orElse(null);
+        if (newest == null) {
+            return Optional.of("the generation has none");
+        }
+        if (isRequested) {
+            return Optional.of("the backup is damaged");
+        }
+        if (Listing.hasPassed(interval, newest.time())) {
+            return Optional.of("--full-interval has passed");
+        }
+        long changes = catalog.bytes(catalog.changesAfter(newest, Long.MAX_VALUE));
+        if (changes > Math.max(CHANGES_BYTES_MIN, catalog.bytes(List.of(newest)))) {
+            return Optional.of("the changes have outgrown the last one");
+        }
+        try {
+            boolean isSame = repository
+                    .header(newest)
+                    .getAuth()
+                    .equals(recording.source().auth());
+            return isSame ? Optional.empty() : Optional.of("users or roles have changed");
+        } catch (DamagedException e) {
+            return Optional.of(FileText.of(e));
+        }
+    }
+
+    /** Through a temporary file: the stream has no revision, and slow storage must not hold up a member. */
+    private void take(Recording recording, String reason) throws IOException, RpcException, InterruptedException {
+        workspace.log("taking a snapshot: " + reason);
+        Source source = recording.source();
+        source.setBusy(true);
+        try (ScratchFile file = new ScratchFile(workspace.directory())) {
+            Header.Builder header = Header.newBuilder()
+                    .setClusterId(recording.clusterId())
+                    .setAuth(source.auth())
+                    .setHash(source.hash());
+            Source.Position position = source.position();
+            source.snapshot(piece -> receive(piece, file, header));
+            source.setBusy(false);
+            SnapshotFile.verifyHash(file.channel(), workspace.hashProgress());
+            try (History history = History.of(SnapshotFile.open(file.channel()), workspace)) {
+                if (history.revision() < position.revision()) { // a proxy may have asked another member
+                    throw new IOException(
+                            "it is stale: revision " + history.revision() + " instead of " + position.revision());
+                }
+                store(recording, header.setRevision(history.revision()), file);
+            }
+        } finally {
+            source.setBusy(false);
+        }
+    }
+
+    private void receive(SnapshotResponse piece, ScratchFile file, Header.Builder header) {
+        if (header.getTime() == 0) {
+            header.setTime(System.currentTimeMillis());
+        }
+        try {
+            piece.getBlob().writeTo(file.out());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        long received = header.getContentBytes() + piece.getBlob().size();
+        header.setContentBytes(received);
+        workspace.progress("receiving the snapshot", received, received + piece.getRemainingBytes());
+    }
+
+    /** The changes go first: a later program compares only them with the cluster, so no snapshot may be ahead. */
+    private void store(Recording recording, Header.Builder header, ScratchFile file)
+            throws IOException, InterruptedException {
+        header.setFollowsGap(!recording.backlog().awaitStored(header.getRevision()));
+        if (header.getFollowsGap() && recording.backlog().end() != Backlog.End.GAP) {
+            throw new IOException("the watch ended before revision " + header.getRevision());
+        }
+        Name name = Name.snapshot(recording.generation(), header.getRevision(), Instant.ofEpochMilli(header.getTime()));
+        long bytes = header.getContentBytes();
+        repository.create(
+                name,
+                header.build(),
+                out -> file.in().transferTo(workspace.metered("storing the snapshot", bytes, out)));
+        workspace.log("stored a snapshot of revision " + name.revision() + ", " + Sizes.text(bytes) + ": " + name);
+    }
+}

@@ -1,0 +1,198 @@
+package dev.akkad.ctl.backup.run;
+
+import com.google.protobuf.MessageLite;
+import dev.akkad.ctl.client.ChangeFeed;
+import dev.akkad.ctl.client.Client;
+import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.client.Rpc;
+import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.client.Rpcs.AuthCalls;
+import dev.akkad.ctl.client.Rpcs.KvCalls;
+import dev.akkad.ctl.client.Rpcs.LeaseCalls;
+import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
+import dev.akkad.ctl.print.Prefixes;
+import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
+import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
+import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;
+import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
+import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
+import dev.akkad.wire.pb.etcdserverpb.SnapshotRequest;
+import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The cluster, through one connection: every answer comes from the same member process. Not thread-safe. */
+final class Source {
+    private static final RangeRequest PROBE =
+            RangeRequest.newBuilder().setKey(Prefixes.ALL).setCountOnly(true).build();
+    private static final Duration SLOW_CALL_TIMEOUT = Duration.ofMinutes(10);
+    private static final int CALLS_IN_FLIGHT = 256;
+
+    /** Every write that was acknowledged before {@code time} has at most this revision. */
+    record Position(long clusterId, long revision, Instant time) {}
+
+    private final Client client;
+    private final Duration timeout;
+    private final AtomicBoolean isBusy;
+
+    Source(Client client, Duration timeout) throws RpcException, InterruptedException {
+        this(client, timeout, new AtomicBoolean());
+    }
+
+    private Source(Client client, Duration timeout, AtomicBoolean isBusy) throws RpcException, InterruptedException {
+        this.client = client.pinned(Deadline.after(timeout));
+        this.timeout = timeout;
+        this.isBusy = isBusy;
+    }
+
+    /** The same connection, for another thread. */
+    Source copy() throws RpcException, InterruptedException {
+        return new Source(client, timeout, isBusy);
+    }
+
+    /** Whether a copy takes a snapshot. That slows other calls; etcd even stops applying while it hashes. */
+    boolean isBusy() {
+        return isBusy.get();
+    }
+
+    void setBusy(boolean busy) {
+        isBusy.set(busy);
+    }
+
+    private Deadline deadline() {
+        return Deadline.after(timeout);
+    }
+
+    /** A linearizable read, which a member that is cut off cannot answer. */
+    Position position() throws RpcException, InterruptedException {
+        Instant time = Instant.now();
+        ResponseHeader header = client.call(KvCalls.RANGE, PROBE, deadline()).getHeader();
+        return new Position(header.getClusterId(), header.getRevision(), time);
+    }
+
+    boolean isCompacted(long revision) throws RpcException, InterruptedException {
+        try {
+            client.call(
+                    KvCalls.RANGE,
+                    PROBE.toBuilder()
+                            .setRevision(revision)
+                            .setSerializable(true)
+                            .build(),
+                    deadline());
+            return false;
+        } catch (RpcException e) {
+            if (!e.isCompacted()) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    /** By bisection, because the calls that return it scan the whole store. At most {@code current}; 0 = none. */
+    long compactRevision(long known, long current) throws RpcException, InterruptedException {
+        long compacted = Math.max(known, 1);
+        if (!isCompacted(compacted)) {
+            return known;
+        }
+        long readable = current;
+        while (readable - compacted > 1) {
+            long middle = (compacted + readable) >>> 1;
+            if (isCompacted(middle)) {
+                compacted = middle;
+            } else {
+                readable = middle;
+            }
+        }
+        return readable;
+    }
+
+    HashKVResponse hash() throws RpcException, InterruptedException {
+        HashKVResponse hash = client.call(
+                MaintenanceCalls.HASH_KV, HashKVRequest.getDefaultInstance(), Deadline.after(SLOW_CALL_TIMEOUT));
+        // etcd 3.5 does not set hash_revision.
+        long revision = hash.getHashRevision() == 0 ? hash.getHeader().getRevision() : hash.getHashRevision();
+        return hash.toBuilder().clearHeader().setHashRevision(revision).build();
+    }
+
+    AuthStatusResponse auth() throws RpcException, InterruptedException {
+        return client.call(AuthCalls.STATUS, AuthStatusRequest.getDefaultInstance(), deadline()).toBuilder()
+                .clearHeader()
+                .build();
+    }
+
+    ChangeFeed feed(long firstRevision) throws RpcException, InterruptedException {
+        return new ChangeFeed(client, firstRevision, deadline());
+    }
+
+    /** The granted TTLs; 0 for a lease that has ended. */
+    Map<Long, Long> ttls(List<Long> leases) throws RpcException, InterruptedException {
+        Map<Long, Long> ttls = new HashMap<>();
+        for (int from = 0; from < leases.size(); from += CALLS_IN_FLIGHT) {
+            Calls calls = new Calls();
+            for (long lease : leases.subList(from, Math.min(leases.size(), from + CALLS_IN_FLIGHT))) {
+                calls.open(
+                        LeaseCalls.TIME_TO_LIVE,
+                        LeaseTimeToLiveRequest.newBuilder().setID(lease).build(),
+                        response -> ttls.put(lease, response.getGrantedTTL()));
+            }
+            calls.await(isBusy() ? SLOW_CALL_TIMEOUT : timeout);
+        }
+        return ttls;
+    }
+
+    /** Passes the pieces of a snapshot on, on this thread. */
+    void snapshot(Consumer<SnapshotResponse> pieces) throws RpcException, InterruptedException {
+        Calls calls = new Calls();
+        calls.open(MaintenanceCalls.SNAPSHOT, SnapshotRequest.getDefaultInstance(), pieces);
+        calls.await(SLOW_CALL_TIMEOUT);
+    }
+
+    /** Concurrent calls whose callbacks run on the waiting thread. */
+    private final class Calls {
+        private final BlockingQueue<Runnable> callbacks = new LinkedBlockingQueue<>();
+        private final List<Client.Stream> streams = new ArrayList<>();
+        private int ended;
+        private @Nullable RpcException failure;
+
+        <A extends MessageLite> void open(Rpc<A> rpc, MessageLite request, Consumer<A> responses)
+                throws RpcException, InterruptedException {
+            streams.add(client.open(rpc, request, true, List.of(), callbacks::add, responses, this::end, deadline()));
+        }
+
+        private void end(@Nullable RpcException error) {
+            ended++;
+            failure = error;
+        }
+
+        void await(Duration silenceMax) throws RpcException, InterruptedException {
+            try {
+                while (ended < streams.size()) {
+                    Runnable callback = callbacks.poll(silenceMax.toMillis(), TimeUnit.MILLISECONDS);
+                    if (callback == null) {
+                        throw RpcException.timedOut("");
+                    }
+                    callback.run();
+                    if (failure != null) {
+                        throw failure;
+                    }
+                }
+            } finally {
+                if (ended < streams.size()) {
+                    streams.forEach(Client.Stream::cancel);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package dev.akkad.ctl.backup.run;
+
+import dev.akkad.ctl.backup.Workspace;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.client.RpcException;
+import dev.akkad.input.FileText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+
+/** Work that is repeated until it succeeds: logs and counts its failures, and backs off. */
+final class Task {
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    private static final Duration REMINDER = Duration.ofMinutes(1);
+    private static final Pattern REFUSAL =
+            Pattern.compile("authentication failed|permission denied|user name is empty");
+
+    @FunctionalInterface
+    interface Step {
+        void run() throws IOException, RpcException, Failure, InterruptedException;
+    }
+
+    private final String name;
+    private final Duration pauseMax;
+    private final long attemptsMax;
+    private final Workspace workspace;
+    private final AtomicLong failures = new AtomicLong();
+    private boolean hasSucceeded;
+    private long failuresInARow;
+    private String reason = "";
+    private Deadline retry = Deadline.after(Duration.ZERO);
+    private Deadline reminder = Deadline.NEVER;
+
+    Task(String name, Duration pauseMax, long attemptsMax, Workspace workspace) {
+        this.name = name;
+        this.pauseMax = pauseMax;
+        this.attemptsMax = attemptsMax;
+        this.workspace = workspace;
+    }
+
+    /** Runs the step, unless the pause after a failure still lasts; returns whether it succeeded. */
+    boolean attempt(Step step) throws Failure, InterruptedException {
+        if (!retry.isOver()) {
+            return false;
+        }
+        try {
+            step.run();
+            succeeded();
+            return true;
+        } catch (IOException | UncheckedIOException | RpcException e) {
+            failed(e);
+            return false;
+        }
+    }
+
+    void complete(Step step) throws Failure, InterruptedException {
+        while (!attempt(step)) {
+            awaitRetry();
+        }
+    }
+
+    /** @throws Failure if that was the last attempt, or the cluster has refused the user from the start */
+    void failed(Exception e) throws Failure {
+        String text = FileText.of(e)
+                + (e instanceof RpcException call && !call.tried().isEmpty() ? ": " + call.tried() : "");
+        if (!hasSucceeded && e instanceof RpcException && REFUSAL.matcher(text).find()) {
+            throw new Failure(Failure.ERROR, text).withHint("akkadctl: a backup needs the root role");
+        }
+        if (failures.incrementAndGet() >= attemptsMax) {
+            throw new Failure(Failure.ERROR, name + " failed: " + text);
+        }
+        if (!text.equals(reason) || reminder.isOver()) {
+            workspace.log(name + " failed, retrying: " + text);
+            reason = text;
+            reminder = Deadline.after(REMINDER);
+        }
+        retry = Deadline.after(FIRST_PAUSE.multipliedBy(1L << Math.min(failuresInARow++, 20)))
+                .within(pauseMax);
+    }
+
+    void succeeded() {
+        if (failuresInARow > 0) {
+            workspace.log(name + " works again");
+        }
+        hasSucceeded = true;
+        failuresInARow = 0;
+        reason = "";
+    }
+
+    void awaitRetry() throws InterruptedException {
+        retry.await();
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** Any thread may call it. */
+    long failures() {
+        return failures.get();
+    }
+}

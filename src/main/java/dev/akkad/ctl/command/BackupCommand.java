@@ -1,0 +1,58 @@
+package dev.akkad.ctl.command;
+
+import dev.akkad.ctl.cli.Command;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Flag;
+import java.util.List;
+
+/** Declares {@code backup run} and {@code undo}, whose actions need the whole class path. */
+final class BackupCommand {
+    static final Command<Session> BACKUP = Command.group(
+            "backup",
+            "Backs up continuously; akkadutl lists, verifies and restores",
+            List.of(Command.<Session>of(
+                            "run",
+                            "<directory or s3://bucket/prefix>",
+                            "Stores snapshots and every change between them, until stopped",
+                            BackupCommand::withoutLauncher,
+                            Flag.bool("once", "catch up, do what is due, and exit"),
+                            Flag.duration("changes-interval", "5s", "how long a change waits before its upload"),
+                            Flag.duration("full-interval", "1h", "longest time between snapshots"),
+                            Flag.duration("verify-interval", "24h", "time between verifications"),
+                            Flag.duration("keep-changes", "48h", "how long every revision stays restorable"),
+                            Flag.integer("keep-daily", 30, "number of days whose last snapshot is kept"),
+                            Flag.text("listen-metrics-url", "", "serve /metrics at http://HOST:PORT"),
+                            BackupFlags.WORK_DIR)
+                    .with(BackupFlags.STORAGE)
+                    .examples(
+                            "backup run s3://bucket/prod",
+                            "credentials as for the AWS CLI",
+                            "backup run /mnt/backup --once",
+                            "for a cron job")));
+
+    static final Command<Session> UNDO = Command.<Session>of(
+                    "undo",
+                    "<prefix> --to-rev <N> | --only-rev <M>",
+                    "Reverts the keys under a prefix in a running cluster",
+                    BackupCommand::withoutLauncher,
+                    Flag.integer("to-rev", 0, "make the prefix what it was at this revision"),
+                    Flag.integer("until-rev", 0, "with --to-rev: spare keys written after this one (default: current)"),
+                    Flag.integer("only-rev", 0, "revert this one revision, and spare keys written after it"),
+                    Flag.text("match", "", "only keys that contain a match of this regular expression"),
+                    Flag.text("from", "", "a backup or snapshot file, for compacted revisions"),
+                    Flag.bool("yes", "write; without it the changes are only shown"),
+                    BackupFlags.GENERATION,
+                    BackupFlags.WORK_DIR)
+            .with(BackupFlags.STORAGE)
+            .examples(
+                    "undo app/ --to-rev 100",
+                    "shows what would change",
+                    "undo app/ --only-rev 101 --from s3://bucket/prod --yes",
+                    "reverts one delete");
+
+    private BackupCommand() {}
+
+    private static void withoutLauncher(Session session) throws Failure {
+        throw new Failure(Failure.ERROR, session.line().title() + " needs the akkadctl script");
+    }
+}
