@@ -91,6 +91,11 @@ public final class Judges {
         return findAnywhere("AKKAD_OPENSSL", "openssl");
     }
 
+    /** SeaweedFS, an S3 server. */
+    public static Path weed() {
+        return find("AKKAD_WEED", "weed");
+    }
+
     /** An HTTP client. */
     public static Path curl() {
         return findAnywhere("AKKAD_CURL", "curl");

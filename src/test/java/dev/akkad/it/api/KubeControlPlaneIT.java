@@ -41,7 +41,7 @@ final class KubeControlPlaneIT {
     @Test
     void losesNoWriteAndNoEventAndKeepsSchedulingWhenTheLeaderIsKilled() throws Exception {
         TestCluster cluster = TestCluster.create(3);
-        Programs programs = Programs.in(Judges.kubernetes(), KubeControlPlaneIT::launch);
+        Programs programs = Programs.in(Judges.kubernetes(), Leftovers::launch);
         Pki pki = Pki.make(programs, cluster.directory().resolve("pki"));
         List<String> storeUrls = startWithTls(cluster, pki);
         try (ControlPlane plane = new ControlPlane(
@@ -107,11 +107,5 @@ final class KubeControlPlaneIT {
                 return false;
             }
         });
-    }
-
-    private static Process launch(ProcessBuilder builder) throws IOException {
-        Process process = builder.start();
-        Leftovers.watch(process);
-        return process;
     }
 }

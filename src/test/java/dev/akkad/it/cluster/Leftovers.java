@@ -1,5 +1,6 @@
 package dev.akkad.it.cluster;
 
+import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -14,6 +15,12 @@ public final class Leftovers {
     }
 
     private Leftovers() {}
+
+    public static Process launch(ProcessBuilder builder) throws IOException {
+        Process process = builder.start();
+        watch(process);
+        return process;
+    }
 
     public static void watch(Process process) {
         STARTED.removeIf(started -> !started.isAlive());

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Random;
 
 /** Helpers shared by the full-disk tests. */
-final class FullDisk {
+public final class FullDisk {
     static final long MIB = 1024 * 1024;
 
     /** Slightly above the threshold at which a member refuses writes (160 MiB). */
@@ -41,7 +41,7 @@ final class FullDisk {
         return volume(cluster, member.dataDirectory());
     }
 
-    static SmallVolume volume(TestCluster cluster, Path directory) {
+    public static SmallVolume volume(TestCluster cluster, Path directory) {
         try {
             return SmallVolume.mount(directory, VOLUME_MEBIBYTES);
         } catch (IOException e) {

@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Ports;
+import dev.akkad.base.Bytes;
+import dev.akkad.ctl.backup.Tools;
+import dev.akkad.lease.Lease;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Released;
+import dev.akkad.store.SnapshotFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +25,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Data directories written by released versions must always open, with unchanged contents. */
+/** Data directories and backups written by released versions must always open, with unchanged contents. */
 final class ReleasedDataTest {
     private static final long LIMIT_SECONDS = 60;
 
@@ -34,6 +41,36 @@ final class ReleasedDataTest {
 
         assertThat(contents(dataDirectory)).isEqualTo(released.expected());
         assertThat(contents(dataDirectory)).as("after a restart").isEqualTo(released.expected());
+    }
+
+    /** The hashes are those that the cluster gave while it was backed up. */
+    @ParameterizedTest
+    @ValueSource(strings = "format-1")
+    void aReleasedBackupRestoresEveryRevision(String format) throws IOException {
+        Path sample = Path.of("src/test/resources/released-backups", format);
+        Path backup = sample.resolve("backup");
+        Path file = root.resolve("out.db");
+
+        assertThat(Tools.akkadutl("backup", "list", backup).lines())
+                .isEqualTo(Files.readAllLines(sample.resolve("list.txt")));
+        Tools.akkadutl("backup", "verify", backup).ok();
+        assertThat(Files.readAllLines(sample.resolve("hashes.txt")))
+                .isNotEmpty()
+                .allSatisfy(hash -> {
+                    Tools.akkadutl("backup", "restore", backup, file, "--rev", hash.split(", ", -1)[1])
+                            .ok();
+                    assertThat(Tools.akkadutl("hashkv", file).ok()).isEqualTo(hash);
+                });
+        Tools.akkadutl("backup", "restore", backup, file, "--rev=5").ok();
+        try (SnapshotFile snapshot = SnapshotFile.open(file)) {
+            List<Long> ttls = new ArrayList<>();
+            snapshot.database()
+                    .scan(
+                            "lease",
+                            (key, value) ->
+                                    ttls.add(Lease.decode(Bytes.wrap(value)).ttlSeconds()));
+            assertThat(ttls).containsExactly(3600L);
+        }
     }
 
     @Test
