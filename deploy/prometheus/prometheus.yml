@@ -6,6 +6,8 @@ global:
 
 rule_files:
   - akkad-rules.yml
+  # With `akkadctl backup run`; also enable the last job below.
+  #- akkad-backup-rules.yml
 
 scrape_configs:
   - job_name: akkad
@@ -23,3 +25,6 @@ scrape_configs:
     #    action: keep
     #  - source_labels: [__meta_kubernetes_namespace]
     #    target_label: namespace
+  #- job_name: akkad-backup
+  #  static_configs:
+  #    - targets: [127.0.0.1:2383]

@@ -35,6 +35,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Debian package, installed into a private root: its contents, that it runs, and what removal leaves behind. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
@@ -145,8 +147,9 @@ final class DeployIT {
                             .getMainAttributes()
                             .getValue("Class-Path")
                             .split(" ", -1))
-                    .noneMatch(library -> library.startsWith("lib/asm"));
+                    .noneMatch(library -> library.matches("lib/(asm|s3|aws).*"));
         }
+        assertThat(home.resolve("s3/s3.jar")).exists();
         assertThat(home.resolve("bin/checkout.sh")).doesNotExist();
     }
 
@@ -216,21 +219,22 @@ final class DeployIT {
         assertThat(page).doesNotContain("@OPTIONS@", "@VERSION@");
     }
 
-    @Test
-    void theUnitIsValidAndHasLowExposure() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"akkad.service", "akkad-backup.service"})
+    void theUnitIsValidAndHasLowExposure(String name) throws Exception {
         install();
-        Path unit = root.resolve("akkad.service");
+        Path unit = root.resolve(name);
         // systemd-analyze looks for the unit's executable, which is in this root.
         Files.writeString(
                 unit,
-                Files.readString(inRoot("usr/lib/systemd/system/akkad.service"))
+                Files.readString(inRoot("usr/lib/systemd/system/" + name))
                         .replace("ExecStart=/usr/bin/akkad", "ExecStart=" + launcher()));
         Shell.Result verified = systemdAnalyze("verify", "--man=no", unit.toString());
         Shell.Result exposure =
                 systemdAnalyze("security", "--offline=true", "--threshold=" + EXPOSURE_MAX, unit.toString());
 
         assertThat(verified.exit()).as("%s", verified).isZero();
-        assertThat(verified.stdout() + verified.stderr()).doesNotContain("akkad.service");
+        assertThat(verified.stdout() + verified.stderr()).doesNotContain(name);
         assertThat(exposure.exit()).as("%s", exposure).isZero();
     }
 

@@ -19,6 +19,8 @@ final class PackageScriptsIT {
             #!/bin/sh
             case $* in
               show*) cat /run/state ;;
+              *try-restart*backup*) echo try-restart-backup >>/run/calls ;;
+              *stop*backup*) echo stop-backup >>/run/calls ;;
               *stop*) echo inactive >/run/state; echo stop >>/run/calls ;;
               *--no-block*start*) echo start >>/run/calls ;;
               *start* | *disable* | *mask*) echo "$*" >>/run/calls ;;
@@ -42,14 +44,14 @@ final class PackageScriptsIT {
 
     @ParameterizedTest
     @CsvSource({
-        "active,     0,   preinst upgrade 0.1 / postinst configure 0.1,   stop start",
-        "activating, 0,   preinst upgrade 0.1 / postinst configure 0.1,   stop start",
+        "active,     0,   preinst upgrade 0.1 / postinst configure 0.1,   stop start try-restart-backup",
+        "activating, 0,   preinst upgrade 0.1 / postinst configure 0.1,   stop start try-restart-backup",
         "active,     0,   preinst upgrade 0.1 / postrm abort-upgrade 0.1, stop start",
         "active,     101, preinst upgrade 0.1 / postinst configure 0.1,   ''",
-        "inactive,   0,   preinst upgrade 0.1 / postinst configure 0.1,   ''",
+        "inactive,   0,   preinst upgrade 0.1 / postinst configure 0.1,   try-restart-backup",
         "inactive,   0,   preinst install / postinst configure,           ''",
         "active,     0,   preinst upgrade 0.1 / postrm remove / postinst configure, stop",
-        "active,     0,   prerm remove / postrm remove,                   stop"
+        "active,     0,   prerm remove / postrm remove,                   stop-backup stop"
     })
     void onlyARunningMemberIsRestartedAndNothingWaitsForIt(String state, String policy, String steps, String calls) {
         Map<String, String> variables =

@@ -24,6 +24,10 @@ final class MonitoringFiles {
         return read(new YAMLMapper(), RULES);
     }
 
+    static JsonNode backupRules() {
+        return read(new YAMLMapper(), RULES.resolveSibling("akkad-backup-rules.yml"));
+    }
+
     static JsonNode dashboard() {
         return read(new ObjectMapper(), DASHBOARD);
     }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.akkad.ctl.backup.run.RunningBackup;
 import dev.akkad.it.cluster.MetricsPage;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,7 +80,20 @@ class MonitoringFilesTest {
 
     @Test
     void rulesHaveTheFormOfPrometheus() {
-        for (JsonNode group : MonitoringFiles.rules().get("groups")) {
+        Stream.of(MonitoringFiles.rules(), MonitoringFiles.backupRules()).forEach(MonitoringFilesTest::assertForm);
+    }
+
+    @Test
+    void theRulesOfABackupNameItsMetrics() {
+        assertThat(MonitoringFiles.backupRules().findValuesAsText("expr"))
+                .flatMap(PromQl::metrics)
+                .filteredOn(name -> !name.equals("up"))
+                .isNotEmpty()
+                .allMatch(name -> RunningBackup.firstScrape().contains("\n" + name + " "));
+    }
+
+    private static void assertForm(JsonNode rules) {
+        for (JsonNode group : rules.get("groups")) {
             assertThat(group.get("name").asText()).isNotEmpty();
             for (JsonNode rule : group.get("rules")) {
                 assertThat(rule.properties().stream().map(Map.Entry::getKey))

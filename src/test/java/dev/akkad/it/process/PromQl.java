@@ -18,6 +18,7 @@ final class PromQl {
             "changes",
             "histogram_quantile",
             "absent",
+            "time",
             "predict_linear",
             "last_over_time",
             "vector");
