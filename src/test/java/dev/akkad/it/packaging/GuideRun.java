@@ -43,6 +43,7 @@ final class GuideRun {
         environment.put("TMPDIR", directory.toString());
         link("bin/akkad", program.executable());
         link("bin/akkadctl", Program.CHECKOUT.resolve("bin/akkadctl"));
+        link("bin/akkadutl", Program.CHECKOUT.resolve("bin/akkadutl"));
         link(".cache/tools/bin/etcdutl", Judges.etcdutl());
         link(".cache/tools/bin/openssl", Judges.openssl());
         link(".cache/tools/bin/curl", Judges.curl());
