@@ -7,6 +7,7 @@ import dev.akkad.ctl.client.ChangeFeed;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.input.FileText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,11 +114,16 @@ final class Recorder {
         }
     }
 
-    /** Stores the changes that have been received, and no later ones. */
+    /** Stores the writes up to now or, without the cluster, those that have been received. */
     void stop() throws InterruptedException {
         isStopping = true;
         Recording last = recording;
         if (last != null) {
+            try {
+                last.backlog().awaitStored(last.source().copy().position().revision());
+            } catch (RpcException e) {
+                run.workspace().log("the cluster may have later revisions: " + FileText.of(e));
+            }
             last.backlog().end(Backlog.End.STOPPED);
             last.backlog().awaitStored(Long.MAX_VALUE);
             run.workspace().log("stopped after revision " + last.backlog().stored());

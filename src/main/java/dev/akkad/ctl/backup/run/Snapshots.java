@@ -8,6 +8,7 @@ import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.backup.ScratchFile;
 import dev.akkad.ctl.backup.Workspace;
 import dev.akkad.ctl.backup.run.Recorder.Recording;
+import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.print.Sizes;
 import dev.akkad.input.FileText;
@@ -30,6 +31,11 @@ final class Snapshots {
     /** The backup is listed again after so many bytes of changes. */
     private static final long LISTING_BYTES = 64 << 20;
 
+    /** However often users change or uploads fail, snapshots must not keep a member busy. */
+    private static final int PAUSE_PER_DOWNLOAD = 4;
+
+    private static final Duration PAUSE_MAX = Duration.ofMinutes(10);
+
     private final Repository repository;
     private final Listing listing;
     private final Workspace workspace;
@@ -39,17 +45,15 @@ final class Snapshots {
 
     private volatile boolean isRequested;
     private long bytesAtListing;
+    private Deadline pause = Deadline.after(Duration.ZERO);
 
     Snapshots(Run run) {
         Duration full = run.settings().fullInterval();
         this.repository = run.repository();
         this.listing = run.listing();
         this.workspace = run.workspace();
-        this.interval = full.minus(full.dividedBy(1000)
-                .multipliedBy(
-                        run.settings().once()
-                                ? 100
-                                : ThreadLocalRandom.current().nextInt(100)));
+        int permille = run.settings().once() ? 100 : ThreadLocalRandom.current().nextInt(100);
+        this.interval = full.minus(full.dividedBy(1000).multipliedBy(permille));
     }
 
     /** After damage; from any thread. */
@@ -61,6 +65,7 @@ final class Snapshots {
         long bytes = recording.backlog().storedBytes();
         if (Math.abs(bytes - bytesAtListing) > LISTING_BYTES
                 || reason(listing.recent(), recording).isPresent()) {
+            pause.await();
             Optional<String> reason = reason(listing.refresh(), recording); // another program may have taken it
             bytesAtListing = bytes;
             if (reason.isPresent()) {
@@ -90,7 +95,10 @@ final class Snapshots {
         if (isRequested) {
             return Optional.of("the backup is damaged");
         }
-        if (Listing.hasPassed(interval, newest.time())) {
+        // After a wrong clock, another snapshot of the same revision would still not be the newest.
+        boolean isAhead = newest.time().isAfter(Instant.now())
+                && newest.revision() >= recording.backlog().stored();
+        if (!isAhead && Listing.hasPassed(interval, newest.time())) {
             return Optional.of("--full-interval has passed");
         }
         long changes = catalog.bytes(catalog.changesAfter(newest, Long.MAX_VALUE));
@@ -111,16 +119,10 @@ final class Snapshots {
     /** Through a temporary file: the stream has no revision, and slow storage must not hold up a member. */
     private void take(Recording recording, String reason) throws IOException, RpcException, InterruptedException {
         workspace.log("taking a snapshot: " + reason);
-        Source source = recording.source();
-        source.setBusy(true);
+
         try (ScratchFile file = new ScratchFile(workspace.directory())) {
-            Header.Builder header = Header.newBuilder()
-                    .setClusterId(recording.clusterId())
-                    .setAuth(source.auth())
-                    .setHash(source.hash());
-            Source.Position position = source.position();
-            source.snapshot(piece -> receive(piece, file, header));
-            source.setBusy(false);
+            Header.Builder header = Header.newBuilder().setClusterId(recording.clusterId());
+            Source.Position position = download(recording.source(), file, header);
             SnapshotFile.verifyHash(file.channel(), workspace.hashProgress());
             try (History history = History.of(SnapshotFile.open(file.channel()), workspace)) {
                 if (history.revision() < position.revision()) { // a proxy may have asked another member
@@ -129,8 +131,23 @@ final class Snapshots {
                 }
                 store(recording, header.setRevision(history.revision()), file);
             }
+        }
+    }
+
+    /** Returns the cluster's position just before. */
+    private Source.Position download(Source source, ScratchFile file, Header.Builder header)
+            throws RpcException, InterruptedException {
+        long began = System.nanoTime();
+        source.setBusy(true);
+        try {
+            header.setAuth(source.auth()).setHash(source.hash());
+            Source.Position position = source.position();
+            source.snapshot(piece -> receive(piece, file, header));
+            return position;
         } finally {
             source.setBusy(false);
+            pause = Deadline.after(Duration.ofNanos(PAUSE_PER_DOWNLOAD * (System.nanoTime() - began)))
+                    .within(PAUSE_MAX);
         }
     }
 

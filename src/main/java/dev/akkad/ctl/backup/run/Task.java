@@ -3,6 +3,7 @@ package dev.akkad.ctl.backup.run;
 import dev.akkad.ctl.backup.Workspace;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.input.FileText;
 import java.io.IOException;
@@ -64,8 +65,7 @@ final class Task {
 
     /** @throws Failure if that was the last attempt, or the cluster has refused the user from the start */
     void failed(Exception e) throws Failure {
-        String text = FileText.of(e)
-                + (e instanceof RpcException call && !call.tried().isEmpty() ? ": " + call.tried() : "");
+        String text = FileText.of(e) + (e instanceof RpcException call ? detail(call) : "");
         if (!hasSucceeded && e instanceof RpcException && REFUSAL.matcher(text).find()) {
             throw new Failure(Failure.ERROR, text).withHint("akkadctl: a backup needs the root role");
         }
@@ -79,6 +79,13 @@ final class Task {
         }
         retry = Deadline.after(FIRST_PAUSE.multipliedBy(1L << Math.min(failuresInARow++, 20)))
                 .within(pauseMax);
+    }
+
+    private static String detail(RpcException e) {
+        if (!e.tried().isEmpty()) {
+            return ": " + e.tried();
+        }
+        return e.code() == GrpcStatus.DEADLINE_EXCEEDED ? ": the member is slow, or has no majority" : "";
     }
 
     void succeeded() {

@@ -242,15 +242,18 @@ final class BackupFaultsIT {
                 programs.add(start.get());
             }
             programs.removeLast().close();
+            Eventually.holds(
+                    "there is a snapshot",
+                    Subject.LIMIT,
+                    () -> akkadutl("backup", "list", subject.target()).exit() == 0);
             try (Etcdctl.Running last = programs.remove()) {
+                subject.put("just before the signal", "");
                 last.process().destroy();
                 assertThat(last.process().onExit().join().exitValue())
                         .as(last.output())
                         .isZero();
                 assertThat(last.output()).contains("stopped after revision");
             }
-
-            subject.backUpOnce();
 
             assertThat(subject.assertRestorable()).singleElement().asString().startsWith("generation 1:");
         }
