@@ -5,6 +5,7 @@ import dev.akkad.engine.threads.Chances;
 import dev.akkad.engine.threads.Clocks;
 import dev.akkad.engine.threads.Monitors;
 import dev.akkad.engine.threads.Pools;
+import dev.akkad.engine.threads.ServiceClassLoader;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Handle;
@@ -18,6 +19,7 @@ final class CallRewriter extends MethodVisitor {
     private static final String CLOCKS = Type.getInternalName(Clocks.class);
     private static final String CLOCK = "Ljava/time/Clock;";
     private static final String EXECUTOR = "Ljava/util/concurrent/Executor;";
+    private static final String LOADER = "Ljava/lang/ClassLoader;";
     private static final Set<String> GENERATORS = Set.of("java/util/Random", "java/util/SplittableRandom");
     /** An argument that we add may be a long. */
     private static final int MORE_STACK = 2;
@@ -85,7 +87,7 @@ final class CallRewriter extends MethodVisitor {
         super.visitMethodInsn(opcode, reached, name, withArgument(owner, name, descriptor), isInterface);
     }
 
-    /** Where an overload takes the clock, the seed or the executor: pushes ours, and returns that descriptor. */
+    /** Where an overload takes a clock, seed, executor or loader: pushes ours, and returns that descriptor. */
     private String withArgument(String owner, String name, String descriptor) {
         if (name.equals("<init>") && descriptor.equals("()V") && GENERATORS.contains(owner)) {
             call(Chances.class, "seed", "()J");
@@ -109,7 +111,21 @@ final class CallRewriter extends MethodVisitor {
             call(Pools.class, "defaultExecutor", "()" + EXECUTOR);
             return descriptor.replace(")", EXECUTOR + ")");
         }
+        if (loadsServices(owner, name, descriptor)) {
+            boolean hasLoader = descriptor.contains(LOADER);
+            call(
+                    ServiceClassLoader.class,
+                    hasLoader ? "of" : "ofContext",
+                    "(" + (hasLoader ? LOADER : "") + ")" + LOADER);
+            return hasLoader ? descriptor : descriptor.replace(")", LOADER + ")");
+        }
         return descriptor;
+    }
+
+    private static boolean loadsServices(String owner, String name, String descriptor) {
+        return owner.equals("java/util/ServiceLoader")
+                && name.equals("load")
+                && descriptor.startsWith("(Ljava/lang/Class;");
     }
 
     private boolean isOfFuture(String owner, String nameAndDescriptor) {
@@ -136,6 +152,7 @@ final class CallRewriter extends MethodVisitor {
         return Replacements.of(files, Bridges.opcode(method), owner, name, method.getDesc()) != null
                 || FutureHook.of(files, Bridges.opcode(method), owner, name, method.getDesc()) != null
                 || Replacements.isRefused(files, owner, name)
+                || loadsServices(owner, name, method.getDesc())
                 || name.equals("<init>")
                         && (GENERATORS.contains(owner)
                                 || owner.equals("java/util/Date")

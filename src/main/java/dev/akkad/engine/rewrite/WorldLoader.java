@@ -1,12 +1,8 @@
 package dev.akkad.engine.rewrite;
 
 import dev.akkad.engine.threads.Border;
-import java.io.IOException;
-import java.net.URL;
-import java.util.Enumeration;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Reloads the test's classes for each world, so worlds share no static state. */
 public final class WorldLoader extends ClassLoader {
@@ -40,8 +36,7 @@ public final class WorldLoader extends ClassLoader {
     private final ClassFiles files;
 
     public WorldLoader(ClassFiles files) {
-        // Not below the test's loader: ServiceLoader would take providers from its modules, not the world's copies.
-        super(NAME, getPlatformClassLoader());
+        super(NAME, files.loader());
         this.files = files;
     }
 
@@ -73,17 +68,7 @@ public final class WorldLoader extends ClassLoader {
                 return loaded;
             }
             byte[] bytes = isShared(name) ? null : files.rewritten(name);
-            return bytes == null ? files.loader().loadClass(name) : defineClass(name, bytes, 0, bytes.length);
+            return bytes == null ? getParent().loadClass(name) : defineClass(name, bytes, 0, bytes.length);
         }
-    }
-
-    @Override
-    public @Nullable URL getResource(String name) {
-        return files.loader().getResource(name);
-    }
-
-    @Override
-    public Enumeration<URL> getResources(String name) throws IOException {
-        return files.loader().getResources(name);
     }
 }

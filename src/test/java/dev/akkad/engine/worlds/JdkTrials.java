@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.embed.sim.EtcdWorlds;
 import dev.akkad.embed.sim.World;
 import dev.akkad.embed.sim.WorldProcess;
+import io.grpc.LoadBalancerProvider;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.ServiceLoader;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +33,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Correct programs that depend on a world's time or processes. {@code WorldsIT} runs them. */
-@SuppressWarnings("FutureReturnValueIgnored")
+@SuppressWarnings({"FutureReturnValueIgnored", "CheckReturnValue"})
 final class JdkTrials {
     private static final String CALM = "members=1 faults=0 client-loss-permille=0 drift-permille=0 minority=0";
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -209,5 +211,15 @@ final class JdkTrials {
             }
             SECONDS.sleep(1);
         });
+    }
+
+    /** Mockito defines the mock of a package-private type in that type's loader only if its own is an ancestor. */
+    @EtcdWorlds(value = 1, set = CALM)
+    void theWorldsLoaderIsBelowTheTestsAndHasItsOwnServices(World world) {
+        ClassLoader own = getClass().getClassLoader();
+        assertThat(own.getParent()).isSameAs(World.class.getClassLoader());
+        assertThat(ServiceLoader.load(LoadBalancerProvider.class))
+                .isNotEmpty()
+                .allMatch(provider -> own.equals(provider.getClass().getClassLoader()));
     }
 }

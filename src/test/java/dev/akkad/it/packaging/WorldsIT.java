@@ -133,7 +133,7 @@ final class WorldsIT {
 
     @Test
     void poolsMapsHooksAndJoinsWork() {
-        passAndReplay("JdkTrials", 8);
+        passAndReplay("JdkTrials", 9);
     }
 
     @Test
