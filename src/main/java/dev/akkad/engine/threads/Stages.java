@@ -1,6 +1,5 @@
 package dev.akkad.engine.threads;
 
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
@@ -35,54 +34,51 @@ public final class Stages {
         });
     }
 
+    /** The future decides about null: the JDK's refuse it, and a mock gets it from {@code any()}. */
+    @SuppressWarnings("NullAway")
+    private static <T> T unlessNull(T work, T wrapped) {
+        return work == null ? null : wrapped;
+    }
+
     public static Runnable watch(Runnable work) {
-        Objects.requireNonNull(work);
-        return () -> run(work);
+        return unlessNull(work, () -> run(work));
     }
 
     public static <T> Callable<T> watch(Callable<T> work) {
-        Objects.requireNonNull(work);
-        return () -> call(work::call);
+        return unlessNull(work, () -> call(work::call));
     }
 
     public static <T> Supplier<T> watch(Supplier<T> work) {
-        Objects.requireNonNull(work);
-        return () -> call(work::get);
+        return unlessNull(work, () -> call(work::get));
     }
 
     public static <T> Consumer<T> watch(Consumer<T> work) {
-        Objects.requireNonNull(work);
-        return value -> run(() -> work.accept(value));
+        return unlessNull(work, value -> run(() -> work.accept(value)));
     }
 
     public static <T, U> BiConsumer<T, U> watch(BiConsumer<T, U> work) {
-        Objects.requireNonNull(work);
-        return (first, second) -> run(() -> work.accept(first, second));
+        return unlessNull(work, (first, second) -> run(() -> work.accept(first, second)));
     }
 
     public static <T, R> Function<T, R> watch(Function<T, R> work) {
-        Objects.requireNonNull(work);
-        return value -> call(() -> work.apply(value));
+        return unlessNull(work, value -> call(() -> work.apply(value)));
     }
 
     public static <T, U, R> BiFunction<T, U, R> watch(BiFunction<T, U, R> work) {
-        Objects.requireNonNull(work);
-        return (first, second) -> call(() -> work.apply(first, second));
+        return unlessNull(work, (first, second) -> call(() -> work.apply(first, second)));
     }
 
     public static <R> Function<Throwable, R> watchHandler(Function<Throwable, R> work) {
-        Objects.requireNonNull(work);
-        return thrown -> {
+        return unlessNull(work, thrown -> {
             UnseenAssertions.see(thrown);
             return call(() -> work.apply(thrown));
-        };
+        });
     }
 
     public static <T, R> BiFunction<T, Throwable, R> watchHandler(BiFunction<T, Throwable, R> work) {
-        Objects.requireNonNull(work);
-        return (value, thrown) -> {
+        return unlessNull(work, (value, thrown) -> {
             UnseenAssertions.see(thrown);
             return call(() -> work.apply(value, thrown));
-        };
+        });
     }
 }

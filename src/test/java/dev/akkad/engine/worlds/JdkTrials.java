@@ -222,4 +222,16 @@ final class JdkTrials {
                 .isNotEmpty()
                 .allMatch(provider -> own.equals(provider.getClass().getClassLoader()));
     }
+
+    @EtcdWorlds(value = 1, set = CALM)
+    void aMockOfAFutureMayTakeNull(World world) {
+        CompletableFuture<Void> mock = new CompletableFuture<>() {
+            @Override
+            public CompletableFuture<Void> thenRun(Runnable any) {
+                return this;
+            }
+        };
+        assertThat(mock.thenRun(null)).isSameAs(mock);
+        assertThatThrownBy(() -> new CompletableFuture<>().thenRun(null)).isInstanceOf(NullPointerException.class);
+    }
 }

@@ -133,7 +133,7 @@ final class WorldsIT {
 
     @Test
     void poolsMapsHooksAndJoinsWork() {
-        passAndReplay("JdkTrials", 9);
+        passAndReplay("JdkTrials", 10);
     }
 
     @Test
