@@ -5,6 +5,7 @@ import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,16 +24,38 @@ final class JdkInternals {
 
     /** By Unsafe, so that users need no {@code --add-opens}. Reflection avoids javac's warning about the class. */
     static MethodHandles.Lookup trustedLookup() throws ReflectiveOperationException {
-        Class<?> type = Class.forName("sun.misc.Unsafe");
-        Field instance = type.getDeclaredField("theUnsafe");
-        instance.setAccessible(true);
-        Object unsafe = instance.get(null);
+        Object unsafe = unsafe();
+        Class<?> type = unsafe.getClass();
         Field lookup = MethodHandles.Lookup.class.getDeclaredField("IMPL_LOOKUP");
         return (MethodHandles.Lookup) type.getMethod("getObject", Object.class, long.class)
                 .invoke(
                         unsafe,
                         type.getMethod("staticFieldBase", Field.class).invoke(unsafe, lookup),
                         type.getMethod("staticFieldOffset", Field.class).invoke(unsafe, lookup));
+    }
+
+    private static Object unsafe() throws ReflectiveOperationException {
+        Field instance = Class.forName("sun.misc.Unsafe").getDeclaredField("theUnsafe");
+        instance.setAccessible(true);
+        return instance.get(null);
+    }
+
+    /** A shallow copy, made without a constructor. What it inherits from the JDK it takes from {@code ofSuperclass}. */
+    @SuppressWarnings("unchecked")
+    static <T> T copy(T original, T ofSuperclass) {
+        try {
+            Object copy = call(unsafe(), "allocateInstance", original.getClass());
+            for (Class<?> type = original.getClass(); type != null; type = type.getSuperclass()) {
+                for (Field field : type.getDeclaredFields()) {
+                    if (!Modifier.isStatic(field.getModifiers())) {
+                        open(field).set(copy, field.get(type.isInstance(ofSuperclass) ? ofSuperclass : original));
+                    }
+                }
+            }
+            return (T) copy;
+        } catch (Throwable e) {
+            throw unusable("Unsafe.allocateInstance", e);
+        }
     }
 
     static Object get(Object target, String field) {
@@ -84,13 +107,17 @@ final class JdkInternals {
                     .filter(member -> member.getName().equals(name.member()))
                     .findFirst()
                     .orElseThrow();
-            trustedLookup()
-                    .findSetter(AccessibleObject.class, "override", boolean.class)
-                    .invoke(found, true);
-            return found;
+            return open(found);
         } catch (Throwable e) {
             throw unusable(name.type().getName() + "." + name.member(), e);
         }
+    }
+
+    private static <T extends AccessibleObject> T open(T member) throws Throwable {
+        trustedLookup()
+                .findSetter(AccessibleObject.class, "override", boolean.class)
+                .invoke(member, true);
+        return member;
     }
 
     private static IllegalStateException unusable(String member, Throwable cause) {

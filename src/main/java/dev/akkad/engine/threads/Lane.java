@@ -1,6 +1,7 @@
 package dev.akkad.engine.threads;
 
 import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -13,6 +14,7 @@ final class Lane extends ThreadPoolExecutor {
     private final Life life;
     private final BlockingQueue<Runnable> tasks;
     private final CompletableFuture<Boolean> end = new CompletableFuture<>();
+    private final Set<Object> workers = new LinkedHashSet<>();
     private final Runnable cleanUp = this::abandon;
 
     Lane(WorldPool pool, Life life, BlockingQueue<Runnable> tasks) {
@@ -29,7 +31,7 @@ final class Lane extends ThreadPoolExecutor {
         this.tasks = tasks;
         allowCoreThreadTimeOut(pool.allowsCoreThreadTimeOut());
         // The JDK's set would interrupt the workers in the order of their identity hashes.
-        JdkInternals.set(this, "workers", new LinkedHashSet<>());
+        JdkInternals.set(this, "workers", workers);
         life.cleanUps().add(cleanUp);
     }
 
@@ -48,6 +50,13 @@ final class Lane extends ThreadPoolExecutor {
 
     boolean isLive() {
         return !end.isDone();
+    }
+
+    /** The workers that do not wait. */
+    int runningCount() {
+        return (int) workers.stream()
+                .filter(worker -> ((Thread) JdkInternals.get(worker, "thread")).getState() == Thread.State.RUNNABLE)
+                .count();
     }
 
     private void abandon() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Delayed;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
@@ -15,6 +16,7 @@ import java.util.concurrent.RunnableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.LongStream;
 
 /**
  * Takes the place of a ForkJoinPool that libraries use as a plain executor. A task that forks is refused. It adds a
@@ -57,7 +59,10 @@ public class PlainForkJoinPool extends ForkJoinPool {
     public void execute(Runnable task) {
         Objects.requireNonNull(task);
         threads.execute(() -> {
-            Thread.yield(); // the tasks have no order, so the seed decides which is first
+            // The tasks have no order, so the seed decides which is first, even if the loop takes turns in order.
+            do {
+                Thread.yield();
+            } while (Life.current().random().nextBoolean());
             task.run();
         });
     }
@@ -154,8 +159,38 @@ public class PlainForkJoinPool extends ForkJoinPool {
     }
 
     @Override
+    public int getRunningThreadCount() {
+        return threads.countedLanes()
+                .filter(Lane::isLive)
+                .mapToInt(Lane::runningCount)
+                .sum();
+    }
+
+    /** No task forks, so each is a submission, and is stolen. */
+    @Override
+    public long getStealCount() {
+        return threads.getCompletedTaskCount();
+    }
+
+    @Override
+    public int getQueuedSubmissionCount() {
+        return (int) queuedDelays().filter(nanos -> nanos <= 0).count();
+    }
+
+    public long getDelayedTaskCount() {
+        return queuedDelays().filter(nanos -> nanos > 0).count();
+    }
+
+    private LongStream queuedDelays() {
+        return threads.countedLanes()
+                .filter(Lane::isLive)
+                .flatMap(lane -> lane.tasks().stream())
+                .mapToLong(task -> ((Delayed) task).getDelay(TimeUnit.NANOSECONDS));
+    }
+
+    @Override
     public boolean hasQueuedSubmissions() {
-        return ((DueQueue) threads.getQueue()).hasDue();
+        return getQueuedSubmissionCount() > 0;
     }
 
     @Override
@@ -228,5 +263,19 @@ public class PlainForkJoinPool extends ForkJoinPool {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    @Override
+    public String toString() {
+        String state = isTerminated() ? "Terminated" : isShutdown() ? "Shutting down" : "Running";
+        return "ForkJoinPool[%s, parallelism = %d, size = %d, active = %d, running = %d, steals = %d, submissions = %d]"
+                .formatted(
+                        state,
+                        getParallelism(),
+                        getPoolSize(),
+                        getActiveThreadCount(),
+                        getRunningThreadCount(),
+                        getStealCount(),
+                        getQueuedSubmissionCount());
     }
 }

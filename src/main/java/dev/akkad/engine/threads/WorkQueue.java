@@ -4,9 +4,6 @@ import java.util.AbstractQueue;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.PriorityBlockingQueue;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -16,18 +13,6 @@ final class WorkQueue extends AbstractQueue<Runnable> implements BlockingQueue<R
 
     WorkQueue(BlockingQueue<Runnable> tasks) {
         this.tasks = tasks;
-    }
-
-    /** An empty queue of the same order and capacity. */
-    static BlockingQueue<Runnable> like(BlockingQueue<Runnable> model) {
-        if (model instanceof DueQueue) {
-            return new DueQueue();
-        }
-        if (model instanceof PriorityBlockingQueue<Runnable> sorted) {
-            return new PriorityBlockingQueue<>(1, sorted.comparator());
-        }
-        int capacity = (int) Math.min(Integer.MAX_VALUE, (long) model.size() + model.remainingCapacity());
-        return capacity == 0 ? new SynchronousQueue<>() : new LinkedBlockingQueue<>(capacity);
     }
 
     @Override

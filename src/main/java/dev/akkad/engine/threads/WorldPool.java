@@ -69,7 +69,7 @@ public class WorldPool extends ThreadPoolExecutor {
         return lanes.computeIfAbsent(life, first -> {
             BlockingQueue<Runnable> given = givenQueue();
             if (queueOwner != null) {
-                return new Lane(this, life, WorkQueue.like(given));
+                return new Lane(this, life, QueueCopies.emptyLike(given));
             }
             queueOwner = new Lane(this, life, given);
             return queueOwner;
@@ -88,7 +88,7 @@ public class WorldPool extends ThreadPoolExecutor {
         return lanes.values().stream().filter(Lane::isLive).toList();
     }
 
-    private Stream<Lane> countedLanes() {
+    Stream<Lane> countedLanes() {
         Lane own = lanes.get(Life.currentOrNull());
         return own == null ? List.copyOf(lanes.values()).stream() : Stream.of(own);
     }

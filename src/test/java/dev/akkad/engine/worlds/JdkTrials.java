@@ -23,6 +23,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -211,6 +213,64 @@ final class JdkTrials {
             }
             SECONDS.sleep(1);
         });
+    }
+
+    @EtcdWorlds(value = 2, set = CALM)
+    void aForkJoinPoolCounts(World world) {
+        world.process("p", me -> {
+            ForkJoinPool pool = new ForkJoinPool(2);
+            pool.execute(() -> me.sleep(Duration.ofSeconds(2)));
+            assertThat(pool.getQueuedSubmissionCount()).isOne();
+            SECONDS.sleep(1);
+            assertThat(pool.getQueuedSubmissionCount()).isZero();
+            assertThat(pool.getActiveThreadCount()).isOne();
+            assertThat(pool.getRunningThreadCount()).isZero();
+            assertThat(pool.submit(pool::getRunningThreadCount).get()).isOne();
+            SECONDS.sleep(2);
+            assertThat(pool.getStealCount()).isEqualTo(2);
+            assertThat(pool.toString()).contains("[Running, parallelism = 2, size = 2, active = 0");
+        });
+    }
+
+    @EtcdWorlds(value = 2, set = CALM)
+    void eachProcessGetsThePoolsKindOfQueue(World world) {
+        AtomicInteger offers = new AtomicInteger();
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(1, 1, 0, SECONDS, new LinkedBlockingDeque<>(2) {
+            @Override
+            public boolean offer(Runnable task) {
+                offers.incrementAndGet();
+                return offerFirst(task);
+            }
+        });
+        for (String name : List.of("a", "b")) {
+            world.process(name, me -> {
+                List<Integer> order = new ArrayList<>();
+                Stream.of(1, 2, 3).forEach(task -> pool.execute(() -> order.add(task)));
+                assertThatThrownBy(() -> pool.submit(() -> 0)).isInstanceOf(RejectedExecutionException.class);
+                SECONDS.sleep(1);
+                assertThat(order).containsExactly(1, 3, 2);
+            });
+        }
+        world.atEnd(me -> assertThat(offers).hasValue(6));
+    }
+
+    /** The usual way to make a pool grow before it queues. */
+    @EtcdWorlds(value = 2, set = CALM)
+    void aQueueThatDeclinesTasksMakesASharedPoolGrow(World world) {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(0, 3, 1, SECONDS, new LinkedBlockingQueue<>() {
+            @Override
+            public boolean offer(Runnable task) {
+                return false;
+            }
+        });
+        for (String name : List.of("a", "b")) {
+            world.process(name, me -> {
+                Stream.of(1, 2, 3).forEach(task -> pool.execute(() -> me.sleep(SECOND)));
+                assertThat(pool.getPoolSize()).isEqualTo(3);
+                SECONDS.sleep(3);
+                assertThat(pool.getPoolSize()).isZero();
+            });
+        }
     }
 
     /** Mockito defines the mock of a package-private type in that type's loader only if its own is an ancestor. */

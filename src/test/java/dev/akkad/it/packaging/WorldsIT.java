@@ -133,7 +133,7 @@ final class WorldsIT {
 
     @Test
     void poolsMapsHooksAndJoinsWork() {
-        passAndReplay("JdkTrials", 10);
+        passAndReplay("JdkTrials", 13);
     }
 
     @Test
