@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.BiConsumer;
@@ -36,6 +37,12 @@ record FutureHook(Class<?> type, String name, String descriptor, boolean isBelow
 
     private static final Set<String> INSPECTIONS =
             Set.of("isCompletedExceptionally", "exceptionNow", "isCompletedAbnormally", "getException");
+    /** How Guava's futures give a failure to the program. The names lack their start, as Guava is often shaded. */
+    private static final Set<String> DELIVERIES = Set.of(
+            Type.getInternalName(ExecutionException.class) + ".<init>",
+            "/util/concurrent/FutureCallback.onFailure",
+            "/util/concurrent/AbstractCatchingFuture.doFallback");
+
     private static final Set<Type> WORK = Stream.of(
                     Runnable.class,
                     Callable.class,
@@ -59,15 +66,28 @@ record FutureHook(Class<?> type, String name, String descriptor, boolean isBelow
         if (inspects) {
             return new FutureHook(Joins.class, "inspect", "(Ljava/lang/Object;)V", false);
         }
+        if (name.equals("setException")
+                && descriptor.startsWith("(Ljava/lang/Throwable;)")
+                && files.isSubtype(owner, FUTURE)) {
+            return passingFailure("keep");
+        }
+        if (descriptor.contains("Ljava/lang/Throwable;)")
+                && DELIVERIES.stream().anyMatch((owner + "." + name)::endsWith)) {
+            return passingFailure("see");
+        }
         boolean isOfStage = STAGE_METHODS.contains(name)
                 && files.isSubtype(owner, STAGE)
                 && !files.isOverridden(owner, name + descriptor);
         if (isOfStage && descriptor.startsWith("(Ljava/lang/Throwable;)")) {
-            return new FutureHook(UnseenAssertions.class, "keep", "(Ljava/lang/Throwable;)V", false);
+            return passingFailure("keep");
         }
         return isOfStage || owner.equals(TASK) && name.equals("<init>")
                 ? wrapping(name, Type.getArgumentTypes(descriptor))
                 : null;
+    }
+
+    private static FutureHook passingFailure(String method) {
+        return new FutureHook(UnseenAssertions.class, method, "(Ljava/lang/Throwable;)V", false);
     }
 
     /** The work is the last argument, or comes just before an executor or a result. */

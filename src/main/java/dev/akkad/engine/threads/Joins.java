@@ -24,6 +24,7 @@ public final class Joins {
     @Replaces(inSuperCalls = false)
     public static <T> T get(Future<T> future) throws InterruptedException, ExecutionException {
         try {
+            Strand.joins(future);
             return future.get();
         } catch (ExecutionException e) {
             UnseenAssertions.see(e);
@@ -33,6 +34,7 @@ public final class Joins {
 
     @Replaces(inSuperCalls = false)
     public static <T> T join(CompletableFuture<T> future) {
+        Strand.joins(future);
         return seeing(future::join);
     }
 
@@ -50,13 +52,14 @@ public final class Joins {
     public static void inspect(@Nullable Object future) {
         if (future instanceof ForkJoinTask<?> task) {
             UnseenAssertions.see(task.getException());
-        } else if (future instanceof FutureTask<?>) {
-            UnseenAssertions.see(JdkInternals.getOrNull(future, "outcome"));
+        } else if (future instanceof FutureTask<?>
+                && JdkInternals.getOrNull(future, "outcome") instanceof Throwable thrown) {
+            UnseenAssertions.see(thrown);
         } else if (future instanceof CompletableFuture<?>) {
             Object result = JdkInternals.getOrNull(future, "result");
             if (result != null
                     && result.getClass().getName().equals("java.util.concurrent.CompletableFuture$AltResult")) {
-                UnseenAssertions.see(JdkInternals.getOrNull(result, "ex"));
+                UnseenAssertions.see((Throwable) JdkInternals.getOrNull(result, "ex"));
             }
         }
     }

@@ -53,6 +53,7 @@ public final class Life {
         this.host = scheduler.loop().host(name);
         this.clock = clock;
         this.random = new Random(seed);
+        scheduler.lives().add(this);
     }
 
     /** Null outside a world. */
@@ -187,6 +188,10 @@ public final class Life {
     public void end() {
         scheduler.loop().crash(host);
         scheduler.monitors().abandon(this);
+        scheduler.lives().remove(this);
+        if (strands.stream().anyMatch(Strand::isInCallback)) {
+            scheduler.lives().forEach(other -> other.strands.forEach(Strand::wakeIfJoinedIsDone));
+        }
         strands.forEach(Strand::abandon);
         strands.clear();
         scheduler.locks().abandon(this);

@@ -3,7 +3,9 @@ package dev.akkad.engine.threads;
 import dev.akkad.sim.loop.Loop;
 import java.util.ArrayDeque;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -36,6 +38,7 @@ public final class Scheduler {
     private final ClassLoader classes;
     private final Listener listener;
     private final Thread carrier = Thread.currentThread();
+    private final Set<Life> lives = new LinkedHashSet<>();
     private final Monitors monitors = new Monitors();
     private final Locks locks = new Locks();
     private final UnseenAssertions assertions = new UnseenAssertions();
@@ -98,6 +101,11 @@ public final class Scheduler {
 
     Listener listener() {
         return listener;
+    }
+
+    /** Those that have not ended. */
+    Set<Life> lives() {
+        return lives;
     }
 
     Locks locks() {

@@ -1,10 +1,12 @@
 package dev.akkad.engine.threads;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One thread of a process. */
@@ -26,6 +28,7 @@ final class Strand {
     private boolean isIdle;
     private Thread.State waitsAs = Thread.State.WAITING;
     private @Nullable Condition lastCondition;
+    private @Nullable CompletableFuture<?> lastJoined;
 
     /** @param shell the program's own object for this thread, which is never really started */
     Strand(Life life, String name, Runnable work, @Nullable Thread shell) {
@@ -96,6 +99,27 @@ final class Strand {
     void afterTurn() {
         if (LockSupport.getBlocker(thread) instanceof Condition condition) {
             lastCondition = condition;
+        }
+    }
+
+    /** The caller is about to wait for it. The JDK does not tell which future a thread waits for. */
+    static void joins(Future<?> future) {
+        Strand strand = CURRENT.get();
+        if (strand != null && future instanceof CompletableFuture<?> completable) {
+            strand.lastJoined = completable;
+        }
+    }
+
+    boolean isInCallback() {
+        return !isIdle
+                && Stream.of(thread.getStackTrace())
+                        .anyMatch(frame -> frame.getMethodName().equals("postComplete")
+                                && frame.getClassName().equals(CompletableFuture.class.getName()));
+    }
+
+    void wakeIfJoinedIsDone() {
+        if (lastJoined != null) {
+            WaitQueues.wakeIfDone(thread, lastJoined);
         }
     }
 

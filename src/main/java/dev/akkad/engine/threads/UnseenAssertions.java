@@ -53,10 +53,10 @@ public final class UnseenAssertions {
         }
     }
 
-    /** @param outcome what the program gets from a future */
-    static void see(@Nullable Object outcome) {
+    /** @param thrown what the program gets from a future */
+    public static void see(@Nullable Throwable thrown) {
         Life life = Life.currentOrNull();
-        if (life != null && outcome instanceof Throwable thrown) {
+        if (life != null && thrown != null) {
             assertionsIn(thrown).forEach(life.scheduler().assertions()::forget);
         }
     }

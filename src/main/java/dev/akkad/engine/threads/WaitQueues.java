@@ -6,6 +6,7 @@ import static dev.akkad.engine.threads.JdkInternals.getOrNull;
 import static dev.akkad.engine.threads.JdkInternals.set;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Exchanger;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.locks.AbstractQueuedLongSynchronizer;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Cancels the wait of a dead thread, which would otherwise use up the wake-up or the element of a live one. An
- * interrupt cannot do that: the thread would have to run, and some waits ignore it. Futures and phasers need nothing,
- * because they wake all waiters at once.
+ * interrupt cannot do that: the thread would have to run, and some waits ignore it. Futures and phasers wake all their
+ * waiters, so a dead one does no harm there.
  */
 final class WaitQueues {
     private WaitQueues() {}
@@ -36,6 +37,17 @@ final class WaitQueues {
             leaveTransferQueue(dead, queue);
         } else if (blocker instanceof Exchanger<?> exchanger) {
             leaveExchanger(dead, exchanger);
+        }
+    }
+
+    /** A thread that dies in a future's callback never wakes the waiters that come after that callback. */
+    static void wakeIfDone(Thread waiter, CompletableFuture<?> future) {
+        if (getOrNull(future, "result") != null) {
+            for (Object node = getOrNull(future, "stack"); node != null; node = getOrNull(node, "next")) {
+                if (node.equals(LockSupport.getBlocker(waiter))) {
+                    call(node, "tryFire", 0);
+                }
+            }
         }
     }
 

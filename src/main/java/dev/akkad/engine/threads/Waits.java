@@ -52,6 +52,7 @@ public final class Waits {
         return future.isDone()
                 || within(nanos, () -> {
                     try {
+                        Strand.joins(future);
                         future.get();
                     } catch (ExecutionException | CancellationException e) {
                         // That is an end too; the caller asks how it went.

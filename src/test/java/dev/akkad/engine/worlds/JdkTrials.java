@@ -5,6 +5,9 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.util.concurrent.FutureCallback;
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.SettableFuture;
 import dev.akkad.embed.sim.EtcdWorlds;
 import dev.akkad.embed.sim.World;
 import dev.akkad.embed.sim.WorldProcess;
@@ -211,6 +214,26 @@ final class JdkTrials {
             for (int i = 0; i < 10; i++) {
                 assertThatThrownBy(CompletableFuture.runAsync(fails)::get).hasCauseInstanceOf(AssertionError.class);
             }
+            SECONDS.sleep(1);
+        });
+    }
+
+    @EtcdWorlds(value = 1, set = CALM)
+    void guavaJoinsAndHandlesAssertionsToo(World world) {
+        world.process("p", me -> {
+            Runnable fails = () -> assertThat(SECOND).isZero();
+            SettableFuture<Void> forwarded = SettableFuture.create();
+            forwarded.setFuture(Futures.submit(fails, me.executor()));
+            assertThatThrownBy(() -> forwarded.get(1, SECONDS)).hasCauseInstanceOf(AssertionError.class);
+            Futures.catching(Futures.submit(fails, me.executor()), Error.class, thrown -> null, me.executor());
+            FutureCallback<Object> handler = new FutureCallback<>() {
+                @Override
+                public void onSuccess(Object value) {}
+
+                @Override
+                public void onFailure(Throwable thrown) {}
+            };
+            Futures.addCallback(Futures.submit(fails, me.executor()), handler, me.executor());
             SECONDS.sleep(1);
         });
     }

@@ -1,5 +1,6 @@
 package dev.akkad.engine.worlds;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -245,5 +246,21 @@ final class KillTrials {
                 new CyclicBarrier(1, action::acquireUninterruptibly),
                 CyclicBarrier::await,
                 barrier -> action.release());
+    }
+
+    /** A future runs its latest callback first, and wakes earlier waiters only afterwards. */
+    @EtcdWorlds(value = 2, set = CALM)
+    void aDeathInACallbackLeavesNoWaiterBehind(World world) {
+        List<Use<CompletableFuture<Integer>>> joins =
+                List.of(CompletableFuture::join, CompletableFuture::get, future -> future.get(999, SECONDS));
+        for (Use<CompletableFuture<Integer>> join : joins) {
+            CompletableFuture<Integer> shared = new CompletableFuture<>();
+            Step completes = () -> {
+                MILLISECONDS.sleep(1500);
+                CompletableFuture<Void> unused = shared.thenRun(new Semaphore(0)::acquireUninterruptibly);
+                shared.complete(1);
+            };
+            scene(world, NOTHING, completes, () -> join.on(shared), NOTHING, NOTHING);
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.akkad.engine.worlds;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import com.google.common.util.concurrent.Futures;
 import dev.akkad.embed.sim.EtcdWorlds;
 import dev.akkad.embed.sim.Program;
 import dev.akkad.embed.sim.SimulatedGrpc;
@@ -17,7 +18,7 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /** Each program loses a failed assertion, and must fail with it. {@code WorldsIT} runs them. */
-@SuppressWarnings("FutureReturnValueIgnored")
+@SuppressWarnings({"FutureReturnValueIgnored", "CheckReturnValue"})
 final class UnjoinedTrials {
     private static final String CALM = "members=1 faults=0 client-loss-permille=0 drift-permille=0 minority=0";
     private static final ByteSequence KEY = ByteSequence.from(new byte[] {'k'});
@@ -128,5 +129,20 @@ final class UnjoinedTrials {
             done.thenRun(UnjoinedTrials::fail).thenRun(checked::countDown);
             checked.await();
         });
+    }
+
+    @EtcdWorlds(seed = 1, set = CALM)
+    void guavaTask(World world) {
+        run(world, me -> Futures.submit(UnjoinedTrials::fail, me.executor()));
+    }
+
+    @EtcdWorlds(seed = 1, set = CALM)
+    void guavaChain(World world) {
+        run(
+                world,
+                me -> Futures.transform(
+                        Futures.transform(Futures.immediateFuture(1), value -> fail(), me.executor()),
+                        value -> 0,
+                        me.executor()));
     }
 }

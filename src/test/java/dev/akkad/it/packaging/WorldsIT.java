@@ -128,12 +128,12 @@ final class WorldsIT {
 
     @Test
     void aDeadProcessHoldsUpNoOther() {
-        passAndReplay("KillTrials", 8);
+        passAndReplay("KillTrials", 9);
     }
 
     @Test
     void poolsMapsHooksAndJoinsWork() {
-        passAndReplay("JdkTrials", 13);
+        passAndReplay("JdkTrials", 14);
     }
 
     @Test
@@ -174,7 +174,7 @@ final class WorldsIT {
     void anAssertionThatNobodyJoinsFailsTheWorld() {
         assertThat(trials(jdk25(), "-XX:hashCode=0", "UnjoinedTrials").split("(?m)^FAILED ", -1))
                 .filteredOn(failure -> failure.contains(": the lost assertion"))
-                .hasSize(15);
+                .hasSize(17);
     }
 
     private String run(String... steps) {
