@@ -78,16 +78,26 @@ class LauncherScriptTest {
     }
 
     @Test
-    void akkadctlGetsTheWholeClassPathOnlyForSnapshotFiles() throws Exception {
+    void akkadctlGetsTheWholeClassPathOnlyForSnapshotFilesAndBackups() throws Exception {
         Path link = Files.createSymbolicLink(directory.resolve("etcdctl"), echoingLauncher());
 
-        for (String line : List.of("snapshot restore f", "--user s snap -w json st f", "--debug snapshot status")) {
+        for (String line : List.of(
+                "snapshot restore f",
+                "--user s snap -w json st f",
+                "--debug snapshot status",
+                "backup run d",
+                "undo k")) {
             assertThat(run(link, 0, line.split(" ", -1)))
-                    .contains("/akkad.jar ")
+                    .contains("/akkad.jar:", "/s3/* ")
                     .doesNotContain("TieredStopAtLevel");
         }
-        for (String line :
-                List.of("get a", "--user=u get snapshot status", "snapshot save restore", "endpoint status")) {
+        for (String line : List.of(
+                "get a",
+                "--user=u get snapshot status",
+                "snapshot save restore",
+                "endpoint status",
+                "get backup",
+                "user list")) {
             assertThat(run(link, 0, line.split(" ", -1))).contains("/akkad-ctl.jar:", "TieredStopAtLevel");
         }
     }
