@@ -32,7 +32,10 @@
 
   <target name="engine">
     <delete dir="${out}" />
-    <copy todir="${inside}" file="${project.build.directory}/akkad.jar" />
+    <zip destfile="${inside}/akkad.jar" modificationtime="${moment}">
+      <zipfileset src="${project.build.directory}/akkad.jar"
+          excludes="dev/akkad/ctl/backup/** dev/akkad/ctl/bench/** dev/akkad/wire/pb/backuppb/**" />
+    </zip>
     <copy todir="${out}/engine">
       <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/engine/**" />
       <fileset dir="${basedir}/deploy/maven/engine" />
