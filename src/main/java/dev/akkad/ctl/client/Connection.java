@@ -97,7 +97,8 @@ public final class Connection implements ChannelInboundHandler {
         if (!isOpen()) {
             // Deferred: a caller that reopens from its end callback would otherwise recurse without bound.
             context().executor().execute(() -> exchange.refused(closeReason));
-        } else if (exchange.requestLength() + GRPC_PREFIX_BYTES > streamSendWindow) {
+        } else if (exchange.requestLength() + GRPC_PREFIX_BYTES > streamSendWindow / 4 * 3) {
+            // Go returns credit only once a quarter of the window is used, so waiting for more may never end.
             sendInBulk(exchange);
         } else {
             send(exchange);
@@ -143,7 +144,7 @@ public final class Connection implements ChannelInboundHandler {
         context().close();
     }
 
-    /** Sends a message larger than the window in pieces, as the server grants credit. */
+    /** Sends a large message in pieces, as the server grants credit. */
     private void sendInBulk(Exchange exchange) {
         startStream(exchange, output());
         int length = GRPC_PREFIX_BYTES + exchange.requestLength();

@@ -282,6 +282,14 @@ class ConnectionTest {
         assertThat(call.heard).containsExactly("OK ");
     }
 
+    @Test
+    void aMessageThatNearlyFillsTheWindowDoesNotWaitForCreditThatNeverComes() {
+        open(new Call("x".repeat(16_000), true));
+        open(new Call("x".repeat(50_000), true));
+
+        assertThat(dataBytes(sent())).isEqualTo(Frame.DEFAULT_WINDOW_BYTES);
+    }
+
     private static int dataBytes(List<Sent> frames) {
         return frames.stream()
                 .filter(frame -> frame.type() == Frame.DATA)
