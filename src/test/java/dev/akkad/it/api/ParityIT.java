@@ -39,6 +39,8 @@ final class ParityIT {
             "snapshot save",
             "snapshot status",
             "snapshot restore",
+            "backup run",
+            "undo",
             "top",
             "history",
             "diff",
