@@ -4,6 +4,7 @@ import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.MethodTable;
 import dev.akkad.api.http2.ConnectionLimiter;
+import dev.akkad.api.http2.Front;
 import dev.akkad.api.http2.GuardedTransport;
 import dev.akkad.api.http2.RejectionLog;
 import dev.akkad.api.metrics.Metrics;
@@ -59,7 +60,12 @@ public final class ClientPort {
 
     /** Creates a Vert.x for the port: native transport if available, pending connections limited, no file cache. */
     public static Vertx vertx(int eventLoops) {
-        return vertx(eventLoops, ConnectionLimiter.Limits.DEFAULT);
+        return vertx(eventLoops, List.of());
+    }
+
+    /** @param fronts one for each listen address with an upstream */
+    public static Vertx vertx(int eventLoops, List<Front> fronts) {
+        return vertx(eventLoops, ConnectionLimiter.Limits.DEFAULT, fronts);
     }
 
     /** A Vert.x with one event loop, whose threads are daemons with names that begin with {@code threadPrefix}. */
@@ -70,8 +76,8 @@ public final class ClientPort {
                 .setMaxEventLoopExecuteTime(Long.MAX_VALUE);
         return VertxBootstrap.create()
                 .options(options)
-                .transport(
-                        new GuardedTransport(new ConnectionLimiter(ConnectionLimiter.Limits.DEFAULT)).implementation())
+                .transport(new GuardedTransport(new ConnectionLimiter(ConnectionLimiter.Limits.DEFAULT), List.of())
+                        .implementation())
                 .threadFactory(new VertxThreadFactory() {
                     @Override
                     public VertxThread newVertxThread(
@@ -83,10 +89,10 @@ public final class ClientPort {
                 .vertx();
     }
 
-    static Vertx vertx(int eventLoops, ConnectionLimiter.Limits limits) {
+    static Vertx vertx(int eventLoops, ConnectionLimiter.Limits limits, List<Front> fronts) {
         return Vertx.builder()
                 .with(options(eventLoops))
-                .withTransport(new GuardedTransport(new ConnectionLimiter(limits)))
+                .withTransport(new GuardedTransport(new ConnectionLimiter(limits), fronts))
                 .build();
     }
 

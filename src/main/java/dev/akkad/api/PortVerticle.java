@@ -175,6 +175,8 @@ final class PortVerticle extends VerticleBase {
 
     private HttpServer server(Handler<HttpServerRequest> handler, Bind bind) {
         HttpServerOptions options = options().setReusePort(bind.listen().has(Option.SHARED));
+        // GuardedTransport recognizes a front by these two.
+        options.setHost(bind.listen().host()).setPort(Math.max(0, bind.listen().port()));
         TlsContext tls = bind.listen().tls();
         if (tls != null && bind.listen().has(Option.ALSO_PLAIN)) {
             options.setSslEngineOptions(new ListenTlsOptions(new ListenTls(tls, rejections))); // for FirstBytes

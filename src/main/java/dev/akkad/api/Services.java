@@ -21,6 +21,7 @@ import dev.akkad.api.service.MaintenanceCalls;
 import dev.akkad.api.service.ObserveCall;
 import dev.akkad.api.service.RangeStreamCall;
 import dev.akkad.api.service.SnapshotCall;
+import dev.akkad.api.service.StandbyCalls;
 import dev.akkad.api.service.WatchCall;
 import java.util.Map;
 
@@ -85,6 +86,8 @@ public final class Services {
                         unary("v3electionpb.Election/Leader", ElectionCalls::leader),
                         Map.entry("v3electionpb.Election/Observe", new ServerStream(ObserveCall::open)),
                         unary("v3electionpb.Election/Resign", ElectionCalls::resign),
+                        Map.entry("standbypb.Standby/Status", new Unary(StandbyCalls::status, Learners.SERVE)),
+                        unary("standbypb.Standby/Change", StandbyCalls::change),
                         unary("grpc.health.v1.Health/Check", HealthCalls::check),
                         unary("grpc.health.v1.Health/List", (call, message) -> HealthCalls.list(call)),
                         Map.entry("grpc.health.v1.Health/Watch", new ServerStream(HealthCalls::watch))));

@@ -71,6 +71,15 @@ public final class Accounts {
         return List.copyOf(users.values());
     }
 
+    public List<Role> roles() {
+        return List.copyOf(roles.values());
+    }
+
+    /** Within one cluster's history. Enabling is the only change that leaves the revision as it is. */
+    public boolean isNewerThan(Accounts other) {
+        return revision > other.revision || revision == other.revision && enabled && !other.enabled;
+    }
+
     /** Whether a user has {@code wanted} on every key of the interval; {@code end} as in {@link Permission}. */
     public boolean permits(User user, Bytes key, Bytes end, Permission.Type wanted) {
         if (user.isRoot()) {

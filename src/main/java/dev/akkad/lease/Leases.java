@@ -38,6 +38,12 @@ public final class Leases {
         Checks.check(before == null, "lease %d granted twice", lease.id());
     }
 
+    /** Changes the TTL of a lease, which keeps its keys. */
+    public void replace(Lease lease) {
+        Holder holder = holder(lease.id());
+        holders.put(lease.id(), new Holder(lease, holder.keys(), holder.startIndex()));
+    }
+
     /** Records that the entry at {@code index} reports a renewal. */
     public void renewed(long id, long index) {
         holders.computeIfPresent(id, (same, holder) -> new Holder(holder.lease(), holder.keys(), index));

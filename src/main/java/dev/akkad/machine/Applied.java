@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param outcome the response for the client
  * @param revision the store revision afterwards
- * @param events changes of that revision in sub-revision order; empty if the entry changed no key
+ * @param events its changes of keys, in order; only a replay has those of several revisions
  * @param leaseChanges leases granted and revoked, in order
  * @param authChanges changes of tokens and permissions, in order
  */

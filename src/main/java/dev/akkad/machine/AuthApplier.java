@@ -86,6 +86,27 @@ final class AuthApplier {
         return drained;
     }
 
+    /** Takes over the users and roles of a standby's source, with their revision, so that its JWTs stay valid. */
+    void copy(Accounts source) {
+        if (!source.isNewerThan(accounts)) {
+            return;
+        }
+        for (User user : accounts.users()) {
+            store.delete(Bucket.AUTH_USERS, Bytes.utf8(user.name()));
+            User next = source.user(user.name());
+            if (next == null || !next.hash().equals(user.hash()) || !source.isEnabled()) {
+                changes.add(new AuthChange.TokensRevoked(user.name()));
+            }
+        }
+        accounts.roleNames().forEach(name -> store.delete(Bucket.AUTH_ROLES, Bytes.utf8(name)));
+        source.users().forEach(this::stored);
+        source.roles().forEach(role -> store.put(Bucket.AUTH_ROLES, Bytes.utf8(role.name()), role.encode()));
+        store.put(Bucket.AUTH, ENABLED, Bytes.of(source.isEnabled() ? 1 : 0));
+        store.put(Bucket.AUTH, REVISION, bigEndian(source.revision()));
+        accounts = source;
+        changes.add(new AuthChange.RightsChanged());
+    }
+
     // Enabling, disabling and tokens.
 
     private Outcome enable() {

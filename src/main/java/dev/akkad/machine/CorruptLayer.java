@@ -14,18 +14,9 @@ final class CorruptLayer implements Applier {
 
     @Override
     public Outcome apply(Request request) {
-        if (alarms.isActive(AlarmType.CORRUPT) && changesData(request)) {
+        if (alarms.isActive(AlarmType.CORRUPT) && RequestRules.changesData(request)) {
             return new Outcome.Refused(EtcdError.CORRUPT);
         }
         return below.apply(request);
-    }
-
-    private static boolean changesData(Request request) {
-        return request instanceof Request.Put
-                || request instanceof Request.DeleteRange
-                || request instanceof Request.Txn txn && !RequestRules.isReadOnly(txn)
-                || request instanceof Request.Compact
-                || request instanceof Request.LeaseGrant
-                || request instanceof Request.LeaseRevoke;
     }
 }

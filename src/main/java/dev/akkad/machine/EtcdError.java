@@ -79,7 +79,14 @@ public enum EtcdError {
     AUTH_NOT_ENABLED(Code.FAILED_PRECONDITION, "etcdserver: authentication is not enabled"),
     INVALID_TOKEN(Code.UNAUTHENTICATED, "etcdserver: invalid auth token"),
     INVALID_AUTH_MANAGEMENT(Code.INVALID_ARGUMENT, "etcdserver: invalid auth management"),
-    AUTH_OLD_REVISION(Code.INVALID_ARGUMENT, "etcdserver: revision of auth store is old");
+    AUTH_OLD_REVISION(Code.INVALID_ARGUMENT, "etcdserver: revision of auth store is old"),
+    /** akkad only, like the next three. */
+    STANDBY(
+            Code.FAILED_PRECONDITION,
+            "akkad: this cluster is a standby; it serves only serializable reads and watches"),
+    CUTTING_OVER(Code.UNAVAILABLE, "akkad: a cut-over is in progress"),
+    STANDBY_CHANGED(Code.FAILED_PRECONDITION, "akkad: the cluster's standby state has changed"),
+    STANDBY_UNSUPPORTED(Code.FAILED_PRECONDITION, "akkad: a member is down, or its release is too old for a cut-over");
 
     /** The gRPC codes by name; their numbers are in {@code wire}. */
     public enum Code {

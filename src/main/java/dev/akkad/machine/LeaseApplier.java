@@ -52,6 +52,36 @@ final class LeaseApplier {
         return new Outcome.Done(new Response.LeaseRevoke(keyspace.writeRevision()));
     }
 
+    /** Grants a lease of a standby's source, or corrects its TTL; see {@link StandbyRequest.Replay}. */
+    void copy(Request.LeaseGrant source) {
+        Lease known = leases.find(source.id());
+        long ttl = source.ttlSeconds();
+        if (known == null) {
+            grant(ttl > 0 ? source : new Request.LeaseGrant(source.id(), StandbyRequest.Replay.UNKNOWN_TTL_SECONDS));
+        } else if (ttl > 0 && ttl != known.ttlSeconds()) {
+            Lease lease = new Lease(source.id(), ttl, 0);
+            leases.replace(lease);
+            store.put(Bucket.LEASE, lease.key(), lease.encode());
+            changes.add(new LeaseChange.Revoked(lease.id()));
+            changes.add(new LeaseChange.Granted(lease));
+        }
+    }
+
+    /** Never makes a revision. */
+    void revokeIfUnused(long id) {
+        if (leases.keysView(id).isEmpty()) {
+            revoke(new Request.LeaseRevoke(id));
+        }
+    }
+
+    /** Treats every lease as renewed now. */
+    void dropCheckpoints() {
+        for (Lease lease : leases.all()) {
+            leases.renewed(lease.id(), checkpoints.index());
+            checkpoints.drop(lease.id());
+        }
+    }
+
     Outcome checkpoint(Request.LeaseCheckpoint request) {
         return checkpoints.apply(request)
                 ? new Outcome.Done(new Response.Done(keyspace.writeRevision()))

@@ -41,6 +41,7 @@ public final class Machine {
     private final AuthApplier auth;
     private final AuthRules rules;
     private final AuthLayer guard;
+    private final StandbyLayer standby;
     private final Applier applier;
     private final CompactionHashes compactionHashes = new CompactionHashes();
     private final StateHashes stateHashes = new StateHashes();
@@ -68,7 +69,8 @@ public final class Machine {
         this.auth = new AuthApplier(records, keyspace);
         this.rules = rules.apply(leases);
         Applier lowest = new RequestApplier(keyspace, compactions, kv, leaseApplier, alarms, members, auth);
-        this.guard = new AuthLayer(auth, rules.apply(leases).forLog(), lowest);
+        this.standby = new StandbyLayer(store, keyspace, leaseApplier, auth, members, lowest);
+        this.guard = new AuthLayer(auth, rules.apply(leases).forLog(), standby);
         this.applier = new CorruptLayer(alarms, new NoSpaceLayer(alarms, guard));
         this.reads = new Reads(keyspace, compactionHashes);
         this.appliedIndex = store.appliedIndex();
@@ -180,7 +182,8 @@ public final class Machine {
         advance(index, term);
         keyspace.begin();
         Outcome outcome = effect.get();
-        List<Event> events = keyspace.end();
+        List<Event> replayed = standby.drainEvents();
+        List<Event> events = replayed.isEmpty() ? keyspace.end() : replayed;
         stateHashes.applied(index);
         if (!events.isEmpty() && !tookEffect(outcome)) {
             throw new AssertionError(
@@ -264,9 +267,13 @@ public final class Machine {
         if (error != null) {
             return new Outcome.Refused(error);
         }
-        Outcome answer = auth.query(request, accounts);
+        Outcome answer = request instanceof StandbyRequest.Status ? standby.status() : auth.query(request, accounts);
         if (answer != null) {
             return answer;
+        }
+        EtcdError stale = standby().mode().refusal();
+        if (stale != null && !isSerializable(request) && !principal.isSelf()) { // health checks pass
+            return new Outcome.Refused(stale);
         }
         Outcome outcome = reads.read(request, budget);
         boolean isOld = principal.authRevision() != 0
@@ -448,6 +455,10 @@ public final class Machine {
     /** Null if no downgrade was ever requested. */
     public @Nullable Downgrade downgrade() {
         return members.downgrade();
+    }
+
+    public StandbyState standby() {
+        return standby.state();
     }
 
     /** All leases by ascending id. */

@@ -89,7 +89,7 @@ final class Members {
 
     void raiseProtocol(Protocol spoken) {
         if (!protocol.includes(spoken)) {
-            store.put(Bucket.META, Protocol.RECORD, Bytes.utf8(Integer.toString(spoken.number())));
+            store.put(Bucket.META, Protocol.RECORD, spoken.encode());
             protocol = spoken;
         }
     }

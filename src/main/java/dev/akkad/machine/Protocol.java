@@ -32,7 +32,9 @@ public enum Protocol {
      * Adds the client's name to the calls that a member forwards to the leader. A follower also reports in its
      * heartbeat responses whether it is loading its store.
      */
-    FIFTH("3.7.0");
+    FIFTH("3.7.0"),
+    /** Adds the standby's state and entries. It is recorded only in a cluster that has used them. */
+    SIXTH("3.7.0");
 
     /** The protocol of this release. */
     public static final Protocol CURRENT = values()[values().length - 1];
@@ -54,6 +56,11 @@ public enum Protocol {
     /** The number on the wire and on disk; 0 also means the first. */
     public int number() {
         return ordinal() + 1;
+    }
+
+    /** The value of {@link #RECORD}. */
+    public Bytes encode() {
+        return Bytes.utf8(Integer.toString(number()));
     }
 
     /** Empty if the number belongs to a newer release. */

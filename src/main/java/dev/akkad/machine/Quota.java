@@ -17,6 +17,12 @@ final class Quota {
         if (request instanceof Request.Txn txn) {
             return Math.max(cost(txn.success()), cost(txn.failure()));
         }
+        if (request instanceof StandbyRequest.Replay replay) {
+            return LEASE_BYTES * replay.leases().size()
+                    + replay.revisions().stream()
+                            .mapToLong(revision -> cost(revision.ops()))
+                            .sum();
+        }
         return request instanceof Request.LeaseGrant ? LEASE_BYTES : 0;
     }
 

@@ -122,6 +122,9 @@ public sealed interface Request {
     /** About users, roles and tokens; see {@link AuthRequest}. */
     sealed interface Auth extends Request permits AuthRequest {}
 
+    /** About following another cluster; see {@link StandbyRequest}. */
+    sealed interface Standby extends Request permits StandbyRequest {}
+
     /** A member publishes its name and client URLs after it starts. */
     record PublishMember(long memberId, String name, List<String> clientUrls) implements Request {}
 

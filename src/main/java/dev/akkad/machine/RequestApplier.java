@@ -18,7 +18,8 @@ final class RequestApplier implements Applier {
                     .on(Request.LeaseCheckpoint.class, (applier, request) -> applier.leases.checkpoint(request))
                     .on(Request.Alarm.class, RequestApplier::alarm)
                     .onEach(AuthRequest.Change.class, (applier, change) -> applier.auth.apply(change))
-                    .onEach(AuthRequest.Query.class, (applier, query) -> notForTheLog(query))
+                    .onEach(AuthRequest.Query.class, (applier, query) -> unexpected(query))
+                    .onEach(StandbyRequest.class, (applier, request) -> unexpected(request))
                     .on(Request.PublishMember.class, RequestApplier::publish)
                     .on(Request.SetClusterVersion.class, RequestApplier::setClusterVersion)
                     .on(Request.SetDowngrade.class, RequestApplier::setDowngrade)
@@ -54,8 +55,9 @@ final class RequestApplier implements Applier {
         return APPLY.apply(this, request);
     }
 
-    private static Outcome notForTheLog(AuthRequest.Query query) {
-        throw new AssertionError("a query must not be in the log: " + query);
+    /** Queries are not in the log, and {@link StandbyLayer} applies its own requests. */
+    private static Outcome unexpected(Request request) {
+        throw new AssertionError("cannot apply " + request);
     }
 
     private Outcome compact(Request.Compact compact) {

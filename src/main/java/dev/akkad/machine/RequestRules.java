@@ -27,7 +27,20 @@ final class RequestRules {
     static boolean isReadOnly(Request request) {
         return request instanceof Request.Range
                 || request instanceof AuthRequest.Query
+                || request instanceof StandbyRequest.Status
                 || request instanceof Request.Txn txn && areRanges(txn.success()) && areRanges(txn.failure());
+    }
+
+    /** Whether a request may change keys, their history or leases. */
+    static boolean changesData(Request request) {
+        return request instanceof Request.Put
+                || request instanceof Request.DeleteRange
+                || request instanceof Request.Txn txn && !isReadOnly(txn)
+                || request instanceof Request.Compact
+                || request instanceof Request.LeaseGrant
+                || request instanceof Request.LeaseRevoke
+                || request instanceof StandbyRequest.Replay
+                || request instanceof StandbyRequest.CopyCompaction;
     }
 
     /**

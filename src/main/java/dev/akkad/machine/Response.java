@@ -59,6 +59,8 @@ public sealed interface Response {
     /** All members after a change; {@code memberId} is the affected one. */
     record Members(long revision, long memberId, List<MemberRecord> members) implements Response {}
 
+    record Standby(long revision, StandbyState state) implements Response {}
+
     /** A response that consists of a header only. */
     record Done(long revision) implements Response {}
 }

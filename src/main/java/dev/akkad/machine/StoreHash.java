@@ -9,8 +9,12 @@ import java.util.TreeMap;
 
 /** CRC-32C over everything in the store, bucket by bucket in the order of etcd's bucket names. */
 final class StoreHash {
-    private static final Set<Bytes> LEFT_OUT =
-            Set.of(Bytes.utf8("consistent_index"), Bytes.utf8("term"), Bytes.utf8("storageVersion"), Protocol.RECORD);
+    private static final Set<Bytes> LEFT_OUT = Set.of(
+            Bytes.utf8("consistent_index"),
+            Bytes.utf8("term"),
+            Bytes.utf8("storageVersion"),
+            Protocol.RECORD,
+            StandbyState.RECORD);
 
     private final JoinedCrc crc = new JoinedCrc();
 

@@ -2,6 +2,7 @@ package dev.akkad.member;
 
 import dev.akkad.machine.Downgrade;
 import dev.akkad.machine.Response;
+import dev.akkad.machine.StandbyState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,8 @@ public record MemberStatus(
         Raft raft,
         Store store,
         Version version,
-        List<Response.AlarmMember> alarms) {
+        List<Response.AlarmMember> alarms,
+        StandbyState.Mode mode) {
     public BriefStatus brief() {
         return new BriefStatus(clusterId, memberId, raft.term(), leaderId, learner);
     }

@@ -2,6 +2,7 @@ package dev.akkad.member;
 
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.Request;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.raft.ConfigChange;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -29,6 +30,14 @@ public final class Milestones {
         } else if (request instanceof AuthRequest.Disable) {
             LOG.info("disabled authentication");
         }
+    }
+
+    public static void modeChanged(StandbyState state, long revision) {
+        LOG.atInfo()
+                .addKeyValue("mode", state.mode().name())
+                .addKeyValue("revision", revision)
+                .addKeyValue("peer-cluster-id", Long.toHexString(state.peer()))
+                .log("standby mode changed");
     }
 
     public static void compacted(long revision, long tookNanos) {

@@ -238,6 +238,13 @@ public final class Keyspace {
         return changes;
     }
 
+    /** Skips revisions, as etcd's restore does: with a record that has no key. Compact at the new revision next. */
+    public void bump(long revisions) {
+        long next = published.revision() + revisions;
+        store.putRevision(new Revision(next, 0), false, Bytes.EMPTY);
+        published = new Published(next, liveKeys);
+    }
+
     private Revision nextRevision() {
         return new Revision(published.revision() + 1, events.size());
     }

@@ -77,7 +77,8 @@ final class Observer {
                 status.alarms(),
                 own.leader() == 0 ? events.leaderlessSince() : 0,
                 events.elections(),
-                slowWatchersSince);
+                slowWatchersSince,
+                status.mode());
     }
 
     private Sighting sighting(MemberInfo peer, long now, long judged, long committed) {

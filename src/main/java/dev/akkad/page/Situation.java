@@ -1,6 +1,7 @@
 package dev.akkad.page;
 
 import dev.akkad.machine.Response;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.member.codec.MemberReport;
 import java.util.List;
 import java.util.Objects;
@@ -24,7 +25,8 @@ record Situation(
         List<Response.AlarmMember> alarms,
         long leaderlessSince,
         List<Election> elections,
-        long slowWatchersSince) {
+        long slowWatchersSince,
+        StandbyState.Mode mode) {
 
     /**
      * One member, as this one sees it.

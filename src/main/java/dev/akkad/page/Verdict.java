@@ -21,6 +21,7 @@ record Verdict(Kind kind, String headline, long since, List<String> because, Lis
         CORRUPT(Severity.FAILING, "Data differ"),
         NO_MAJORITY(Severity.FAILING, "Cannot write"),
         NO_LEADER(Severity.FAILING, "Cannot write"),
+        CUTTING_OVER(Severity.FAILING, "Cut-over"),
         NO_SPACE(Severity.FAILING, "Cannot write"),
         STUCK(Severity.FAILING, "Writes hang"),
         BEHIND(Severity.WARNING, "Far behind"),
@@ -29,6 +30,7 @@ record Verdict(Kind kind, String headline, long since, List<String> because, Lis
         MEMBER_GONE(Severity.WARNING, "Member gone"),
         NEAR_QUOTA(Severity.WARNING, "Nearly full"),
         SLOW_WATCHER(Severity.WARNING, "Slow watcher"),
+        STANDBY(Severity.GOOD, "Standby"),
         HEALTHY(Severity.GOOD, "Healthy");
 
         final Severity severity;

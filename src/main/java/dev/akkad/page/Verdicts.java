@@ -2,6 +2,7 @@ package dev.akkad.page;
 
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.page.Situation.Sighting;
 import dev.akkad.page.Verdict.Kind;
@@ -37,6 +38,7 @@ final class Verdicts {
         return rules.corrupt()
                 .or(rules::noMajority)
                 .or(rules::noLeader)
+                .or(rules::cuttingOver)
                 .or(rules::noSpace)
                 .or(rules::stuck)
                 .or(rules::behind)
@@ -45,6 +47,7 @@ final class Verdicts {
                 .or(rules::memberGone)
                 .or(rules::nearQuota)
                 .or(rules::slowWatcher)
+                .or(rules::standby)
                 .orElseGet(rules::healthy);
     }
 
@@ -347,6 +350,29 @@ final class Verdicts {
                         List.of(Words.count(seen.own().slowWatchers(), "watcher is", "watchers are")
                                 + " behind. Other clients do not wait for that."),
                         "The screen Watches names the client.");
+    }
+
+    private Optional<Verdict> cuttingOver() {
+        if (seen.mode() != StandbyState.Mode.HELD && seen.mode() != StandbyState.Mode.FENCED) {
+            return Optional.empty();
+        }
+        return verdict(
+                Kind.CUTTING_OVER,
+                "A cut-over has begun, and clients wait for its end.",
+                0,
+                List.of(),
+                "If its command has exited, run that again, or with --abort in place of --cut-over.");
+    }
+
+    private Optional<Verdict> standby() {
+        if (seen.mode() != StandbyState.Mode.STANDBY) {
+            return Optional.empty();
+        }
+        return verdict(
+                Kind.STANDBY,
+                "This cluster is a copy of another. It serves serializable reads and watches.",
+                0,
+                List.of(healthy().headline(), "Only akkadctl follow knows how current the copy is."));
     }
 
     private Verdict healthy() {

@@ -2,9 +2,12 @@ package dev.akkad.server;
 
 import dev.akkad.api.ClientPort;
 import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.ListenAddress;
+import dev.akkad.api.http2.Front;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.node.MemberSystem;
 import dev.akkad.member.node.PortDecorator;
 import dev.akkad.member.remote.ClusterNode;
@@ -120,7 +123,7 @@ public final class ActorMember implements RunningMember {
                 lab.started().accept(member.node());
                 metrics.bindCluster(member::cluster);
                 metrics.bindMailboxes(member::mailboxes);
-                Vertx vertx = ClientPort.vertx(api.eventLoops());
+                Vertx vertx = ClientPort.vertx(api.eventLoops(), fronts(api, member.node()));
                 PageHook.Page page = PageHook.start(settings, member.inspection(), certificates.client(), lab);
                 Runnable closeExtras = () -> List.<Runnable>of(page.close(), lab.close(), metrics::close)
                         .forEach(Runnable::run);
@@ -136,6 +139,15 @@ public final class ActorMember implements RunningMember {
         } catch (IOException e) {
             throw StartupException.directory(e);
         }
+    }
+
+    private static List<Front> fronts(ApiSettings api, MemberNode node) {
+        List<Front> fronts = api.listen().stream()
+                .filter(ListenAddress::isFront)
+                .map(address -> new Front(address, node::mode))
+                .toList();
+        node.onModeChange(() -> fronts.forEach(Front::refresh));
+        return fronts;
     }
 
     /** Logs the commands that replace this member. Completes when that is done, or when no peer answered. */

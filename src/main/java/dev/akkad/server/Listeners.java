@@ -4,6 +4,7 @@ import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.ListenAddress.Option;
 import dev.akkad.server.config.ClientSettings;
 import dev.akkad.server.config.EtcdUrl;
+import dev.akkad.server.config.FrontUrl;
 import dev.akkad.tls.TlsContext;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Maps listen URLs to sockets; {@code http} and {@code https} on the same address share one. */
@@ -21,12 +21,23 @@ final class Listeners {
     private Listeners() {}
 
     static List<ListenAddress> forClients(ClientSettings client, @Nullable TlsContext tls) {
-        return client.httpUrls().isEmpty()
-                ? of(client, client.listenUrls(), tls)
-                : Stream.concat(
-                                of(client, client.listenUrls(), tls, Option.NO_HTTP).stream(),
-                                of(client, client.httpUrls(), tls, Option.NO_GRPC).stream())
-                        .toList();
+        List<ListenAddress> addresses = new ArrayList<>();
+        if (client.httpUrls().isEmpty()) {
+            addresses.addAll(of(client, client.listenUrls(), tls));
+        } else {
+            addresses.addAll(of(client, client.listenUrls(), tls, Option.NO_HTTP));
+            addresses.addAll(of(client, client.httpUrls(), tls, Option.NO_GRPC));
+        }
+        for (FrontUrl front : client.fronts()) {
+            EtcdUrl url = front.listen();
+            addresses.add(new ListenAddress(
+                    url.host(),
+                    url.port(),
+                    url.isTls() ? tls : null,
+                    Set.of(),
+                    front.upstream().text()));
+        }
+        return addresses;
     }
 
     static List<ListenAddress> forMetrics(ClientSettings client, @Nullable TlsContext tls) {

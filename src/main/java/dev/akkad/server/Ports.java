@@ -42,6 +42,7 @@ final class Ports {
                     claim(url, false, settings, open);
                 }
                 ClientSettings client = settings.client();
+                client.fronts().forEach(front -> claim(front.listen(), false, settings, open));
                 for (List<EtcdUrl> urls : List.of(client.listenUrls(), client.httpUrls(), client.metricsUrls())) {
                     for (List<EtcdUrl> same : Listeners.bySocket(urls)) {
                         claim(same.get(0), client.reusePort(), settings, open);

@@ -20,17 +20,15 @@ import java.util.List;
 /**
  * Builds a data directory from a snapshot file. Before the directory is moved into place, {@link HistoryCheck} verifies
  * its revision history in bounded memory, so a history with a gap fails the restore and not the member's start.
- *
- * @param bump how much to add to the revision, marking all before as compacted; 0 = no bump
  */
-public record Restore(Path file, boolean skipHashCheck, long bump) {
+public record Restore(Path file, boolean skipHashCheck, RestoreArea.Options options) {
     /** @return the revision at which the member will start */
     public long into(Path directory, RestoredMember member, ReadProgress progress) throws IOException {
         try (SnapshotFile snapshot =
                         skipHashCheck ? SnapshotFile.open(file) : SnapshotFile.openVerified(file, progress);
                 RestoreArea area = new RestoreArea(directory, member.identity(), DataDir.Settings.standard())) {
             snapshot.check();
-            long newest = area.fill(file, snapshot, member.members(), bump, firstRecord(member), progress);
+            long newest = area.fill(file, snapshot, member.members(), options, firstRecord(member), progress);
             long revision = Math.max(newest, check(snapshot, area));
             area.publish();
             return revision;

@@ -7,6 +7,7 @@ import dev.akkad.server.config.Version;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.EtcdDirectory;
 import dev.akkad.store.ReadProgress;
+import dev.akkad.store.RestoreArea;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,8 +59,9 @@ public final class Server {
         Path directory = settings.dataDir();
         try {
             new EtcdDirectory(directory, settings.walDir())
-                    .takeOver((database, into, identity, members) -> new Restore(database, true, 0)
-                            .into(into, new RestoredMember(identity, members), ReadProgress.NONE));
+                    .takeOver(
+                            (database, into, identity, members) -> new Restore(database, true, RestoreArea.Options.NONE)
+                                    .into(into, new RestoredMember(identity, members), ReadProgress.NONE));
             DataDir.inspect(directory);
             return !DataDir.isFounded(directory);
         } catch (IOException e) {

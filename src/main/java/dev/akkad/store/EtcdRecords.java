@@ -6,6 +6,7 @@ import dev.akkad.machine.LeaseCheckpoints;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Protocol;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltLayout;
 import dev.akkad.store.bolt.BoltWriter;
@@ -31,6 +32,8 @@ final class EtcdRecords {
     private static final String SCHEMA_VERSION = EtcdVersion.MINOR + ".0";
     /** The cluster version until every member has reported its own; not a valid storage version. */
     private static final Bytes UNDECIDED = Bytes.utf8("3.0.0");
+
+    private static final Set<Bytes> NOT_IN_ETCD = Set.of(Protocol.RECORD, StandbyState.RECORD);
 
     private final BoltWriter writer;
     private final StoreFormat.Meta state;
@@ -61,7 +64,7 @@ final class EtcdRecords {
         Bucket bucket = StoreFormat.bucket(key);
         byte[] name = StoreFormat.bucketName(key);
         if (bucket == Bucket.META) {
-            if (!Protocol.RECORD.equals(Bytes.wrap(name)) && !LeaseCheckpoints.isRecord(Bytes.wrap(name))) {
+            if (!NOT_IN_ETCD.contains(Bytes.wrap(name)) && !LeaseCheckpoints.isRecord(Bytes.wrap(name))) {
                 meta.put(Bytes.wrap(name), value);
             }
             return;

@@ -25,6 +25,14 @@ public final class RestoreArea implements Closeable {
 
     public static final long TERM = 1;
 
+    /**
+     * @param bump how much to add to the revision, marking all before as compacted; 0 = no bump
+     * @param standby whether the new cluster is a standby
+     */
+    public record Options(long bump, boolean standby) {
+        public static final Options NONE = new Options(0, false);
+    }
+
     private final Path target;
     private final DataDirLayout staging;
     private final boolean isTargetNew;
@@ -66,7 +74,6 @@ public final class RestoreArea implements Closeable {
     /**
      * Copies the snapshot's contents into the store, and writes the first journal record.
      *
-     * @param bump how much to add to the revision, marking all before as compacted; 0 = no bump
      * @param firstRecord journal record stating that the log begins with a snapshot at INDEX and TERM
      * @return the revision of the newest record
      */
@@ -74,14 +81,14 @@ public final class RestoreArea implements Closeable {
             Path source,
             SnapshotFile file,
             List<MemberRecord> members,
-            long bump,
+            Options options,
             Bytes firstRecord,
             ReadProgress progress)
             throws IOException {
         SnapshotImport copy;
         try (StoreBuilder builder = new StoreBuilder(staging.received(INDEX), tables, directory.space())) {
             copy = new SnapshotImport(source, file, builder, progress);
-            copy.run(members, bump, INDEX, TERM);
+            copy.run(members, options, INDEX, TERM);
         }
         directory.restoredFrom(copy.source());
         directory.adopt(INDEX);

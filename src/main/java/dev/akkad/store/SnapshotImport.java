@@ -4,6 +4,8 @@ import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.Protocol;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
@@ -42,8 +44,8 @@ final class SnapshotImport {
         this.progress = progress;
     }
 
-    /** @param bump how much to add to the revision, marking all before as compacted; 0 = no bump */
-    void run(List<MemberRecord> members, long bump, long index, long term) throws IOException {
+    void run(List<MemberRecord> members, RestoreArea.Options options, long index, long term) throws IOException {
+        long bump = options.bump();
         try {
             database.scan(Bucket.REVISIONS_NAME, this::revision);
             if (bump > 0) {
@@ -66,6 +68,10 @@ final class SnapshotImport {
         if (bump > 0) {
             Bytes compacted = RevisionCodec.encode(new Revision(revision, 0));
             addToBucket(Bucket.META, SCHEDULED.unsafeArray(), compacted.unsafeArray());
+        }
+        if (options.standby()) {
+            addToMeta(Protocol.RECORD, Protocol.SIXTH.encode());
+            addToMeta(StandbyState.RECORD, StandbyState.RESTORED.encode());
         }
         for (MemberRecord member : members) {
             byte[] key = Bytes.utf8(Long.toHexString(member.id())).unsafeArray();
@@ -121,6 +127,10 @@ final class SnapshotImport {
                     source + " is not an etcd snapshot: bucket " + bucket.etcdName() + ": " + e.getMessage(), e);
         }
         record(StoreFormat.bucketKey(bucket, key), value);
+    }
+
+    private void addToMeta(Bytes key, Bytes value) throws IOException {
+        record(StoreFormat.bucketKey(Bucket.META, key.unsafeArray()), value.unsafeArray());
     }
 
     private void record(byte[] key, byte[] value) throws IOException {

@@ -190,7 +190,7 @@ public final class EntryCodec {
                 : new Principal(header.getUsername(), header.getAuthRevision());
     }
 
-    private static Request request(InternalRaftRequest entry) {
+    private static Request request(InternalRaftRequest entry) throws InvalidProtocolBufferException {
         if (entry.hasPut()) {
             return Requests.of(entry.getPut());
         }
@@ -218,7 +218,8 @@ public final class EntryCodec {
         if (entry.hasAlarm()) {
             return Requests.of(entry.getAlarm());
         }
-        return membershipRequest(entry);
+        Request standby = StandbyMessages.of(entry);
+        return standby == null ? membershipRequest(entry) : standby;
     }
 
     private static Request membershipRequest(InternalRaftRequest entry) {

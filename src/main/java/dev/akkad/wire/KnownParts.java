@@ -11,6 +11,8 @@ import dev.akkad.wire.pb.etcdserverpb.InternalRaftRequest;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import dev.akkad.wire.pb.membershippb.ClusterVersionSetRequest;
+import dev.akkad.wire.pb.standbypb.ReplayedRevision;
+import dev.akkad.wire.pb.standbypb.StandbyChange;
 import java.util.List;
 
 /**
@@ -28,6 +30,20 @@ final class KnownParts {
             require(entry.getTxn());
         } else {
             requireAll(entry);
+        }
+    }
+
+    static void require(StandbyChange change) {
+        if (!change.hasReplay()) {
+            requireAll(change);
+            return;
+        }
+        requireFields(change);
+        requireFields(change.getReplay());
+        change.getReplay().getLeasesList().forEach(KnownParts::requireFields);
+        for (ReplayedRevision revision : change.getReplay().getRevisionsList()) {
+            requireFields(revision);
+            require(revision.getOpsList());
         }
     }
 
@@ -75,7 +91,9 @@ final class KnownParts {
             return; // asMap copies
         }
         for (int field : message.getUnknownFields().asMap().keySet()) {
-            if (!(message instanceof ClusterVersionSetRequest) || field != ProtocolField.NUMBER) {
+            boolean isOurs = message instanceof ClusterVersionSetRequest && field == ProtocolField.NUMBER
+                    || message instanceof InternalRaftRequest && field == StandbyMessages.ENTRY_FIELD;
+            if (!isOurs) {
                 throw new NewerProtocolException("the log holds a %s with a field %d"
                         .formatted(message.getDescriptorForType().getName(), field));
             }

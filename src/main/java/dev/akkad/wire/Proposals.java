@@ -4,6 +4,7 @@ import dev.akkad.base.Dispatch;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.Downgrade;
 import dev.akkad.machine.Request;
+import dev.akkad.machine.StandbyRequest;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
 import dev.akkad.wire.pb.etcdserverpb.AlarmType;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
@@ -41,6 +42,8 @@ final class Proposals {
                     .on(Request.Alarm.class, (entry, alarm) -> entry.setAlarm(of(alarm)))
                     .onEach(AuthRequest.Change.class, AuthEntries::into)
                     .onEach(AuthRequest.Query.class, (entry, query) -> refuseQuery(query))
+                    .onEach(StandbyRequest.Change.class, StandbyMessages::into)
+                    .on(StandbyRequest.Status.class, (entry, query) -> refuseQuery(query))
                     .on(Request.PublishMember.class, (entry, member) -> entry.setClusterMemberAttrSet(of(member)))
                     .on(Request.SetClusterVersion.class, (entry, version) -> entry.setClusterVersionSet(of(version)))
                     .on(Request.SetDowngrade.class, (entry, set) -> entry.setDowngradeInfoSet(of(set.downgrade())))
@@ -65,7 +68,7 @@ final class Proposals {
         throw new IllegalArgumentException(op + " (expected: only inside a Txn)");
     }
 
-    private static InternalRaftRequest.Builder refuseQuery(AuthRequest.Query query) {
+    private static InternalRaftRequest.Builder refuseQuery(Request query) {
         throw new IllegalArgumentException(query + " (expected: a change)");
     }
 
@@ -118,7 +121,7 @@ final class Proposals {
                 .build();
     }
 
-    private static List<RequestOp> ops(List<Request.Op> ops) {
+    static List<RequestOp> ops(List<Request.Op> ops) {
         return ops.stream()
                 .map(op -> INTO_OP.apply(RequestOp.newBuilder(), op).build())
                 .toList();
@@ -153,7 +156,7 @@ final class Proposals {
                 .build();
     }
 
-    private static LeaseGrantRequest of(Request.LeaseGrant grant) {
+    static LeaseGrantRequest of(Request.LeaseGrant grant) {
         return LeaseGrantRequest.newBuilder()
                 .setID(grant.id())
                 .setTTL(grant.ttlSeconds())

@@ -2,6 +2,7 @@ package dev.akkad.wire;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Request;
+import dev.akkad.machine.StandbyRequest;
 import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 import java.util.Locale;
@@ -70,6 +71,12 @@ public final class RequestText {
             number("ID", grant.id());
         } else if (request instanceof Request.LeaseRevoke revoke) {
             number("ID", revoke.id());
+        } else if (request instanceof StandbyRequest.Transition transition) {
+            text.append("mode:").append(transition.mode()).append(' ');
+            number("bump", transition.bump());
+        } else if (request instanceof StandbyRequest.Replay replay) {
+            number("first_revision", replay.firstRevision());
+            number("revisions", replay.revisions().size());
         }
     }
 

@@ -43,6 +43,7 @@ public final class Responses {
                     .on(Response.Alarm.class, Responses::alarm)
                     .on(Response.HashKv.class, Responses::hashKv)
                     .on(Response.Hash.class, Responses::hash)
+                    .on(Response.Standby.class, StandbyMessages::status)
                     .onEach(Response.Auth.class, (header, r) -> header)
                     .on(Response.Members.class, (header, r) -> header)
                     .on(Response.Done.class, (header, r) -> header)

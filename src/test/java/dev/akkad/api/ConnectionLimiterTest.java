@@ -45,12 +45,12 @@ final class ConnectionLimiterTest {
 
     private final List<Socket> sockets = new ArrayList<>();
     private final FakeMember member = new FakeMember();
-    private Vertx vertx = ClientPort.vertx(1, SHORT);
+    private Vertx vertx = ClientPort.vertx(1, SHORT, List.of());
     private int port;
 
     private void listen(ConnectionLimiter.Limits limits, @Nullable TlsContext tls) {
         PortFixture.await(vertx.close());
-        vertx = ClientPort.vertx(1, limits);
+        vertx = ClientPort.vertx(1, limits, List.of());
         ApiSettings settings =
                 ApiSettings.on(new ListenAddress("127.0.0.1", 0, tls)).withEventLoops(1);
         port = PortFixture.await(ClientPort.start(vertx, settings, member))

@@ -8,6 +8,7 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
@@ -46,7 +47,8 @@ public final class FakeMember implements Member, AutoCloseable {
             new MemberStatus.Raft(TERM, 11, 10, 1, 2, 0, false),
             new MemberStatus.Store(REVISION, -1, 20_480, 16_384, 2_147_483_648L),
             new MemberStatus.Version("3.7.0", null),
-            List.of());
+            List.of(),
+            StandbyState.Mode.SERVING);
 
     public final Queue<Request> submitted = new ConcurrentLinkedQueue<>();
     public final BlockingQueue<FakeWatch> watches = new LinkedBlockingQueue<>();
@@ -96,12 +98,21 @@ public final class FakeMember implements Member, AutoCloseable {
                 LEADING.raft(),
                 LEADING.store(),
                 LEADING.version(),
-                List.copyOf(alarms));
+                List.copyOf(alarms),
+                StandbyState.Mode.SERVING);
     }
 
     public static MemberStatus with(MemberStatus.Version version) {
         return new MemberStatus(
-                CLUSTER_ID, MEMBER_ID, MEMBER_ID, false, LEADING.raft(), LEADING.store(), version, List.of());
+                CLUSTER_ID,
+                MEMBER_ID,
+                MEMBER_ID,
+                false,
+                LEADING.raft(),
+                LEADING.store(),
+                version,
+                List.of(),
+                StandbyState.Mode.SERVING);
     }
 
     @Override

@@ -237,7 +237,7 @@ final class SnapshotProgramTest {
         try (SnapshotFile snapshot = SnapshotFile.open(file);
                 RestoreArea area = new RestoreArea(data(), member.identity(), DataDir.Settings.standard())) {
             assertUnfinished();
-            area.fill(file, snapshot, member.members(), 0, Bytes.EMPTY, ReadProgress.NONE);
+            area.fill(file, snapshot, member.members(), RestoreArea.Options.NONE, Bytes.EMPTY, ReadProgress.NONE);
             assertUnfinished();
             assertThat(restore(file).err()).contains("is in use in this process");
             assertUnfinished();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.page.Verdict.Kind;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class VerdictsTest {
     private final List<Situation.Election> elections = new ArrayList<>();
     private long leaderlessSince;
     private long slowWatchersSince;
+    private StandbyState.Mode mode = StandbyState.Mode.SERVING;
 
     private static final class Seen {
         final long id;
@@ -75,10 +77,21 @@ final class VerdictsTest {
                 alarms,
                 leaderlessSince,
                 elections,
-                slowWatchersSince));
+                slowWatchersSince,
+                mode));
         assertThat(verdict.kind()).isEqualTo(kind);
         assertThat(verdict.toString()).contains(phrases);
         return verdict;
+    }
+
+    @Test
+    void clusterThatDoesNotServeIsNotCalledHealthy() {
+        mode = StandbyState.Mode.STANDBY;
+        says(Kind.STANDBY, "serializable reads");
+        mode = StandbyState.Mode.HELD;
+        says(Kind.CUTTING_OVER, "--abort");
+        mode = StandbyState.Mode.FENCED;
+        says(Kind.CUTTING_OVER, "--abort");
     }
 
     @Test

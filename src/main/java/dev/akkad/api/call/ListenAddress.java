@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param port 0 = any free one, see {@code ClientPort.ports}; {@link #UNIX} for a unix socket
  * @param tls null = none
  * @param options restrictions and socket options
+ * @param upstream for a {@code --front}, the URL to which it relays on a standby; otherwise empty
  */
-public record ListenAddress(String host, int port, @Nullable TlsContext tls, Set<Option> options) {
+public record ListenAddress(String host, int port, @Nullable TlsContext tls, Set<Option> options, String upstream) {
     public enum Option {
         NO_GRPC,
         NO_HTTP,
@@ -33,6 +34,10 @@ public record ListenAddress(String host, int port, @Nullable TlsContext tls, Set
         require(port >= UNIX && port <= PORT_MAX, "port: %d (expected: 0..65535)", port);
     }
 
+    public ListenAddress(String host, int port, @Nullable TlsContext tls, Set<Option> options) {
+        this(host, port, tls, options, "");
+    }
+
     public ListenAddress(String host, int port, @Nullable TlsContext tls) {
         this(host, port, tls, Set.of());
     }
@@ -43,6 +48,10 @@ public record ListenAddress(String host, int port, @Nullable TlsContext tls, Set
 
     public boolean has(Option option) {
         return options.contains(option);
+    }
+
+    public boolean isFront() {
+        return !upstream.isEmpty();
     }
 
     public boolean isUnix() {

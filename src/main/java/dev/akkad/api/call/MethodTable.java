@@ -13,6 +13,7 @@ import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
 import dev.akkad.wire.pb.etcdserverpb.RpcProto;
 import dev.akkad.wire.pb.health.HealthProto;
+import dev.akkad.wire.pb.standbypb.StandbyProto;
 import dev.akkad.wire.pb.v3electionpb.V3ElectionProto;
 import dev.akkad.wire.pb.v3lockpb.V3LockProto;
 import java.util.HashMap;
@@ -31,7 +32,8 @@ public final class MethodTable {
             RpcProto.getDescriptor(),
             V3LockProto.getDescriptor(),
             V3ElectionProto.getDescriptor(),
-            HealthProto.getDescriptor());
+            HealthProto.getDescriptor(),
+            StandbyProto.getDescriptor());
 
     private final Map<String, GrpcMethod> methods = new HashMap<>();
     private final Map<String, GatewayRoute> routes = new HashMap<>();

@@ -1,24 +1,29 @@
 package dev.akkad.api.http2;
 
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.vertx.core.impl.transports.EpollTransport;
 import io.vertx.core.impl.transports.NioTransport;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.spi.transport.Transport;
 import java.net.StandardSocketOptions;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Epoll where it is available, else NIO, with a {@link ConnectionLimiter} on every listener. The transport is the only
- * place where Vert.x lets us see a connection before its TLS handshake.
+ * Epoll where it is available, else NIO, with a {@link ConnectionLimiter} on every listener, and a {@link Front} on some.
+ * The transport is the only place where Vert.x lets us see a connection before its TLS handshake.
  */
 public final class GuardedTransport implements io.vertx.core.transport.Transport {
     private final boolean isEpoll = EPOLL != null && EPOLL.available();
     private final ConnectionLimiter limiter;
+    private final List<Front> fronts;
 
-    public GuardedTransport(ConnectionLimiter limiter) {
+    public GuardedTransport(ConnectionLimiter limiter, List<Front> fronts) {
         this.limiter = limiter;
+        this.fronts = List.copyOf(fronts);
     }
 
     @Override
@@ -42,7 +47,15 @@ public final class GuardedTransport implements io.vertx.core.transport.Transport
     }
 
     private void guard(NetServerOptions options, ServerBootstrap bootstrap) {
-        bootstrap.handler(limiter.acceptor());
+        bootstrap.handler(new ChannelInitializer<Channel>() {
+            @Override
+            protected void initChannel(Channel listener) {
+                fronts.stream()
+                        .filter(front -> front.isAt(options.getHost(), options.getPort()))
+                        .forEach(listener.pipeline()::addLast);
+                listener.pipeline().addLast(limiter.acceptor());
+            }
+        });
         if (!options.isSsl() && options.getSslEngineOptions() instanceof ListenTlsOptions optional) {
             bootstrap.childAttr(FirstBytes.OPTIONAL_TLS, optional.tls());
         }

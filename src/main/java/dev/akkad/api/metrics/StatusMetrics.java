@@ -31,6 +31,10 @@ final class StatusMetrics {
         families.gauge("etcd_server_has_leader", "Whether a leader is known.", hasLeader ? 1 : 0);
         families.gauge("etcd_server_is_leader", "Whether this member leads.", isLeader ? 1 : 0);
         families.gauge("etcd_server_is_learner", "Whether this member is a learner.", status.learner() ? 1 : 0);
+        families.gauge(
+                "akkad_standby_mode",
+                "0 serving, 1 standby, 2 held, 3 fenced.",
+                status.mode().ordinal());
         families.gauge("etcd_server_proposals_committed_total", "Entries committed.", raft.committed());
         families.gauge("etcd_server_proposals_applied_total", "Entries applied.", raft.applied());
         families.counter("etcd_server_leader_changes_seen_total", "Leaders seen.", raft.leaderChanges());

@@ -56,6 +56,10 @@ public final class MaintenanceCalls {
         for (Response.AlarmMember alarm : status.alarms()) {
             response.addErrors("memberID:" + Long.toUnsignedString(alarm.memberId()) + " alarm:" + alarm.type());
         }
+        EtcdError notServing = status.mode().refusal();
+        if (notServing != null) {
+            response.addErrors(notServing.text());
+        }
         response.addAllErrors(call.loop().settings().notices());
         call.complete(response.build());
     }

@@ -16,6 +16,7 @@ public final class SnapshotFlags {
             Flag.bool("skip-hash-check", "accept a missing or wrong hash, as in a file copied from a data directory"),
             Flag.integer("bump-revision", 0, "add this to the revision, to get ahead of any that clients have seen"),
             Flag.bool("mark-compacted", "mark the bumped revision as compacted, which cancels older watches"),
+            Flag.bool("standby", "the new cluster takes writes only from akkadctl follow, until a cut-over"),
             Flag.text("wal-dir", "", "ignored: a member started with --wal-dir moves its journal there"),
             Flag.integer("initial-memory-map-size", 0, "ignored"));
 

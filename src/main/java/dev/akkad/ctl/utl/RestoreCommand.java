@@ -12,6 +12,7 @@ import dev.akkad.server.Restore;
 import dev.akkad.server.RestoredMember;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Ownership;
+import dev.akkad.store.RestoreArea;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -43,6 +44,10 @@ public final class RestoreCommand {
                             ? "--mark-compacted disallowed unless --bump-revision > 0"
                             : "--mark-compacted required if --bump-revision > 0");
         }
+        RestoreArea.Options options = new RestoreArea.Options(bump, flags.isSet("standby"));
+        if (options.standby() && bump > 0) {
+            throw Failure.arguments("--standby excludes --bump-revision: a standby keeps the revisions of its source");
+        }
         String name = flags.text("name");
         Path directory =
                 TypedPaths.directory(flags.text("data-dir").isEmpty() ? name + ".etcd" : flags.text("data-dir"));
@@ -60,7 +65,7 @@ public final class RestoreCommand {
                 throw new Failure(Failure.ERROR, "read " + file + ": is a directory")
                         .withHint("Save it as a file first: akkadutl snapshot save " + file + " backup.db");
             }
-            revision = new Restore(source, flags.isSet("skip-hash-check"), bump).into(directory, member, bars);
+            revision = new Restore(source, flags.isSet("skip-hash-check"), options).into(directory, member, bars);
         } catch (IllegalArgumentException e) {
             throw new Failure(Failure.ERROR, FileText.of(e));
         }

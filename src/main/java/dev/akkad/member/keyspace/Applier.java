@@ -7,6 +7,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
+import dev.akkad.machine.StandbyRequest;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.state.InFlight;
@@ -14,6 +15,7 @@ import dev.akkad.member.state.MachineState;
 import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchCommandQueue;
 import dev.akkad.member.watch.WatchHub;
+import dev.akkad.mvcc.Event;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Entry;
 import dev.akkad.wire.EntryCodec;
@@ -91,7 +93,7 @@ final class Applier {
     private void applyCommand(Entry entry, AnswerBatch answers, List<LeaseChange> leaseChanges) {
         WatchHub hub = publisher.hub();
         EntryCodec.Decoded command = EntryCodec.decode(entry.data());
-        if (hub != null && command.request() instanceof Request.Compact) {
+        if (hub != null && isCompaction(command.request())) {
             hub.finishJoins(); // these watchers came first and may need the history being compacted
         }
         long compactedBefore = machine.compactRevision();
@@ -106,24 +108,41 @@ final class Applier {
         meter.after(command.requestId(), command.request(), applied);
         upkeep.applied(command.request(), applied.outcome());
         if (hub != null && !applied.events().isEmpty()) {
-            hub.publish(applied.revision(), applied.events());
+            publish(hub, applied.events());
         }
         leaseChanges.addAll(applied.leaseChanges());
         if (!applied.authChanges().isEmpty()) {
             onAuthChanges(entry.index(), applied.authChanges());
         }
-        if (command.request() instanceof Request.Compact compact && applied.outcome() instanceof Outcome.Done) {
-            if (hub != null) {
-                hub.compacted(compact.revision());
+        if (machine.compactRevision() != compactedBefore) {
+            if (command.request() instanceof StandbyRequest.Transition) {
+                publisher.revisionBumped();
+            } else if (hub != null) {
+                hub.compacted(machine.compactRevision());
             }
-            upkeep.compacted(compactedBefore, compact.revision());
-            if (compact.physical()) {
+            upkeep.compacted(compactedBefore, machine.compactRevision());
+            if (command.request() instanceof Request.Compact compact && compact.physical()) {
                 upkeep.answerWhenCompacted(new PendingCompaction(
                         entry.index(), compact.revision(), command.requestId(), applied.outcome()));
                 return;
             }
         }
         answers.add(command.requestId(), applied.outcome());
+    }
+
+    private static boolean isCompaction(Request request) {
+        return request instanceof Request.Compact || request instanceof StandbyRequest.CopyCompaction;
+    }
+
+    private static void publish(WatchHub hub, List<Event> events) {
+        int from = 0;
+        for (int to = 1; to <= events.size(); to++) {
+            long revision = events.get(from).revision().main();
+            if (to == events.size() || events.get(to).revision().main() != revision) {
+                hub.publish(revision, events.subList(from, to));
+                from = to;
+            }
+        }
     }
 
     /** Tokens survive a restart of the actor, so replayed entries are skipped: they would reissue revoked tokens. */

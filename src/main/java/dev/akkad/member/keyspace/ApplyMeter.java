@@ -6,6 +6,7 @@ import dev.akkad.machine.LeaseChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.machine.StandbyRequest;
 import dev.akkad.member.Clock;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.meter.KeyMeters;
@@ -124,6 +125,8 @@ final class ApplyMeter {
             countTxn(operations(txn, response));
         } else if (request instanceof Request.LeaseRevoke) {
             countDeletes(applied.events());
+        } else if (request instanceof StandbyRequest.Replay) {
+            applied.events().forEach(event -> (event.type() == Event.Type.PUT ? keys.puts : keys.deletes).increment());
         } else {
             Milestones.applied(request);
         }

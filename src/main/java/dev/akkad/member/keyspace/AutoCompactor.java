@@ -87,7 +87,7 @@ public final class AutoCompactor extends AbstractBehavior<AutoCompactor.Command>
     }
 
     private Behavior<Command> onLook() {
-        if (!isUnderWay && raftState.leads()) {
+        if (!isUnderWay && raftState.leads() && machineState.standby().isServing()) {
             long due = settings.mode() == Mode.PERIODIC ? periodic.due(now()) : revisionDue();
             if (due > 0) {
                 compact(due);

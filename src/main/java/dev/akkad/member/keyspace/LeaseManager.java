@@ -19,6 +19,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Principal;
 import dev.akkad.machine.Request;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.codec.PeerMessage;
@@ -57,7 +58,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Timers run only on the leader, and only after it has applied an entry of its own term. It responds to a keep-alive
  * or TimeToLive only after a quorum has confirmed its leadership. An expired lease is revoked through the log, and only
- * by the leader of the term in which it expired.
+ * by the leader of the term in which it expired. While the cluster is a standby or cuts over, no timer runs and no
+ * lease is renewed; afterwards each has its full TTL.
  *
  * <p>A busy leader never expires a lease that is being kept alive: renewing a known lease does not wait for the machine
  * ({@code LeaderProofs}), a lease is not revoked while a timely renewal is in flight, and process pauses do not count
@@ -122,6 +124,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private final TimerScheduler<LeaseCommand> timers;
     private boolean isIdle;
     private LeaseClock clock = new LeaseClock();
+    private StandbyState standby = StandbyState.INITIAL;
     private boolean hasLeaseState;
     private long term;
     private boolean leads;
@@ -200,6 +203,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long now = now();
         clock = new LeaseClock();
         hasLeaseState = true;
+        standby = all.standby();
+        unfinished.forgetRevocationsBefore(standby);
         all.leases().forEach(lease -> clock.granted(lease, now));
         unfinished.revoking.removeIf(id -> clock.find(id) == null);
         if (leads && established) {
@@ -269,6 +274,9 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     }
 
     private void promote() {
+        if (!standby.isServing()) {
+            return;
+        }
         wake();
         // Only the previous leader saw the last keep-alive, so a lease without a checkpoint gets its full TTL.
         long now = now();
@@ -295,8 +303,9 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long renewed = command instanceof KeepAlive keepAlive ? keepAlive.leaseId() : 0; // no lease has the id 0
         long applied = machineState.appliedIndex(); // read first, so the check sees at least this state
         // A refusal, like an unknown lease, may be outdated: it waits until all that is committed is applied.
-        boolean isKnown =
-                clock.find(renewed) != null && LeaseCallers.refusal(machineState.machine(), from, command) == null;
+        boolean isKnown = standby.isServing()
+                && clock.find(renewed) != null
+                && LeaseCallers.refusal(machineState.machine(), from, command) == null;
         long authorizedAt = isKnown ? applied : NEVER;
         boolean inTime = isKnown && isAlive(renewed);
         if (inTime) {
@@ -366,6 +375,11 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private void renew(long from, KeepAlive keepAlive, boolean inTime, boolean canRespond) {
         if (!canRespond) {
             notLeader(from, keepAlive);
+            return;
+        }
+        EtcdError notServing = machineState.standby().mode().refusal();
+        if (notServing != null) {
+            replies.refuse(from, keepAlive, notServing);
             return;
         }
         boolean isRevoking = unfinished.revokingIn(term).contains(keepAlive.leaseId());
@@ -442,7 +456,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         now();
         unfinished.asked.keySet().removeIf(id -> !inFlight.pending.isWaiting(id));
         forwarder.takeWaiting().forEach(this::onOwnClient);
-        if (leads && raftState.leads()) {
+        // The timers are outdated from a transition until its Facts arrive.
+        if (leads && raftState.leads() && standby.id() == machineState.standby().id()) {
             checkpoints.check();
             List<Bytes> revokes = new ArrayList<>();
             for (long id : clock.expired(now(), REVOKES_MAX, this::isBeingRenewed)) {

@@ -1,6 +1,7 @@
 package dev.akkad.member.keyspace;
 
 import akka.actor.typed.ActorRef;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.member.protocol.LeaseCommand;
 import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
 import dev.akkad.member.protocol.LeaseCommand.ListLeases;
@@ -31,6 +32,7 @@ public final class LeaseWork {
     final Set<Long> revoking = new TreeSet<>();
 
     private long revokingTerm;
+    private long handovers;
 
     /** Thread-safe. If the current manager fails before it answers, {@link #servedBy} resends the request. */
     public void ask(LeaseCommand command) {
@@ -53,6 +55,14 @@ public final class LeaseWork {
             revoking.clear();
         }
         revoking.add(id);
+    }
+
+    /** A lease that expired here just before a handover may have been renewed in the other cluster. */
+    void forgetRevocationsBefore(StandbyState standby) {
+        if (standby.handovers() != handovers) {
+            handovers = standby.handovers();
+            revoking.clear();
+        }
     }
 
     /** Empty for another term, whose leader responds only after it has applied all earlier entries. */

@@ -3,6 +3,8 @@ package dev.akkad.member.keyspace;
 import akka.actor.typed.ActorRef;
 import dev.akkad.machine.LeaseChange;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.StandbyState;
+import dev.akkad.member.Milestones;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.KeyspaceCommand.ToHub;
@@ -29,6 +31,7 @@ final class MachinePublisher {
     private final Machine machine;
     private final ActorRef<KeyspaceCommand> keyspace;
     private @Nullable WatchHub hub;
+    private StandbyState announced = StandbyState.INITIAL;
 
     MachinePublisher(
             KeyspaceActor.Shared shared,
@@ -63,13 +66,35 @@ final class MachinePublisher {
                 .keys()
                 .bindMachine(machine::liveKeys, () -> machine.accounts().revision());
         // Must precede publishing the index, so that a lease revoked up to that index cannot be renewed.
-        parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
+        announceStandby();
         machineState.publishApplied(machine.appliedIndex());
+        startHub();
+        parts.guardian().tell(GuardianCommand.MembersChanged.INSTANCE);
+        opening.openIfWhole();
+    }
+
+    private void startHub() {
         hub = new WatchHub(machine.revision(), machine.compactRevision(), machine::prevKv);
         env.meters().watches().bindHub(hub::load);
         parts.watches().tell(new HubStarted(command -> keyspace.tell(new ToHub(command)), hub.token()));
-        parts.guardian().tell(GuardianCommand.MembersChanged.INSTANCE);
-        opening.openIfWhole();
+    }
+
+    /** A hub's revisions have no gaps. Watchers rejoin a new one, and learn there that they are compacted. */
+    void revisionBumped() {
+        if (hub != null) {
+            hub.flush();
+            startHub();
+        }
+    }
+
+    /** With all leases, because their timers stop and start with the mode. */
+    private void announceStandby() {
+        if (machine.standby().mode() != announced.mode()) {
+            Milestones.modeChanged(machine.standby(), machine.revision());
+        }
+        announced = machine.standby();
+        parts.leases().tell(new LeaseCommand.Facts(machine.leases(), announced));
+        machineState.standbyChanged();
     }
 
     /** Call after each batch. */
@@ -81,6 +106,9 @@ final class MachinePublisher {
         hub.flush();
         if (!leaseChanges.isEmpty()) {
             parts.leases().tell(new LeaseCommand.Changed(leaseChanges));
+        }
+        if (machine.standby().id() != announced.id()) {
+            announceStandby();
         }
         if (membersChanged) {
             parts.guardian().tell(GuardianCommand.MembersChanged.INSTANCE);
@@ -98,7 +126,7 @@ final class MachinePublisher {
     /** Reported from here, like every lease change, so that the full state and the changes arrive in order. */
     void reportLeases() {
         if (hub != null) {
-            parts.leases().tell(new LeaseCommand.Facts(machine.leases()));
+            parts.leases().tell(new LeaseCommand.Facts(machine.leases(), announced));
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.member.keyspace;
 
 import dev.akkad.machine.Request;
+import dev.akkad.machine.StandbyRequest;
 import dev.akkad.member.Clock;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -45,7 +46,8 @@ final class StoreSchedule {
         boolean isCommon = request instanceof Request.Op
                 || request instanceof Request.LeaseGrant
                 || request instanceof Request.LeaseRevoke
-                || request instanceof Request.LeaseCheckpoint;
+                || request instanceof Request.LeaseCheckpoint
+                || request instanceof StandbyRequest.Replay;
         if (!isCommon) {
             hurry();
         } else if (dueMillis == NEVER) {

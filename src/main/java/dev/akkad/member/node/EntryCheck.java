@@ -8,6 +8,7 @@ import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
+import dev.akkad.machine.StandbyRequest;
 import dev.akkad.member.Clock;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.wire.EntryCodec;
@@ -28,6 +29,9 @@ import org.slf4j.LoggerFactory;
 final class EntryCheck {
     private static final Logger LOG = LoggerFactory.getLogger(EntryCheck.class);
 
+    /** So that a standby can replay the largest request of a source with the same limit. */
+    private static final int REPLAY_OVERHEAD_BYTES = 16 * 1024;
+
     private final long self;
     private final int requestBytesMax;
     private final PeerState peers;
@@ -42,6 +46,11 @@ final class EntryCheck {
 
     /** @param agreed the protocol that the log records */
     Optional<EtcdError> refusal(Request request, Bytes entry, Supplier<List<MemberRecord>> members, Protocol agreed) {
+        if (request instanceof StandbyRequest) {
+            return agreed.includes(Protocol.SIXTH) || allHaveReported(members.get(), Protocol.SIXTH)
+                    ? refusalOfSize(entry.length(), requestBytesMax + REPLAY_OVERHEAD_BYTES, members)
+                    : Optional.of(EtcdError.STANDBY_UNSUPPORTED);
+        }
         Optional<EtcdError> tooLarge = refusalOfSize(entry.length(), members);
         if (tooLarge.isPresent() || isFlat(request)) {
             return tooLarge;
@@ -77,7 +86,11 @@ final class EntryCheck {
     }
 
     Optional<EtcdError> refusalOfSize(int entryBytes, Supplier<List<MemberRecord>> members) {
-        if (entryBytes > requestBytesMax) {
+        return refusalOfSize(entryBytes, requestBytesMax, members);
+    }
+
+    private Optional<EtcdError> refusalOfSize(int entryBytes, int bytesMax, Supplier<List<MemberRecord>> members) {
+        if (entryBytes > bytesMax) {
             return Optional.of(EtcdError.REQUEST_TOO_LARGE);
         }
         return entryBytes <= SizeLimits.ENTRY_BYTES_MIN ? Optional.empty() : refusalByPeers(entryBytes, members.get());
@@ -89,7 +102,7 @@ final class EntryCheck {
         for (MemberRecord member : members) {
             Optional<SizeLimits> told = peers.sizes.of(member.id());
             int bytesMax = member.id() == self
-                    ? requestBytesMax
+                    ? entryBytes
                     : told.orElse(SizeLimits.FORMER).entryBytesMax();
             if (entryBytes > bytesMax && told.isPresent()) {
                 log(

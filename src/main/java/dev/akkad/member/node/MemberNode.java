@@ -11,6 +11,7 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Principal;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.BriefStatus;
 import dev.akkad.member.Member;
@@ -149,6 +150,18 @@ public final class MemberNode implements Member {
     @Nullable
     Machine machine() {
         return member.opening().machine();
+    }
+
+    /** Null until the state is whole. */
+    public StandbyState.@Nullable Mode mode() {
+        Machine machine = machine();
+        return machine == null ? null : machine.standby().mode();
+    }
+
+    /** Sets the one listener for possible changes of {@link #mode}. It must not block. */
+    public void onModeChange(Runnable listener) {
+        machineState.onStandbyChange(listener);
+        member.opening().hold(listener);
     }
 
     long revision() {

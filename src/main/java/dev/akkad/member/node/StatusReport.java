@@ -51,6 +51,7 @@ final class StatusReport {
                 machine == null
                         ? MemberStatus.Version.UNKNOWN
                         : new MemberStatus.Version(machine.clusterVersion(), machine.downgrade()),
-                machine == null ? List.of() : machine.alarms());
+                machine == null ? List.of() : machine.alarms(),
+                machineState.standby().mode());
     }
 }

@@ -27,7 +27,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Netty's channels for a peer URL: native where the client port's are, so that both warm up the same code. */
-final class Sockets {
+public final class Sockets {
     private static final boolean IS_NATIVE = Epoll.isAvailable();
 
     private Sockets() {}
@@ -37,7 +37,7 @@ final class Sockets {
     }
 
     /** Blocks while a name is looked up. */
-    static List<SocketAddress> lookUp(String url) throws UnknownHostException {
+    public static List<SocketAddress> lookUp(String url) throws UnknownHostException {
         if (PeerUrls.isUnix(url)) {
             String path = PeerUrls.path(url);
             return List.of(IS_NATIVE ? new DomainSocketAddress(path) : UnixDomainSocketAddress.of(path));
@@ -50,7 +50,7 @@ final class Sockets {
                 .toList();
     }
 
-    static Bootstrap client(EventLoop loop, SocketAddress target) {
+    public static Bootstrap client(EventLoop loop, SocketAddress target) {
         Bootstrap bootstrap = new Bootstrap().group(loop).disableResolver();
         if (target instanceof InetSocketAddress) {
             return bootstrap

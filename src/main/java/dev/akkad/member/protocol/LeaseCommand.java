@@ -3,14 +3,15 @@ package dev.akkad.member.protocol;
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.LeaseChange;
 import dev.akkad.machine.Principal;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.member.codec.PeerMessage;
 import java.util.List;
 
 /** Messages to {@code LeaseManager}. */
 public sealed interface LeaseCommand {
 
-    /** All leases, after the state machine was opened or reopened. */
-    record Facts(List<Lease> leases) implements LeaseCommand {}
+    /** All leases, after the state machine was opened or reopened, or its standby state has changed. */
+    record Facts(List<Lease> leases, StandbyState standby) implements LeaseCommand {}
 
     /** Changes to leases, in order. */
     record Changed(List<LeaseChange> changes) implements LeaseCommand {}

@@ -2,6 +2,7 @@ package dev.akkad.member.state;
 
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Protocol;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.store.CheckpointStore;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,9 @@ public interface MachineState {
     /** Asks KeyspaceActor to write what is applied to the store now, instead of within a second. */
     void storeSoon();
 
+    /** Sets the one listener, which runs on the applying thread. */
+    void onStandbyChange(Runnable listener);
+
     /** Index up to which the store on disk holds the machine, 0 = not open yet. */
     default long durableIndex() {
         CheckpointStore open = store();
@@ -46,6 +50,11 @@ public interface MachineState {
     default long compactRevision() {
         Machine current = machine();
         return current == null ? -1 : current.compactRevision();
+    }
+
+    default StandbyState standby() {
+        Machine current = machine();
+        return current == null ? StandbyState.INITIAL : current.standby();
     }
 
     /** The protocol that all members support, according to the log. */

@@ -27,6 +27,7 @@ public final class MutableMachineState implements MachineState {
 
     private volatile boolean storeReplaced;
     private volatile Runnable hurryStore = () -> {};
+    private volatile Runnable standbyListener = () -> {};
     private volatile long lastWanted = Long.MAX_VALUE;
 
     public MutableMachineState(BooleanSupplier spaceLow) {
@@ -67,6 +68,16 @@ public final class MutableMachineState implements MachineState {
     /** @param hurry tells the current KeyspaceActor of {@link #storeSoon} */
     public void onStoreSoon(Runnable hurry) {
         hurryStore = hurry;
+    }
+
+    /** Call when the published machine, or its standby state, has changed. */
+    public void standbyChanged() {
+        standbyListener.run();
+    }
+
+    @Override
+    public void onStandbyChange(Runnable listener) {
+        standbyListener = listener;
     }
 
     /** For a member that stops: completes when what is applied now is in the store; never, if the store is stuck. */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param listenUrls gRPC and HTTP; gRPC alone when there are httpUrls
  * @param httpUrls HTTP alone; usually none
+ * @param fronts client URLs that relay to another cluster while this one is a standby; usually none
  * @param advertiseUrls what MemberList shows
  * @param metricsUrls /metrics and /health alone; usually none
  * @param maxConcurrentStreams per connection, 1..4294967295
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record ClientSettings(
         List<EtcdUrl> listenUrls,
         List<EtcdUrl> httpUrls,
+        List<FrontUrl> fronts,
         List<EtcdUrl> advertiseUrls,
         List<EtcdUrl> metricsUrls,
         @Nullable EtcdUrl pageUrl,

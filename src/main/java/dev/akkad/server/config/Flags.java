@@ -91,6 +91,7 @@ final class Flags {
                         "Shorten the wait for the first election after a start."),
                 honoured("listen-peer-urls", URLS, "http://localhost:2380", "Where to listen for other members."),
                 honoured("listen-client-urls", URLS, CLIENT_URL_DEFAULT, "Where to listen for clients."),
+                honoured("front", TEXT, "", "URL=HOST:PORT,...: client URLs that relay there on a standby."),
                 honoured(
                         "listen-client-http-urls",
                         URLS,

@@ -64,6 +64,7 @@ final class SecurityReader {
     private TransportSecurity.@Nullable Side client(Protocols protocols) {
         List<EtcdUrl> listen = new ArrayList<>(values.urls("listen-client-urls"));
         listen.addAll(values.urls("listen-client-http-urls"));
+        FrontUrl.of(values).forEach(front -> listen.add(front.listen()));
         listen.addAll(values.urls("listen-page-url"));
         boolean hasTlsMetrics = values.urls("listen-metrics-urls").stream().anyMatch(EtcdUrl::isTls);
         checkUrls(

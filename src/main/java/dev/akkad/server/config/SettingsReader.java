@@ -245,6 +245,7 @@ public final class SettingsReader {
         return new ClientSettings(
                 listenUrls,
                 bindable("listen-client-http-urls"),
+                FrontUrl.of(values),
                 advertiseUrls,
                 bindable("listen-metrics-urls"),
                 pageUrl(),

@@ -10,6 +10,7 @@ import dev.akkad.api.call.ListenAddress;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.PeerMeters;
 import io.vertx.core.Future;
@@ -112,7 +113,8 @@ final class HttpPagesTest {
     void aLeaderThatCommitsNothingIsNeitherHealthyNorReady() {
         MemberStatus well = FakeMember.LEADING;
         MemberStatus.Raft stalled = new MemberStatus.Raft(1, 11, 11, 1, 2, 0, true);
-        fixture.member.status = new MemberStatus(1, 2, 2, false, stalled, well.store(), well.version(), List.of());
+        fixture.member.status = new MemberStatus(
+                1, 2, 2, false, stalled, well.store(), well.version(), List.of(), StandbyState.Mode.SERVING);
 
         assertThat(fixture.get("/health").text()).isEqualTo("{\"health\":\"false\",\"reason\":\"RAFT NO COMMIT\"}");
         assertThat(fixture.get("/readyz").text())

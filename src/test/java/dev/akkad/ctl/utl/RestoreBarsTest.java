@@ -7,6 +7,7 @@ import dev.akkad.server.Restore;
 import dev.akkad.server.RestoredMember;
 import dev.akkad.store.ReadProgress;
 import dev.akkad.store.ReadProgress.Phase;
+import dev.akkad.store.RestoreArea;
 import dev.akkad.store.bolt.RealFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -31,7 +32,7 @@ final class RestoreBarsTest {
 
     private void restore(ReadProgress progress) throws IOException {
         RestoredMember member = RestoredMember.of("m1", "m1=" + URL, "token", URL);
-        assertThat(new Restore(RealFiles.ETCD_3_5_30.copyTo(root), false, 0)
+        assertThat(new Restore(RealFiles.ETCD_3_5_30.copyTo(root), false, RestoreArea.Options.NONE)
                         .into(root.resolve("data"), member, progress))
                 .isEqualTo(RealFiles.REVISION);
     }

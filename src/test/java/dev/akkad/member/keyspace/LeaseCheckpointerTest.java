@@ -185,7 +185,7 @@ final class LeaseCheckpointerTest {
         TestInbox<GuardianCommand> guardian = TestInbox.create();
         manager = BehaviorTestKit.create(LeaseManager.create(member.forLeases(), guardian.getRef(), raft.getRef()));
         manager.run(new LeaseCommand.LeadershipChanged(term, true, established));
-        manager.run(new LeaseCommand.Facts(machine.leases()));
+        manager.run(new LeaseCommand.Facts(machine.leases(), machine.standby()));
         settle();
     }
 

@@ -19,6 +19,7 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Principal;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.member.Clock;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.codec.PeerMessage;
@@ -86,7 +87,7 @@ final class LeaseManagerTest {
     }
 
     private void knowsALease(long ttlSeconds) {
-        leases.tell(new LeaseCommand.Facts(List.of(new Lease(LEASE, ttlSeconds, 0))));
+        leases.tell(new LeaseCommand.Facts(List.of(new Lease(LEASE, ttlSeconds, 0)), StandbyState.INITIAL));
         listed();
     }
 

@@ -1,0 +1,49 @@
+package dev.akkad.api.service;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.akkad.api.call.GrpcCall;
+import dev.akkad.api.call.ListenAddress;
+import dev.akkad.machine.Privilege;
+import dev.akkad.machine.Response;
+import dev.akkad.machine.StandbyRequest;
+import dev.akkad.wire.GrpcCode;
+import dev.akkad.wire.GrpcError;
+import dev.akkad.wire.StandbyMessages;
+import dev.akkad.wire.pb.standbypb.StandbyChange;
+import dev.akkad.wire.pb.standbypb.StandbyStatus;
+
+/** {@code standbypb.Standby}, which etcd does not have. */
+public final class StandbyCalls {
+    private StandbyCalls() {}
+
+    public static void status(GrpcCall call, byte[] emptyMessage) {
+        submit(call, new StandbyRequest.Status());
+    }
+
+    public static void change(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
+        StandbyRequest change;
+        try {
+            change = StandbyMessages.of(StandbyChange.parseFrom(message));
+        } catch (IllegalArgumentException e) {
+            call.fail(new GrpcError(GrpcCode.INVALID_ARGUMENT, "akkad: " + e.getMessage()));
+            return;
+        }
+        // Before the log too: even a refused entry of this kind prevents a downgrade.
+        call.member().authorize(Privilege.ROOT, call.reply((same, allowed) -> submit(same, change), Response.class));
+    }
+
+    private static void submit(GrpcCall call, StandbyRequest request) {
+        call.member().submit(request, call.reply(StandbyCalls::answer, Response.Standby.class));
+    }
+
+    private static void answer(GrpcCall call, Response.Standby response) {
+        StandbyStatus.Builder status =
+                StandbyMessages.status(Origins.of(call).header(response.revision()), response).toBuilder();
+        for (ListenAddress address : call.loop().settings().listen()) {
+            if (address.isFront()) {
+                status.addUpstreams(address.upstream());
+            }
+        }
+        call.complete(status.build());
+    }
+}

@@ -1,0 +1,132 @@
+package dev.akkad.machine;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.base.Dispatch;
+import dev.akkad.mvcc.Event;
+import dev.akkad.mvcc.Keyspace;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Keeps the {@link StandbyState}. Unless the cluster serves, it applies only what a follower copies. */
+final class StandbyLayer implements Applier {
+    private static final Dispatch<StandbyLayer, StandbyRequest.Change, Outcome> APPLY =
+            Dispatch.<StandbyLayer, StandbyRequest.Change, Outcome>over(StandbyRequest.Change.class)
+                    .on(StandbyRequest.Transition.class, StandbyLayer::transition)
+                    .on(StandbyRequest.Replay.class, StandbyLayer::replay)
+                    .on(StandbyRequest.CopyCompaction.class, (layer, copy) -> layer.compact(copy.revision()))
+                    .on(StandbyRequest.CopyAccounts.class, StandbyLayer::copyAccounts)
+                    .build();
+
+    private final MachineStore store;
+    private final Keyspace keyspace;
+    private final LeaseApplier leases;
+    private final AuthApplier auth;
+    private final Members members;
+    private final Applier below;
+    private volatile StandbyState state;
+    private List<Event> replayed = new ArrayList<>();
+
+    StandbyLayer(
+            MachineStore store,
+            Keyspace keyspace,
+            LeaseApplier leases,
+            AuthApplier auth,
+            Members members,
+            Applier below) {
+        this.store = store;
+        this.keyspace = keyspace;
+        this.leases = leases;
+        this.auth = auth;
+        this.members = members;
+        this.below = below;
+        Bytes stored = store.get(MachineStore.Bucket.META, StandbyState.RECORD);
+        this.state = stored == null ? StandbyState.INITIAL : StandbyState.decode(stored);
+    }
+
+    /** Any thread may call it. */
+    StandbyState state() {
+        return state;
+    }
+
+    /** Any thread may call it. */
+    Outcome status() {
+        StandbyState current = state; // first, so that the revision of a fenced cluster is its last
+        return new Outcome.Done(new Response.Standby(keyspace.revision(), current));
+    }
+
+    /** Returns and clears the events of the revisions replayed since the last call. */
+    List<Event> drainEvents() {
+        if (replayed.isEmpty()) {
+            return List.of();
+        }
+        List<Event> drained = replayed;
+        replayed = new ArrayList<>();
+        return drained;
+    }
+
+    @Override
+    public Outcome apply(Request request) {
+        if (request instanceof StandbyRequest.Transition transition && transition.nextStateId() == state.id()) {
+            return status();
+        }
+        if (request instanceof StandbyRequest.Change change) {
+            return isAllowed(change) ? APPLY.apply(this, change) : new Outcome.Refused(EtcdError.STANDBY_CHANGED);
+        }
+        EtcdError refusal = state.mode().refusal();
+        return refusal != null && changesCopy(request) ? new Outcome.Refused(refusal) : below.apply(request);
+    }
+
+    private boolean isAllowed(StandbyRequest.Change change) {
+        if (change.stateId() != state.id()) {
+            return false;
+        }
+        if (change instanceof StandbyRequest.Transition transition) {
+            return transition.bump() > 0 ? !state.isServing() : state.mode().mayBecome(transition.mode());
+        }
+        return state.mode() == StandbyState.Mode.STANDBY || state.mode() == StandbyState.Mode.HELD;
+    }
+
+    /** Members, alarms and tokens are the cluster's own. */
+    private static boolean changesCopy(Request request) {
+        return RequestRules.changesData(request)
+                || request instanceof AuthRequest.Change && !(request instanceof AuthRequest.Authenticate);
+    }
+
+    private Outcome transition(StandbyRequest.Transition transition) {
+        if (transition.bump() > 0) {
+            keyspace.bump(transition.bump());
+            compact(keyspace.revision());
+        }
+        leases.dropCheckpoints();
+        members.raiseProtocol(Protocol.SIXTH); // an older release would ignore the record, and serve
+        state = state.after(transition);
+        store.put(MachineStore.Bucket.META, StandbyState.RECORD, state.encode());
+        return status();
+    }
+
+    private Outcome replay(StandbyRequest.Replay replay) {
+        replay.leases().forEach(leases::copy);
+        long previous = replay.firstRevision() - 1;
+        for (StandbyRequest.Replayed revision : replay.revisions()) {
+            if (keyspace.revision() == previous++) {
+                below.apply(
+                        revision.revokedLease() == 0
+                                ? new Request.Txn(List.of(), revision.ops(), List.of())
+                                : new Request.LeaseRevoke(revision.revokedLease()));
+                replayed.addAll(keyspace.end());
+            }
+        }
+        replay.endedLeases().forEach(leases::revokeIfUnused);
+        return status();
+    }
+
+    private Outcome compact(long revision) {
+        Outcome outcome = below.apply(new Request.Compact(revision, false));
+        return keyspace.compactRevision() >= revision ? status() : outcome;
+    }
+
+    private Outcome copyAccounts(StandbyRequest.CopyAccounts copy) {
+        auth.copy(copy.accounts());
+        return status();
+    }
+}
