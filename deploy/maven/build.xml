@@ -34,7 +34,8 @@
     <delete dir="${out}" />
     <zip destfile="${inside}/akkad.jar" modificationtime="${moment}">
       <zipfileset src="${project.build.directory}/akkad.jar"
-          excludes="dev/akkad/ctl/backup/** dev/akkad/ctl/bench/** dev/akkad/wire/pb/backuppb/**" />
+          excludes="dev/akkad/ctl/backup/** dev/akkad/ctl/bench/** dev/akkad/ctl/follow/**
+            dev/akkad/wire/pb/backuppb/**" />
     </zip>
     <copy todir="${out}/engine">
       <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/engine/**" />

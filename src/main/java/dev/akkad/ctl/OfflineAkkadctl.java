@@ -10,6 +10,7 @@ import dev.akkad.ctl.command.GlobalFlags;
 import dev.akkad.ctl.command.Io;
 import dev.akkad.ctl.command.Session;
 import dev.akkad.ctl.command.Tree;
+import dev.akkad.ctl.follow.FollowCommand;
 import dev.akkad.ctl.utl.Job;
 import dev.akkad.ctl.utl.SnapshotFiles;
 import dev.akkad.input.Typed;
@@ -26,6 +27,7 @@ public final class OfflineAkkadctl {
     private static final String STATUS = "akkadctl snapshot status";
     private static final String BACKUP = "akkadctl backup run";
     private static final String UNDO = "akkadctl undo";
+    private static final String FOLLOW = "akkadctl follow";
 
     private OfflineAkkadctl() {}
 
@@ -50,6 +52,7 @@ public final class OfflineAkkadctl {
                     case STATUS -> SnapshotFiles.status(new Job(io, line), format(line.values()));
                     case BACKUP -> RunCommand.run(session);
                     case UNDO -> UndoCommand.run(session);
+                    case FOLLOW -> FollowCommand.run(session);
                     default -> action.run(session);
                 }
             }
@@ -59,7 +62,7 @@ public final class OfflineAkkadctl {
     /** The launcher cannot tell a flag's value from a command, so it may send other lines here too. */
     private static boolean isOffline(Command<Session> tree, List<String> arguments) {
         try {
-            return List.of(RESTORE, STATUS, BACKUP, UNDO)
+            return List.of(RESTORE, STATUS, BACKUP, UNDO, FOLLOW)
                     .contains(
                             new Parser<>(tree, GlobalFlags.ALL).parse(arguments).title());
         } catch (Failure e) {

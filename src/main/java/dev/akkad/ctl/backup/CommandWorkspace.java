@@ -9,6 +9,8 @@ import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -29,6 +31,12 @@ public final class CommandWorkspace implements Workspace, AutoCloseable {
         this.io = io;
         this.directory = directory;
         this.prefix = prefix;
+    }
+
+    /** For a command that runs for days. */
+    public static CommandWorkspace withTimes(Io io, Values flags) {
+        return new CommandWorkspace(
+                io, workDirectory(flags), () -> Instant.now().truncatedTo(ChronoUnit.SECONDS) + " ");
     }
 
     /** {@code --work-dir}. The default is not /tmp, which is often memory. */

@@ -33,6 +33,11 @@ public record ClientSettings(
                 || address.security() == Address.Security.IF_CONFIGURED && tls != null;
     }
 
+    /** Returns a copy that sends this token instead of logging in. */
+    public ClientSettings withToken(String other) {
+        return new ClientSettings(addresses, tls, "", "", other, dialTimeout, keepAliveTime, keepAliveTimeout);
+    }
+
     /** Returns a copy with other endpoints. */
     public ClientSettings at(List<Address> others) {
         return new ClientSettings(others, tls, user, password, token, dialTimeout, keepAliveTime, keepAliveTimeout);

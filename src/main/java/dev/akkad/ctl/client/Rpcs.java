@@ -41,6 +41,7 @@ import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.wire.pb.standbypb.StandbyStatus;
 
 /**
  * The methods of etcd's API, in one class per service so that a command loads only what it needs. Which methods may be
@@ -121,6 +122,14 @@ public final class Rpcs {
                 Rpc.write("/etcdserverpb.Maintenance/Downgrade", DowngradeResponse.parser());
 
         private MaintenanceCalls() {}
+    }
+
+    /** {@code standbypb.Standby}, which only akkad has. */
+    public static final class StandbyCalls {
+        public static final Rpc<StandbyStatus> STATUS = Rpc.read("/standbypb.Standby/Status", StandbyStatus.parser());
+        public static final Rpc<StandbyStatus> CHANGE = Rpc.read("/standbypb.Standby/Change", StandbyStatus.parser());
+
+        private StandbyCalls() {}
     }
 
     /** {@code etcdserverpb.Auth}. */

@@ -52,7 +52,7 @@ final class BackupCommand {
 
     private BackupCommand() {}
 
-    private static void withoutLauncher(Session session) throws Failure {
+    static void withoutLauncher(Session session) throws Failure {
         throw new Failure(Failure.ERROR, session.line().title() + " needs the akkadctl script");
     }
 }

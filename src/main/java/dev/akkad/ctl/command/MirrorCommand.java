@@ -5,14 +5,10 @@ import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Values;
-import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
-import dev.akkad.ctl.client.ClientSettings;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.WatchStream;
-import dev.akkad.tls.ClientTls;
-import dev.akkad.tls.TlsException;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
@@ -26,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
 
 /** make-mirror: copies the existing keys, then applies each source revision as a transaction at the destination. */
 final class MirrorCommand {
@@ -44,13 +39,8 @@ final class MirrorCommand {
                     Flag.integer("rev", 0, "specify the kv revision to start to mirror"),
                     Flag.integer("max-txn-ops", 128, "maximum number of operations permitted in a transaction"),
                     Flag.text("dest-prefix", "", "destination prefix to mirror a prefix to a different prefix"),
-                    Flag.bool("no-dest-prefix", "mirror key-values to the root of the destination cluster"),
-                    Flag.text("dest-cert", "", "identify secure client using this TLS certificate file"),
-                    Flag.text("dest-key", "", "identify secure client using this TLS key file"),
-                    Flag.text("dest-cacert", "", "verify certificates of TLS enabled secure servers with this CA"),
-                    Flag.on("dest-insecure-transport", "disable transport security for client connections"),
-                    Flag.text("dest-user", "", "destination username[:password] for authentication"),
-                    Flag.text("dest-password", "", "destination password for authentication"))
+                    Flag.bool("no-dest-prefix", "mirror key-values to the root of the destination cluster"))
+            .with(DestinationFlags.ALL)
             .examples("make-mirror 10.0.0.7:2379 --prefix=foo/", "runs until Ctrl-C");
 
     private final Session session;
@@ -78,50 +68,10 @@ final class MirrorCommand {
             throw Failure.arguments(
                     "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one");
         }
-        Client target =
-                session.newClient(new Client(targetSettings(session), session.loops()).reportingTo(session::warn));
+        Client target = session.newClient(
+                new Client(DestinationFlags.settings(session, List.of(session.word(0))), session.loops())
+                        .reportingTo(session::warn));
         new MirrorCommand(session, target).run();
-    }
-
-    private static ClientSettings targetSettings(Session session) throws Failure {
-        Values flags = session.flags();
-        ClientSettings source = session.client().settings();
-        String user = flags.text("dest-user");
-        String password = flags.text("dest-password");
-        int colon = user.indexOf(':');
-        if (!user.isEmpty() && !flags.isGiven("dest-password")) {
-            password =
-                    colon < 0 ? new Passwords(session.io()).ask("Destination Password: ") : user.substring(colon + 1);
-            user = colon < 0 ? user : user.substring(0, colon);
-        }
-        Passwords.requireText(user);
-        password = Passwords.forLogin(password);
-        try {
-            List<Address> addresses = List.of(Address.parse(session.word(0)));
-            boolean isSecure = addresses.get(0).security() == Address.Security.ALWAYS
-                    || !flags.isSet("dest-insecure-transport")
-                    || !(flags.text("dest-cert") + flags.text("dest-cacert")).isEmpty();
-            SSLContext tls = isSecure
-                    ? ClientTls.context(
-                            GlobalFlags.path(flags.text("dest-cacert")),
-                            GlobalFlags.path(flags.text("dest-cert")),
-                            GlobalFlags.path(flags.text("dest-key")),
-                            flags.isSet("insecure-skip-tls-verify"))
-                    : null;
-            return new ClientSettings(
-                    addresses,
-                    tls,
-                    user,
-                    password,
-                    "",
-                    source.dialTimeout(),
-                    source.keepAliveTime(),
-                    source.keepAliveTimeout());
-        } catch (IllegalArgumentException e) {
-            throw Failure.arguments(String.valueOf(e.getMessage()));
-        } catch (TlsException e) {
-            throw new Failure(Failure.BAD_CONNECTION, e.text());
-        }
     }
 
     private void run() throws Failure, InterruptedException {

@@ -95,7 +95,7 @@ public final class Session implements AutoCloseable {
         return fresh;
     }
 
-    Loops loops() {
+    public Loops loops() {
         if (loops == null) {
             loops = Loops.light("akkadctl");
         }

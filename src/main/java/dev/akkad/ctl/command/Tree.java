@@ -25,8 +25,10 @@ public final class Tree {
                         MaintenanceCommands.DEFRAG,
                         MaintenanceCommands.MOVE_LEADER,
                         MaintenanceCommands.DOWNGRADE,
-                        SnapshotCommand.SNAPSHOT,
+                        SnapshotCommand.SNAPSHOT.or("s"), // unambiguous in etcdctl
                         BackupCommand.BACKUP,
+                        StandbyCommands.FOLLOW,
+                        StandbyCommands.STANDBY,
                         LockCommands.LOCK,
                         LockCommands.ELECT,
                         AuthCommands.AUTH,

@@ -76,7 +76,7 @@ public final class ClusterExtension
     }
 
     /** @param closer must be idempotent, because the test may close earlier */
-    static void closeAtTheEnd(Runnable closer) {
+    public static void closeAtTheEnd(Runnable closer) {
         innermost().closers.push(closer);
     }
 

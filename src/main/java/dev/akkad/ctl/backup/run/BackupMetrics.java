@@ -46,41 +46,24 @@ final class BackupMetrics {
 
     /** In Prometheus' text format. */
     synchronized String text() {
-        StringBuilder text = new StringBuilder();
+        MetricsText text = new MetricsText("akkad_backup_");
         Instant snapshot = catalog.newest(Name.Kind.SNAPSHOT).map(Name::time).orElse(Instant.EPOCH);
         Instant verified = catalog.newest(Name.Kind.VERIFIED).map(Name::marked).orElse(Instant.EPOCH);
-        gauge(
-                text,
+        text.gauge(
                 "last_success_timestamp_seconds",
                 "Every write before this time can be restored.",
                 completeUntil.getEpochSecond());
-        gauge(text, "last_snapshot_timestamp_seconds", "Time of the newest snapshot.", snapshot.getEpochSecond());
-        gauge(
-                text,
+        text.gauge("last_snapshot_timestamp_seconds", "Time of the newest snapshot.", snapshot.getEpochSecond());
+        text.gauge(
                 "last_verification_timestamp_seconds",
                 "When a snapshot last passed a verification.",
                 verified.getEpochSecond());
-        gauge(text, "damaged_objects", "Findings of this program's last verification.", damage);
-        gauge(text, "revision", "The newest revision that can be restored.", revision);
-        gauge(text, "generation", "Rises after a gap, or a restore of the cluster.", generation);
-        gauge(
-                text,
-                "generation_start_timestamp_seconds",
-                "When the generation began.",
-                generationStart.getEpochSecond());
-        gauge(text, "size_bytes", "Size of all objects at the last listing.", catalog.bytes(catalog.all()));
-        describe(text, "failures_total", "Failed attempts.", "counter");
-        tasks.forEach(task ->
-                text.append("akkad_backup_failures_total{task=\"" + task.name() + "\"} " + task.failures() + "\n"));
-        return text.toString();
-    }
-
-    private static void gauge(StringBuilder text, String name, String help, long value) {
-        describe(text, name, help, "gauge");
-        text.append("akkad_backup_" + name + " " + value + "\n");
-    }
-
-    private static void describe(StringBuilder text, String name, String help, String type) {
-        text.append("# HELP akkad_backup_" + name + " " + help + "\n# TYPE akkad_backup_" + name + " " + type + "\n");
+        text.gauge("damaged_objects", "Findings of this program's last verification.", damage);
+        text.gauge("revision", "The newest revision that can be restored.", revision);
+        text.gauge("generation", "Rises after a gap, or a restore of the cluster.", generation);
+        text.gauge(
+                "generation_start_timestamp_seconds", "When the generation began.", generationStart.getEpochSecond());
+        text.gauge("size_bytes", "Size of all objects at the last listing.", catalog.bytes(catalog.all()));
+        return text.failures(tasks).toString();
     }
 }

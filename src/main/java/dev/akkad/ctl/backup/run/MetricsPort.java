@@ -9,18 +9,19 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Serves {@code /metrics}. */
-final class MetricsPort implements AutoCloseable {
+public final class MetricsPort implements AutoCloseable {
     private static final Pattern URL = Pattern.compile("http://([^/@]+):(\\d{1,5})/?");
     private static final int THREADS = 4;
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
 
-    MetricsPort(String url, BackupMetrics metrics) throws Failure {
+    public MetricsPort(String url, Supplier<String> metrics) throws Failure {
         Matcher parts = URL.matcher(url);
         if (!parts.matches()) {
             throw Failure.arguments("--listen-metrics-url must be http://HOST:PORT");
@@ -33,7 +34,7 @@ final class MetricsPort implements AutoCloseable {
         }
         server.createContext("/metrics", exchange -> {
             try (exchange) {
-                byte[] page = metrics.text().getBytes(StandardCharsets.UTF_8);
+                byte[] page = metrics.get().getBytes(StandardCharsets.UTF_8);
                 exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
                 exchange.sendResponseHeaders(200, page.length);
                 exchange.getResponseBody().write(page);

@@ -13,8 +13,6 @@ import dev.akkad.ctl.command.Interrupts;
 import dev.akkad.ctl.command.Session;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 
 /** The action of {@code akkadctl backup run}. */
 public final class RunCommand {
@@ -30,12 +28,9 @@ public final class RunCommand {
         Values flags = session.flags();
         String url = flags.text("listen-metrics-url");
         try (Storage storage = Targets.open(session.word(0), flags);
-                CommandWorkspace workspace = new CommandWorkspace(
-                        session.io(),
-                        CommandWorkspace.workDirectory(flags),
-                        () -> Instant.now().truncatedTo(ChronoUnit.SECONDS) + " ");
+                CommandWorkspace workspace = CommandWorkspace.withTimes(session.io(), flags);
                 Run run = new Run(Settings.of(flags), new Repository(storage), workspace);
-                MetricsPort unused = url.isEmpty() ? null : new MetricsPort(url, run.metrics())) {
+                MetricsPort unused = url.isEmpty() ? null : new MetricsPort(url, run.metrics()::text)) {
             new ScratchFile(workspace.directory()).close();
             run(run, client);
         }

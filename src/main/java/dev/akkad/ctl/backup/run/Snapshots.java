@@ -140,7 +140,7 @@ final class Snapshots {
         long began = System.nanoTime();
         source.setBusy(true);
         try {
-            header.setAuth(source.auth()).setHash(source.hash());
+            header.setAuth(source.auth()).setHash(source.hash(0));
             Source.Position position = source.position();
             source.snapshot(piece -> receive(piece, file, header));
             return position;

@@ -15,8 +15,14 @@ import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
+import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveRequest;
+import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
+import dev.akkad.wire.pb.etcdserverpb.LeaseLeasesRequest;
+import dev.akkad.wire.pb.etcdserverpb.LeaseStatus;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
+import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotRequest;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
@@ -31,23 +37,25 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster, through one connection: every answer comes from the same member process. Not thread-safe. */
-final class Source {
+public final class Source {
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(Prefixes.ALL).setCountOnly(true).build();
     private static final Duration SLOW_CALL_TIMEOUT = Duration.ofMinutes(10);
     private static final int CALLS_IN_FLIGHT = 256;
 
     /** Every write that was acknowledged before {@code time} has at most this revision. */
-    record Position(long clusterId, long revision, Instant time) {}
+    public record Position(long clusterId, long revision, Instant time) {}
 
     private final Client client;
     private final Duration timeout;
     private final AtomicBoolean isBusy;
 
-    Source(Client client, Duration timeout) throws RpcException, InterruptedException {
+    public Source(Client client, Duration timeout) throws RpcException, InterruptedException {
         this(client, timeout, new AtomicBoolean());
     }
 
@@ -58,16 +66,16 @@ final class Source {
     }
 
     /** The same connection, for another thread. */
-    Source copy() throws RpcException, InterruptedException {
+    public Source copy() throws RpcException, InterruptedException {
         return new Source(client, timeout, isBusy);
     }
 
     /** Whether a copy takes a snapshot. That slows other calls; etcd even stops applying while it hashes. */
-    boolean isBusy() {
+    public boolean isBusy() {
         return isBusy.get();
     }
 
-    void setBusy(boolean busy) {
+    public void setBusy(boolean busy) {
         isBusy.set(busy);
     }
 
@@ -76,21 +84,23 @@ final class Source {
     }
 
     /** A linearizable read, which a member that is cut off cannot answer. */
-    Position position() throws RpcException, InterruptedException {
+    public Position position() throws RpcException, InterruptedException {
         Instant time = Instant.now();
         ResponseHeader header = client.call(KvCalls.RANGE, PROBE, deadline()).getHeader();
         return new Position(header.getClusterId(), header.getRevision(), time);
     }
 
-    boolean isCompacted(long revision) throws RpcException, InterruptedException {
+    /** A serializable read. */
+    public RangeResponse range(RangeRequest.Builder request, long revision) throws RpcException, InterruptedException {
+        return client.call(
+                KvCalls.RANGE,
+                request.setRevision(revision).setSerializable(true).build(),
+                deadline());
+    }
+
+    public boolean isCompacted(long revision) throws RpcException, InterruptedException {
         try {
-            client.call(
-                    KvCalls.RANGE,
-                    PROBE.toBuilder()
-                            .setRevision(revision)
-                            .setSerializable(true)
-                            .build(),
-                    deadline());
+            range(PROBE.toBuilder(), revision);
             return false;
         } catch (RpcException e) {
             if (!e.isCompacted()) {
@@ -101,7 +111,7 @@ final class Source {
     }
 
     /** By bisection, because the calls that return it scan the whole store. At most {@code current}; 0 = none. */
-    long compactRevision(long known, long current) throws RpcException, InterruptedException {
+    public long compactRevision(long known, long current) throws RpcException, InterruptedException {
         long compacted = Math.max(known, 1);
         if (!isCompacted(compacted)) {
             return known;
@@ -118,42 +128,72 @@ final class Source {
         return readable;
     }
 
-    HashKVResponse hash() throws RpcException, InterruptedException {
+    /** @param revision 0 = current */
+    public HashKVResponse hash(long revision) throws RpcException, InterruptedException {
         HashKVResponse hash = client.call(
-                MaintenanceCalls.HASH_KV, HashKVRequest.getDefaultInstance(), Deadline.after(SLOW_CALL_TIMEOUT));
+                MaintenanceCalls.HASH_KV,
+                HashKVRequest.newBuilder().setRevision(revision).build(),
+                Deadline.after(SLOW_CALL_TIMEOUT));
         // etcd 3.5 does not set hash_revision.
-        long revision = hash.getHashRevision() == 0 ? hash.getHeader().getRevision() : hash.getHashRevision();
-        return hash.toBuilder().clearHeader().setHashRevision(revision).build();
+        long implied = revision == 0 ? hash.getHeader().getRevision() : revision;
+        return hash.toBuilder()
+                .clearHeader()
+                .setHashRevision(hash.getHashRevision() == 0 ? implied : hash.getHashRevision())
+                .build();
     }
 
-    AuthStatusResponse auth() throws RpcException, InterruptedException {
+    public AuthStatusResponse auth() throws RpcException, InterruptedException {
         return client.call(AuthCalls.STATUS, AuthStatusRequest.getDefaultInstance(), deadline()).toBuilder()
                 .clearHeader()
                 .build();
     }
 
-    ChangeFeed feed(long firstRevision) throws RpcException, InterruptedException {
+    public ChangeFeed feed(long firstRevision) throws RpcException, InterruptedException {
         return new ChangeFeed(client, firstRevision, deadline());
     }
 
     /** The granted TTLs; 0 for a lease that has ended. */
-    Map<Long, Long> ttls(List<Long> leases) throws RpcException, InterruptedException {
+    public Map<Long, Long> ttls(List<Long> leases) throws RpcException, InterruptedException {
         Map<Long, Long> ttls = new HashMap<>();
-        for (int from = 0; from < leases.size(); from += CALLS_IN_FLIGHT) {
-            Calls calls = new Calls();
-            for (long lease : leases.subList(from, Math.min(leases.size(), from + CALLS_IN_FLIGHT))) {
-                calls.open(
-                        LeaseCalls.TIME_TO_LIVE,
-                        LeaseTimeToLiveRequest.newBuilder().setID(lease).build(),
-                        response -> ttls.put(lease, response.getGrantedTTL()));
-            }
-            calls.await(isBusy() ? SLOW_CALL_TIMEOUT : timeout);
-        }
+        describe(leases).forEach(lease -> ttls.put(lease.getID(), lease.getGrantedTTL()));
         return ttls;
     }
 
+    public List<Long> leases() throws RpcException, InterruptedException {
+        return client
+                .call(LeaseCalls.LEASES, LeaseLeasesRequest.getDefaultInstance(), deadline())
+                .getLeasesList()
+                .stream()
+                .map(LeaseStatus::getID)
+                .toList();
+    }
+
+    public List<LeaseTimeToLiveResponse> describe(List<Long> leases) throws RpcException, InterruptedException {
+        return callForEach(leases, LeaseCalls.TIME_TO_LIVE, LeaseTimeToLiveRequest.newBuilder()::setID);
+    }
+
+    /** Returns the TTLs; 0 for a lease that has ended. */
+    public Map<Long, Long> renew(List<Long> leases) throws RpcException, InterruptedException {
+        return callForEach(leases, LeaseCalls.KEEP_ALIVE, LeaseKeepAliveRequest.newBuilder()::setID).stream()
+                .collect(Collectors.toMap(LeaseKeepAliveResponse::getID, LeaseKeepAliveResponse::getTTL));
+    }
+
+    private <A extends MessageLite> List<A> callForEach(
+            List<Long> leases, Rpc<A> rpc, LongFunction<MessageLite.Builder> request)
+            throws RpcException, InterruptedException {
+        List<A> responses = new ArrayList<>();
+        for (int from = 0; from < leases.size(); from += CALLS_IN_FLIGHT) {
+            Calls calls = new Calls();
+            for (long lease : leases.subList(from, Math.min(leases.size(), from + CALLS_IN_FLIGHT))) {
+                calls.open(rpc, request.apply(lease).build(), responses::add);
+            }
+            calls.await(isBusy() ? SLOW_CALL_TIMEOUT : timeout);
+        }
+        return responses;
+    }
+
     /** Passes the pieces of a snapshot on, on this thread. */
-    void snapshot(Consumer<SnapshotResponse> pieces) throws RpcException, InterruptedException {
+    public void snapshot(Consumer<SnapshotResponse> pieces) throws RpcException, InterruptedException {
         Calls calls = new Calls();
         calls.open(MaintenanceCalls.SNAPSHOT, SnapshotRequest.getDefaultInstance(), pieces);
         calls.await(SLOW_CALL_TIMEOUT);

@@ -13,14 +13,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
 /** Work that is repeated until it succeeds: logs and counts its failures, and backs off. */
-final class Task {
+public final class Task {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final Duration REMINDER = Duration.ofMinutes(1);
     private static final Pattern REFUSAL =
             Pattern.compile("authentication failed|permission denied|user name is empty");
 
     @FunctionalInterface
-    interface Step {
+    public interface Step {
         void run() throws IOException, RpcException, Failure, InterruptedException;
     }
 
@@ -35,7 +35,7 @@ final class Task {
     private Deadline retry = Deadline.after(Duration.ZERO);
     private Deadline reminder = Deadline.NEVER;
 
-    Task(String name, Duration pauseMax, long attemptsMax, Workspace workspace) {
+    public Task(String name, Duration pauseMax, long attemptsMax, Workspace workspace) {
         this.name = name;
         this.pauseMax = pauseMax;
         this.attemptsMax = attemptsMax;
@@ -43,7 +43,7 @@ final class Task {
     }
 
     /** Runs the step, unless the pause after a failure still lasts; returns whether it succeeded. */
-    boolean attempt(Step step) throws Failure, InterruptedException {
+    public boolean attempt(Step step) throws Failure, InterruptedException {
         if (!retry.isOver()) {
             return false;
         }
@@ -57,17 +57,17 @@ final class Task {
         }
     }
 
-    void complete(Step step) throws Failure, InterruptedException {
+    public void complete(Step step) throws Failure, InterruptedException {
         while (!attempt(step)) {
             awaitRetry();
         }
     }
 
     /** @throws Failure if that was the last attempt, or the cluster has refused the user from the start */
-    void failed(Exception e) throws Failure {
+    public void failed(Exception e) throws Failure {
         String text = FileText.of(e) + (e instanceof RpcException call ? detail(call) : "");
         if (!hasSucceeded && e instanceof RpcException && REFUSAL.matcher(text).find()) {
-            throw new Failure(Failure.ERROR, text).withHint("akkadctl: a backup needs the root role");
+            throw new Failure(Failure.ERROR, text).withHint("akkadctl: this command needs the root role");
         }
         if (failures.incrementAndGet() >= attemptsMax) {
             throw new Failure(Failure.ERROR, name + " failed: " + text);
@@ -88,7 +88,7 @@ final class Task {
         return e.code() == GrpcStatus.DEADLINE_EXCEEDED ? ": the member is slow, or has no majority" : "";
     }
 
-    void succeeded() {
+    public void succeeded() {
         if (failuresInARow > 0) {
             workspace.log(name + " works again");
         }
@@ -97,16 +97,16 @@ final class Task {
         reason = "";
     }
 
-    void awaitRetry() throws InterruptedException {
+    public void awaitRetry() throws InterruptedException {
         retry.await();
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
     /** Any thread may call it. */
-    long failures() {
+    public long failures() {
         return failures.get();
     }
 }

@@ -1,0 +1,85 @@
+package dev.akkad.ctl.command;
+
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.cli.Values;
+import dev.akkad.ctl.client.Address;
+import dev.akkad.ctl.client.ClientSettings;
+import dev.akkad.tls.ClientTls;
+import dev.akkad.tls.TlsException;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/** How {@code make-mirror} and {@code follow} reach their second cluster. */
+public final class DestinationFlags {
+    static final List<Flag> ALL = List.of(
+            Flag.text("dest-cert", "", "identify secure client using this TLS certificate file"),
+            Flag.text("dest-key", "", "identify secure client using this TLS key file"),
+            Flag.text("dest-cacert", "", "verify certificates of TLS enabled secure servers with this CA"),
+            Flag.on("dest-insecure-transport", "disable transport security for client connections"),
+            Flag.text("dest-user", "", "destination username[:password] for authentication"),
+            Flag.text("dest-password", "", "destination password for authentication"));
+
+    private DestinationFlags() {}
+
+    /** For the endpoints in the first argument. A copy has its source's users, and usually its CA. */
+    public static ClientSettings orThoseOfSource(Session session) throws Failure {
+        Values flags = session.flags();
+        ClientSettings source = session.client().settings();
+        ClientSettings given = settings(session, List.of(session.word(0).split(",", -1)));
+        boolean hasTls = Stream.of("dest-cert", "dest-key", "dest-cacert", "dest-insecure-transport")
+                .anyMatch(flags::isGiven);
+        ClientSettings login = flags.isGiven("dest-user") ? given : source;
+        return new ClientSettings(
+                given.addresses(),
+                hasTls || source.tls() == null ? given.tls() : source.tls(),
+                login.user(),
+                login.password(),
+                login.token(),
+                source.dialTimeout(),
+                source.keepAliveTime(),
+                source.keepAliveTimeout());
+    }
+
+    static ClientSettings settings(Session session, List<String> endpoints) throws Failure {
+        Values flags = session.flags();
+        ClientSettings source = session.client().settings();
+        String user = flags.text("dest-user");
+        String password = flags.text("dest-password");
+        int colon = user.indexOf(':');
+        if (!user.isEmpty() && !flags.isGiven("dest-password")) {
+            password =
+                    colon < 0 ? new Passwords(session.io()).ask("Destination Password: ") : user.substring(colon + 1);
+            user = colon < 0 ? user : user.substring(0, colon);
+        }
+        Passwords.requireText(user);
+        password = Passwords.forLogin(password);
+        try {
+            List<Address> addresses = endpoints.stream().map(Address::parse).toList();
+            boolean isSecure = addresses.stream().anyMatch(address -> address.security() == Address.Security.ALWAYS)
+                    || !flags.isSet("dest-insecure-transport")
+                    || !(flags.text("dest-cert") + flags.text("dest-cacert")).isEmpty();
+            SSLContext tls = isSecure
+                    ? ClientTls.context(
+                            GlobalFlags.path(flags.text("dest-cacert")),
+                            GlobalFlags.path(flags.text("dest-cert")),
+                            GlobalFlags.path(flags.text("dest-key")),
+                            flags.isSet("insecure-skip-tls-verify"))
+                    : null;
+            return new ClientSettings(
+                    addresses,
+                    tls,
+                    user,
+                    password,
+                    "",
+                    source.dialTimeout(),
+                    source.keepAliveTime(),
+                    source.keepAliveTimeout());
+        } catch (IllegalArgumentException e) {
+            throw Failure.arguments(String.valueOf(e.getMessage()));
+        } catch (TlsException e) {
+            throw new Failure(Failure.BAD_CONNECTION, e.text());
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.akkad.ctl.command;
+
+import dev.akkad.ctl.cli.Command;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.client.Rpcs.StandbyCalls;
+import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
+import dev.akkad.wire.pb.standbypb.StandbyChange;
+import dev.akkad.wire.pb.standbypb.StandbyMode;
+import dev.akkad.wire.pb.standbypb.StandbyStatus;
+import dev.akkad.wire.pb.standbypb.Transition;
+import java.util.List;
+import java.util.UUID;
+
+/** {@code standby}, and the declaration of {@code follow}, whose action needs the whole class path. */
+public final class StandbyCommands {
+    static final Command<Session> FOLLOW = Command.<Session>of(
+                    "follow",
+                    "<target endpoints>",
+                    "Keeps a restored cluster equal to the one at --endpoints, and moves the clients there",
+                    BackupCommand::withoutLauncher,
+                    Flag.bool("cut-over", "catch up, compare, fence the source, and let the target serve"),
+                    Flag.bool("abort", "end an unfinished cut-over; the source serves again"),
+                    Flag.bool("no-wait", "exit after the cut-over, without waiting for etcd to be stopped"),
+                    Flag.duration("max-lag", "100ms", "a cut-over begins only below this lag"),
+                    Flag.duration("hold-timeout", "5s", "a cut-over is aborted when clients have waited this long"),
+                    Flag.duration("compare-interval", "5m", "time between comparisons of HashKV"),
+                    Flag.text("listen-metrics-url", "", "while following, serve /metrics at http://HOST:PORT"),
+                    BackupFlags.WORK_DIR)
+            .with(DestinationFlags.ALL)
+            .examples(
+                    "follow 10.0.0.4:2379,10.0.0.5:2379",
+                    "without --dest-* flags, with the source's certificates and user",
+                    "follow 10.0.0.4:2379,10.0.0.5:2379 --cut-over",
+                    "beside the running follower");
+
+    static final Command<Session> STANDBY = Command.group(
+            "standby",
+            "Shows or promotes a cluster that follows another",
+            List.of(
+                    Command.<Session>of(
+                                    "status",
+                                    "",
+                                    "Prints the mode (SERVING, STANDBY, HELD or FENCED) and the revision",
+                                    StandbyCommands::status)
+                            .examples("standby status", "HELD and FENCED mean an unfinished cut-over"),
+                    Command.<Session>of(
+                                    "promote",
+                                    "--force",
+                                    "Lets a standby serve whose source is lost",
+                                    StandbyCommands::promote,
+                                    Flag.bool(
+                                            "force", "the source is down and stays down; its last writes may be lost"),
+                                    Flag.integer(
+                                            "bump-revision",
+                                            1_000_000_000,
+                                            "added to the revision, which is then compacted"))
+                            .examples("standby promote --force", "watchers list again")));
+
+    private StandbyCommands() {}
+
+    /** Never 0, which is the id of the first state. */
+    public static long newStateId() {
+        return UUID.randomUUID().getLeastSignificantBits();
+    }
+
+    private static void status(Session session) throws Failure, InterruptedException {
+        session.requireWords(0, "standby status takes no argument");
+        print(session, session.call(StandbyCalls.STATUS, StatusRequest.getDefaultInstance()));
+    }
+
+    private static void promote(Session session) throws Failure, InterruptedException {
+        session.requireWords(0, "standby promote takes no argument");
+        long bump = session.flags().number("bump-revision");
+        if (bump <= 0) {
+            throw Failure.arguments("--bump-revision must be above 0: clients may have seen later revisions");
+        }
+        if (!session.flags().isSet("force")) {
+            throw Failure.arguments("a promotion does not fence the source, and needs --force")
+                    .withHint("akkadctl: if the source still runs, use akkadctl follow --cut-over");
+        }
+        StandbyStatus status = session.call(StandbyCalls.STATUS, StatusRequest.getDefaultInstance());
+        if (status.getMode() == StandbyMode.SERVING) {
+            throw new Failure(Failure.ERROR, "this cluster is not a standby: it already serves");
+        }
+        StandbyChange change = StandbyChange.newBuilder()
+                .setStateId(status.getStateId())
+                .setTransition(Transition.newBuilder()
+                        .setMode(StandbyMode.SERVING)
+                        .setNextStateId(newStateId())
+                        .setBump(bump))
+                .build();
+        print(session, session.call(StandbyCalls.CHANGE, change));
+    }
+
+    private static void print(Session session, StandbyStatus status) {
+        boolean isJson = session.flags().text("write-out").equals("json");
+        long revision = status.getHeader().getRevision();
+        session.io()
+                .out()
+                .println(
+                        isJson
+                                ? "{\"mode\":\"" + status.getMode() + "\",\"revision\":" + revision + "}"
+                                : status.getMode() + " at revision " + revision);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.akkad.ctl.follow;
+
+import dev.akkad.ctl.backup.run.MetricsText;
+import dev.akkad.ctl.backup.run.Task;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a follower shows: a line of text, and {@code /metrics}. Thread-safe. */
+final class FollowMetrics {
+    private final Lag lag = new Lag(System::nanoTime);
+    private final List<Task> tasks = new ArrayList<>();
+    private Instant equalAt = Instant.EPOCH;
+    private long equalRevision;
+
+    Lag lag() {
+        return lag;
+    }
+
+    synchronized void add(Task task) {
+        tasks.add(task);
+    }
+
+    synchronized void hashesEqual(long revision) {
+        equalAt = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        equalRevision = revision;
+    }
+
+    synchronized String line() {
+        return "revision %d, lag %d revisions and at most %d ms; hashes %s"
+                .formatted(
+                        lag.targetRevision(),
+                        lag.revisions(),
+                        lag.time().toMillis(),
+                        equalRevision == 0
+                                ? "not compared yet"
+                                : "equal at " + equalAt + ", revision " + equalRevision);
+    }
+
+    synchronized String text() {
+        return new MetricsText("akkad_follow_")
+                .gauge("revision", "The target's revision.", lag.targetRevision())
+                .gauge("lag_revisions", "Revisions that the target lacks.", lag.revisions())
+                .gauge(
+                        "lag_seconds",
+                        "The target has every write that is older.",
+                        lag.time().toMillis() / 1e3)
+                .gauge("hashes_equal_timestamp_seconds", "When HashKV was last equal.", equalAt.getEpochSecond())
+                .gauge("hashes_equal_revision", "At which revision HashKV was last equal.", equalRevision)
+                .failures(tasks)
+                .toString();
+    }
+}
