@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberFlags {
     private static final Pattern CHOSEN = Pattern.compile(
             "--?(name|data-dir|wal-dir|config-file|force-new-cluster|"
-                    + "auto-tls|initial-cluster(-state)?|[a-z-]*-urls?|lab|discovery[a-z-]*)(=.*)?",
+                    + "auto-tls|initial-cluster(-state)?|[a-z-]*-urls?|front|lab|discovery[a-z-]*)(=.*)?",
             Pattern.DOTALL);
     private static final Pattern CERTIFICATE = Pattern.compile("--?cert-file(=.+)?", Pattern.DOTALL);
     private static final Pattern WITHOUT_EFFECT =

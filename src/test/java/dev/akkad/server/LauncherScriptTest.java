@@ -86,6 +86,7 @@ class LauncherScriptTest {
                 "--user s snap -w json st f",
                 "--debug snapshot status",
                 "backup run d",
+                "follow host:1",
                 "undo k")) {
             assertThat(run(link, 0, line.split(" ", -1)))
                     .contains("/akkad.jar:", "/s3/* ")

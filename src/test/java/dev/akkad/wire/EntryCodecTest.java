@@ -15,6 +15,8 @@ import dev.akkad.machine.Principal;
 import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Request.Compare;
+import dev.akkad.machine.StandbyRequest;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.wire.pb.authpb.UserAddOptions;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
@@ -63,7 +65,15 @@ final class EntryCodecTest {
                 new Request.SetClusterVersion("3.7.0"),
                 new Request.SetClusterVersion("3.7.0", Protocol.SECOND),
                 new Request.SetDowngrade(Downgrade.to("3.6")),
-                new Request.SetDowngrade(Downgrade.CANCELLED));
+                new Request.SetDowngrade(Downgrade.CANCELLED),
+                new StandbyRequest.Transition(-1, StandbyState.Mode.SERVING, 2, 3, 4),
+                new StandbyRequest.CopyCompaction(1, 2),
+                new StandbyRequest.Replay(
+                        1,
+                        List.of(new Request.LeaseGrant(2, 3)),
+                        4,
+                        List.of(new StandbyRequest.Replayed(List.of(), 5)),
+                        List.of(6L)));
     }
 
     private static Request.Range range() {

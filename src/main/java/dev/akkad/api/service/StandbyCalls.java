@@ -3,6 +3,7 @@ package dev.akkad.api.service;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.ListenAddress;
+import dev.akkad.base.Checks;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Response;
 import dev.akkad.machine.StandbyRequest;
@@ -21,9 +22,14 @@ public final class StandbyCalls {
     }
 
     public static void change(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
+        StandbyChange asked = StandbyChange.parseFrom(message);
         StandbyRequest change;
         try {
-            change = StandbyMessages.of(StandbyChange.parseFrom(message));
+            Checks.require(
+                    asked.getClusterId() == Origins.of(call).clusterId(),
+                    "the change is meant for cluster %x",
+                    asked.getClusterId());
+            change = StandbyMessages.of(asked);
         } catch (IllegalArgumentException e) {
             call.fail(new GrpcError(GrpcCode.INVALID_ARGUMENT, "akkad: " + e.getMessage()));
             return;
@@ -41,7 +47,7 @@ public final class StandbyCalls {
                 StandbyMessages.status(Origins.of(call).header(response.revision()), response).toBuilder();
         for (ListenAddress address : call.loop().settings().listen()) {
             if (address.isFront()) {
-                status.addUpstreams(address.upstream());
+                status.addUpstreams(address.upstream()).addFronts(address.host() + ":" + address.port());
             }
         }
         call.complete(status.build());

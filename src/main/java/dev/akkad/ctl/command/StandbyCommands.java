@@ -22,6 +22,7 @@ public final class StandbyCommands {
                     Flag.bool("cut-over", "catch up, compare, fence the source, and let the target serve"),
                     Flag.bool("abort", "end an unfinished cut-over; the source serves again"),
                     Flag.bool("no-wait", "exit after the cut-over, without waiting for etcd to be stopped"),
+                    Flag.bool("insecure-fence", "accept that etcd before 3.5.36 checks no permissions while fenced"),
                     Flag.duration("max-lag", "100ms", "a cut-over begins only below this lag"),
                     Flag.duration("hold-timeout", "5s", "a cut-over is aborted when clients have waited this long"),
                     Flag.duration("compare-interval", "5m", "time between comparisons of HashKV"),
@@ -51,6 +52,9 @@ public final class StandbyCommands {
                                     StandbyCommands::promote,
                                     Flag.bool(
                                             "force", "the source is down and stays down; its last writes may be lost"),
+                                    Flag.bool(
+                                            "unfence",
+                                            "also promote the source of an unfinished cut-over whose target is lost"),
                                     Flag.integer(
                                             "bump-revision",
                                             1_000_000_000,
@@ -83,7 +87,14 @@ public final class StandbyCommands {
         if (status.getMode() == StandbyMode.SERVING) {
             throw new Failure(Failure.ERROR, "this cluster is not a standby: it already serves");
         }
+        if (status.getMode() == StandbyMode.FENCED && !session.flags().isSet("unfence")) {
+            throw new Failure(
+                            Failure.ERROR,
+                            "this cluster is the source of an unfinished cut-over, whose target may serve")
+                    .withHint("akkadctl: run akkadctl follow --abort; only if the target is lost, add --unfence");
+        }
         StandbyChange change = StandbyChange.newBuilder()
+                .setClusterId(status.getHeader().getClusterId())
                 .setStateId(status.getStateId())
                 .setTransition(Transition.newBuilder()
                         .setMode(StandbyMode.SERVING)

@@ -2,6 +2,7 @@ package dev.akkad.ctl.follow;
 
 import dev.akkad.auth.Accounts;
 import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.AuthCalls;
 import dev.akkad.ctl.client.Rpcs.StandbyCalls;
@@ -36,6 +37,11 @@ final class AkkadTarget implements Target {
             throw new BusyException();
         }
         stateId = status.getStateId();
+    }
+
+    @Override
+    public void limitTo(Deadline deadline) {
+        cluster.limitTo(deadline);
     }
 
     @Override
@@ -78,7 +84,9 @@ final class AkkadTarget implements Target {
             throws RpcException, BusyException, Failure, InterruptedException {
         while (true) {
             try {
-                return cluster.call(StandbyCalls.CHANGE, change.setStateId(stateId))
+                return cluster.call(
+                                StandbyCalls.CHANGE,
+                                change.setClusterId(cluster.id()).setStateId(stateId))
                         .getHeader()
                         .getRevision();
             } catch (RpcException e) {

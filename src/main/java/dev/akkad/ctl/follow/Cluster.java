@@ -30,6 +30,7 @@ import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import dev.akkad.wire.pb.standbypb.Transition;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -53,7 +54,7 @@ final class Cluster implements Party, AutoCloseable {
     private final long id;
     private final boolean hasStandbyState;
     private final List<Cluster> members = new ArrayList<>();
-    private Deadline limit = Deadline.NEVER;
+    private volatile Deadline limit = Deadline.NEVER;
 
     private Cluster(String role, Client client, long id, boolean hasStandbyState) {
         this.role = role;
@@ -93,7 +94,7 @@ final class Cluster implements Party, AutoCloseable {
     }
 
     /** The same cluster through one endpoint. */
-    Cluster at(Address address) {
+    private Cluster at(Address address) {
         return new Cluster(role, client.at(List.of(address)), id, hasStandbyState);
     }
 
@@ -165,6 +166,7 @@ final class Cluster implements Party, AutoCloseable {
     public StandbyStatus transition(StandbyStatus from, StandbyMode to, long stateId, long peer)
             throws RpcException, InterruptedException {
         StandbyChange change = StandbyChange.newBuilder()
+                .setClusterId(id)
                 .setStateId(from.getStateId())
                 .setTransition(Transition.newBuilder()
                         .setMode(to)
@@ -182,11 +184,7 @@ final class Cluster implements Party, AutoCloseable {
     List<Cluster> connectToMembers() throws RpcException, Failure, InterruptedException {
         Map<Long, Member> missing = new LinkedHashMap<>();
         startedMembers().forEach(member -> missing.put(member.getID(), member));
-        Set<Address> addresses = new LinkedHashSet<>(settings().addresses());
-        missing.values().stream()
-                .flatMap(member -> member.getClientURLsList().stream().map(Address::parse))
-                .filter(this::hasSameSecurity)
-                .forEach(addresses::add);
+        Set<Address> addresses = addresses(missing.values());
         List<Cluster> voters = new ArrayList<>();
         for (Iterator<Address> left = addresses.iterator(); left.hasNext() && !missing.isEmpty(); ) {
             Cluster candidate = at(left.next());
@@ -205,6 +203,35 @@ final class Cluster implements Party, AutoCloseable {
         return voters;
     }
 
+    /** The given endpoints, then the advertised ones. */
+    private Set<Address> addresses(Collection<Member> all) {
+        Set<Address> addresses = new LinkedHashSet<>(settings().addresses());
+        all.stream()
+                .flatMap(member -> member.getClientURLsList().stream().map(Address::parse))
+                .filter(this::hasSameSecurity)
+                .forEach(addresses::add);
+        return addresses;
+    }
+
+    /** A copy that also fails over to the members that the endpoints omit. */
+    Cluster withAllMembers() throws RpcException, InterruptedException {
+        List<Address> own = new ArrayList<>();
+        for (Address address : addresses(startedMembers())) {
+            if (settings().addresses().contains(address) || answersAt(address)) {
+                own.add(address);
+            }
+        }
+        return new Cluster(role, client.at(own), id, hasStandbyState);
+    }
+
+    boolean answersAt(Address address) throws InterruptedException {
+        try (Cluster there = at(address)) {
+            return there.identify()
+                    .filter(header -> header.getClusterId() == id)
+                    .isPresent();
+        }
+    }
+
     /** Whether the credentials may go to an address that a server has named. */
     boolean hasSameSecurity(Address address) {
         return settings().usesTls(address)
@@ -212,7 +239,7 @@ final class Cluster implements Party, AutoCloseable {
     }
 
     /** Who answers, even without a majority; empty if nobody does. */
-    Optional<ResponseHeader> identify() throws InterruptedException {
+    private Optional<ResponseHeader> identify() throws InterruptedException {
         try {
             Deadline deadline = Deadline.after(PROBE_TIMEOUT);
             return Optional.of(client.call(MaintenanceCalls.STATUS, StatusRequest.getDefaultInstance(), deadline)

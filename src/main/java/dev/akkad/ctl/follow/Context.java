@@ -35,7 +35,7 @@ record Context(Session session, Cluster source, Cluster target, Workspace worksp
     }
 
     Follower follower(OptionalLong attempt) {
-        return new Follower(this, attempt);
+        return new Follower(source, target, attempt, workspace, metrics);
     }
 
     void print(String line) {

@@ -14,6 +14,12 @@ import java.util.concurrent.TimeUnit;
 
 /** {@code follow --cut-over} and {@code --abort}. Everything slow is done before clients wait, or after. */
 final class CutOver {
+    static final String STOP_SOURCE =
+            "Stop the source now: it still answers reads and keep-alives. Never disarm its alarm.";
+
+    /** With default timing. */
+    private static final Duration ETCD_REQUEST_TIMEOUT = Duration.ofSeconds(7);
+
     private static final Duration PREPARE_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration PAUSE = Duration.ofMillis(50);
     private static final int COMPARISONS_MAX = 5;
@@ -42,6 +48,7 @@ final class CutOver {
         if (context.resolve() == Handover.Result.COMPLETED) {
             context.print("The cut-over is complete: the target serves.");
         } else {
+            context.handover().requireNoAlarms();
             try (Follower follower = context.follower(OptionalLong.of(attempt))) {
                 prepare(follower);
                 handOver(follower);
@@ -51,17 +58,19 @@ final class CutOver {
             verify();
             return;
         }
-        context.print("Stop the source now: it still answers reads and keep-alives. Never disarm its alarm.");
+
         try (Stragglers stragglers = new Stragglers(context)) {
             verify();
-            if (!context.flags().isSet("no-wait")) {
+            if (context.flags().isSet("no-wait")) {
+                context.print(STOP_SOURCE);
+            } else {
                 stragglers.awaitStopOfSource();
             }
         }
     }
 
     private void prepare(Follower follower) throws RpcException, IOException, Failure, InterruptedException {
-        context.handover().requireNoAlarms();
+        Preconditions.requireSafeFence(context);
         List<Cluster> voters = target.connectToMembers();
         if (source.hasStandbyState()) {
             source.connectToMembers();
@@ -105,7 +114,7 @@ final class CutOver {
             }
             Deadline.after(PAUSE.multipliedBy(1L << tries)).await();
         }
-        context.print(context.metrics().line());
+        context.workspace().log(context.metrics().line());
     }
 
     private void awaitLowLag(Follower follower) throws RpcException, IOException, Failure, InterruptedException {
@@ -130,15 +139,19 @@ final class CutOver {
             follower.limitTo(Deadline.NEVER);
         } catch (RpcException | IOException | Failure | InterruptedException e) {
             follower.limitTo(Deadline.NEVER);
-            requireCompleted(e instanceof InterruptedException ? "interrupted" : FileText.of(e));
+            requireCompleted(e);
         }
         context.print("Cut over in %d ms: the target serves."
                 .formatted(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began)));
     }
 
-    private void requireCompleted(String reason) throws Failure, InterruptedException {
+    private void requireCompleted(Exception cause) throws Failure, InterruptedException {
+        String reason = cause instanceof InterruptedException ? "interrupted" : FileText.of(cause);
         try {
             if (context.resolve() != Handover.Result.COMPLETED) {
+                if (cause instanceof RpcException && !source.hasStandbyState()) {
+                    liftLateFence();
+                }
                 throw new Failure(Failure.ERROR, "aborted the cut-over, and the source serves: " + reason);
             }
         } catch (RpcException e) {
@@ -146,6 +159,14 @@ final class CutOver {
                             Failure.ERROR,
                             "the cut-over failed (" + reason + "), and so did its abort: " + e.getMessage())
                     .withHint("akkadctl: clients may be waiting; run this command again, with --cut-over or --abort");
+        }
+    }
+
+    /** An alarm whose call has failed may still be committed. */
+    private void liftLateFence() throws RpcException, InterruptedException {
+        for (Deadline settled = Deadline.after(ETCD_REQUEST_TIMEOUT); !settled.isOver(); ) {
+            settled.within(Duration.ofSeconds(1)).await();
+            context.handover().liftFenceOfAborted(attempt);
         }
     }
 
@@ -158,7 +179,10 @@ final class CutOver {
                             ? "The hashes are equal at the source's last revision, " + last.getHashRevision() + "."
                             : "The source's last revision is compacted, so its hashes cannot be compared.");
         } catch (RpcException e) {
-            context.workspace().log("cannot compare the hashes of the source's last revision: " + e.getMessage());
+            throw new Failure(
+                            Failure.ERROR,
+                            "the target serves, but the last hashes were not compared: " + e.getMessage())
+                    .withHint("akkadctl: run this command again");
         } catch (Failure e) {
             throw e.withHint("akkadctl: the target already serves; keep the source's data to find the difference");
         }

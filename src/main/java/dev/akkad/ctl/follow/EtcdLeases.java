@@ -81,8 +81,8 @@ final class EtcdLeases implements AutoCloseable {
     private void tick() throws RpcException, Failure, InterruptedException {
         Source member = target.currentMember();
         List<Long> all = member.leases();
-        // Never for long after a cut-over, or no lock of a client would expire.
-        if (mayWrite() || source.wasRecentlyInCharge()) {
+        // Not for long once clients may have come, or none of their locks would expire.
+        if (source.wasRecentlyInCharge()) {
             renewDue(member, withoutLocks(all));
         }
         Deadline validity = Deadline.after(VALIDITY);

@@ -5,6 +5,7 @@ import dev.akkad.auth.Accounts;
 import dev.akkad.ctl.backup.Workspace;
 import dev.akkad.ctl.backup.run.Source;
 import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.Rpc;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.AuthCalls;
@@ -22,8 +23,10 @@ import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,9 @@ final class EtcdTarget implements Target {
     private final Workspace workspace;
     /** The source's TTL of the leases that were copied under the current lock. */
     private final Map<Long, Long> copied = new HashMap<>();
+
+    /** Leases that the source has granted again with a longer TTL. etcd cannot change that while they have keys. */
+    private final Set<Long> tooShort = new HashSet<>();
 
     private long lock;
     private volatile @Nullable Accounts accounts;
@@ -47,6 +53,11 @@ final class EtcdTarget implements Target {
     @Override
     public void claim() throws BusyException, InterruptedException {
         keeper.enter().close();
+    }
+
+    @Override
+    public void limitTo(Deadline deadline) {
+        cluster.limitTo(deadline);
     }
 
     @Override
@@ -89,7 +100,7 @@ final class EtcdTarget implements Target {
         return write(KvCalls.TXN, EtcdTransactions.of(step)).getHeader().getRevision();
     }
 
-    private void copyLease(long id, long ttl) throws RpcException, BusyException, Failure, InterruptedException {
+    private void copyLease(long id, long ttl) throws RpcException, BusyException, InterruptedException {
         Long known = copied.get(id);
         if (known != null && (known == ttl || ttl == 0)) {
             return;
@@ -104,7 +115,8 @@ final class EtcdTarget implements Target {
             long seconds = ttl > 0 ? ttl : StandbyRequest.Replay.UNKNOWN_TTL_SECONDS;
             write(LeaseCalls.GRANT, LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds));
         } else if (granted < ttl) {
-            throw Target.diverged("lease %x has a TTL of %d instead of %d".formatted(id, granted, ttl));
+            tooShort.add(id);
+            return;
         }
         copied.put(id, ttl);
     }
@@ -117,6 +129,7 @@ final class EtcdTarget implements Target {
 
     private long revoke(long lease) throws RpcException, BusyException, InterruptedException {
         copied.remove(lease);
+        tooShort.remove(lease);
         return write(LeaseCalls.REVOKE, LeaseRevokeRequest.newBuilder().setID(lease))
                 .getHeader()
                 .getRevision();
@@ -167,6 +180,10 @@ final class EtcdTarget implements Target {
     @Override
     public synchronized void restartLeases() throws RpcException, BusyException, Failure, InterruptedException {
         claim();
+        if (!tooShort.isEmpty()) {
+            throw Target.diverged("lease %x has a shorter TTL there"
+                    .formatted(tooShort.iterator().next()));
+        }
         Source member = cluster.currentMember();
         if (member.renew(EtcdLeases.withoutLocks(member.leases())).containsValue(0L)) {
             throw new Failure(Failure.ERROR, "a lease has expired at the target");

@@ -12,6 +12,9 @@ import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.command.DestinationFlags;
 import dev.akkad.ctl.command.Interrupts;
 import dev.akkad.ctl.command.Session;
+import dev.akkad.ctl.command.StandbyCommands;
+import dev.akkad.wire.pb.standbypb.StandbyMode;
+import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +65,7 @@ public final class FollowCommand {
         String url = flags.text("listen-metrics-url");
         try (Interrupts signals = new Interrupts();
                 MetricsPort port = url.isEmpty() || endsByItself ? null : new MetricsPort(url, metrics::text);
-                Cluster source = connect("source", sourceClient);
+                Cluster source = connectToSource(sourceClient, targetClient);
                 Cluster target = connect("target", targetClient)) {
             requirePair(source, target);
             Context context = new Context(session, source, target, workspace, metrics);
@@ -79,6 +82,23 @@ public final class FollowCommand {
             if (endsByItself) {
                 throw new Failure(Failure.INTERRUPTED, "interrupted");
             }
+        }
+    }
+
+    private Cluster connectToSource(Client sourceClient, Client targetClient)
+            throws RpcException, Failure, InterruptedException {
+        try {
+            return connect("source", sourceClient);
+        } catch (Failure e) {
+            if (flags.isSet("abort")) { // the fronts may still reach the source
+                Cluster target = connect("target", targetClient);
+                StandbyStatus status = target.status();
+                if (status.getMode() == StandbyMode.HELD) {
+                    target.transition(status, StandbyMode.STANDBY, StandbyCommands.newStateId(), status.getPeer());
+                    workspace.log("the target relays its clients again, but the source may still be fenced");
+                }
+            }
+            throw e;
         }
     }
 

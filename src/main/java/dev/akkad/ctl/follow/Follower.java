@@ -30,6 +30,9 @@ final class Follower implements AutoCloseable {
     private static final Duration STALL_MAX = Duration.ofMinutes(1);
     private static final int LEASES_PER_CALL = 10_000;
 
+    /** With more leases, clients would wait too long; their TTLs were read just before. */
+    private static final int TTLS_IN_DRAIN_MAX = 256;
+
     private final Cluster source;
     private final Cluster targetReader;
     private final Workspace workspace;
@@ -44,11 +47,11 @@ final class Follower implements AutoCloseable {
     private long compacted;
 
     /** @param attempt the state id of this command's cut-over, if it makes one */
-    Follower(Context context, OptionalLong attempt) {
-        this.source = context.source();
-        this.targetReader = context.target();
-        this.workspace = context.workspace();
-        this.metrics = context.metrics();
+    Follower(Cluster source, Cluster targetReader, OptionalLong attempt, Workspace workspace, FollowMetrics metrics) {
+        this.source = source;
+        this.targetReader = targetReader;
+        this.workspace = workspace;
+        this.metrics = metrics;
         this.lag = metrics.lag();
         this.sampled = source.copy();
         this.target = targetReader.hasStandbyState()
@@ -67,7 +70,7 @@ final class Follower implements AutoCloseable {
                 new Worker(replay, SAMPLE_INTERVAL, replayer::run),
                 new Worker(new Task("report", PAUSE_MAX, 1, workspace), Duration.ZERO, () -> {
                     Deadline.after(REPORT_INTERVAL).await();
-                    context.print(metrics.line());
+                    workspace.log(metrics.line());
                 }));
     }
 
@@ -82,6 +85,7 @@ final class Follower implements AutoCloseable {
         limit = deadline;
         source.limitTo(deadline);
         targetReader.limitTo(deadline);
+        target.limitTo(deadline);
     }
 
     /** @throws Failure if the replay has ended for good */
@@ -203,7 +207,7 @@ final class Follower implements AutoCloseable {
     /** Makes the target equal to a source that no longer changes, and checks all but the hash. */
     void drain() throws RpcException, IOException, Failure, InterruptedException {
         long revision = catchUp();
-        Set<Long> leases = copyLeases(false);
+        Set<Long> leases = copyLeases(ttls.size() <= TTLS_IN_DRAIN_MAX);
         copyCompaction();
         target.restartLeases();
         if (!leases(targetReader).equals(leases)) {

@@ -30,6 +30,12 @@ final class Following {
 
     static void run(Context context) throws RpcException, Failure, InterruptedException {
         if (!context.handover().isOver()) {
+            // The etcd that an earlier cut-over has fenced is no target.
+            Handover.requireNoAlarm(
+                    "target",
+                    context.target().hasStandbyState()
+                            ? List.of()
+                            : context.target().alarms());
             Preconditions.requireUsableTokens(context);
             try (Follower follower = context.follower(OptionalLong.empty())) {
                 new Following(context, follower).untilOver();
@@ -37,6 +43,9 @@ final class Following {
         }
         context.resolve();
         context.print("The cut-over is complete: the target serves.");
+        if (!context.source().hasStandbyState()) {
+            context.print(CutOver.STOP_SOURCE);
+        }
     }
 
     /** Copying may take minutes, so another thread does it while this one watches for a cut-over. */
@@ -99,7 +108,7 @@ final class Following {
         follower.catchUp();
         nextComparison = Deadline.after(interval);
         if (follower.compareHashes(List.of(context.target()))) {
-            context.print(context.metrics().line());
+            context.workspace().log(context.metrics().line());
         } else {
             nextComparison = Deadline.after(interval.dividedBy(10));
         }

@@ -95,7 +95,7 @@ final class Handover {
         requireNoAlarm("target", target.alarms());
     }
 
-    private static void requireNoAlarm(String role, List<AlarmMember> alarms) throws Failure {
+    static void requireNoAlarm(String role, List<AlarmMember> alarms) throws Failure {
         if (!alarms.isEmpty()) {
             AlarmMember alarm = alarms.get(0);
             throw new Failure(
@@ -136,6 +136,11 @@ final class Handover {
             source.setAlarm(fence, false);
         }
         return Result.ABORTED;
+    }
+
+    /** For a fence that arrives after {@link #resolve} has aborted its attempt. */
+    void liftFenceOfAborted(long attempt) throws RpcException, InterruptedException {
+        source.setAlarm(fence(attempt), false);
     }
 
     private boolean release(StandbyStatus targetState) throws RpcException, InterruptedException {

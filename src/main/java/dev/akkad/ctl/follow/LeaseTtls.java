@@ -31,6 +31,10 @@ final class LeaseTtls {
         return ttls;
     }
 
+    int size() {
+        return known.size();
+    }
+
     /** An id can be granted again, with another TTL. */
     void keepOnly(Set<Long> leases) {
         known.keySet().retainAll(leases);

@@ -8,12 +8,20 @@ import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.AuthCalls;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
+import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Refuses, before any client waits, what would fail after the cut-over. */
 final class Preconditions {
@@ -49,8 +57,29 @@ final class Preconditions {
         }
     }
 
+    /** Under any alarm, these releases apply log entries without checking permissions. */
+    static void requireSafeFence(Context context) throws RpcException, Failure, InterruptedException {
+        Cluster source = context.source();
+        String version =
+                source.call(MaintenanceCalls.STATUS, StatusRequest.newBuilder()).getVersion();
+        if (isOpenUnderAlarm(version)
+                && !context.flags().isSet("insecure-fence")
+                && source.call(AuthCalls.STATUS, AuthStatusRequest.newBuilder()).getEnabled()) {
+            throw new Failure(
+                            Failure.ERROR,
+                            "while etcd " + version + " is fenced, any client can change its users and roles")
+                    .withHint("akkadctl: upgrade it to 3.5.36 or later; or pass --insecure-fence and stop it promptly");
+        }
+    }
+
+    static boolean isOpenUnderAlarm(String version) {
+        Matcher release = Pattern.compile("3\\.([45])\\.(\\d{1,4}).*").matcher(version);
+        return release.matches() && (release.group(1).equals("4") || Integer.parseInt(release.group(2)) < 36);
+    }
+
     /** After the cut-over the source's fronts relay, so they must lead to the target. */
     static void requireFronts(Context context) throws RpcException, Failure, InterruptedException {
+        requireDirect(context);
         Set<String> upstreams = upstreams(context.source());
         for (String upstream : upstreams) {
             requireTargetAt(Address.parse(upstream), context);
@@ -60,12 +89,34 @@ final class Preconditions {
         }
     }
 
+    /** Through a front, the command would cut its own connection, and could not even abort. */
+    private static void requireDirect(Context context) throws RpcException, Failure, InterruptedException {
+        List<Cluster> members = new ArrayList<>(context.source().members());
+        members.addAll(context.target().members());
+        Set<InetSocketAddress> fronts = new HashSet<>();
+        List<Address> used = new ArrayList<>(context.source().settings().addresses());
+        used.addAll(context.target().settings().addresses());
+        for (Cluster member : members) {
+            Address own = member.settings().addresses().get(0);
+            used.add(own);
+            for (String text : member.status().getFrontsList()) {
+                Address front = Address.parse(text);
+                fronts.add(new InetSocketAddress(
+                        front.host().matches("[0.:]+") ? own.host() : front.host(), front.port()));
+            }
+        }
+        for (Address address : used) {
+            if (fronts.contains(new InetSocketAddress(address.host(), address.port()))) {
+                throw new Failure(Failure.ERROR, address.text() + " is a front, which the cut-over closes")
+                        .withHint("akkadctl: list each member by one of its --listen-client-urls");
+            }
+        }
+    }
+
     private static Set<String> upstreams(Cluster cluster) throws RpcException, Failure, InterruptedException {
         Set<String> upstreams = new TreeSet<>();
-        if (cluster.hasStandbyState()) {
-            for (Cluster member : cluster.members()) {
-                upstreams.addAll(member.status().getUpstreamsList());
-            }
+        for (Cluster member : cluster.members()) {
+            upstreams.addAll(member.status().getUpstreamsList());
         }
         return upstreams;
     }
@@ -79,14 +130,9 @@ final class Preconditions {
             context.workspace().log(front + ", which cannot be checked from here");
             return;
         }
-        try (Cluster there = target.at(upstream)) {
-            if (there.identify()
-                    .filter(header -> header.getClusterId() == target.id())
-                    .isEmpty()) {
-                throw new Failure(Failure.ERROR, front + ", where the target does not answer")
-                        .withHint(
-                                "akkadctl: run the target there, or restart the members one by one with another --front");
-            }
+        if (!target.answersAt(upstream)) {
+            throw new Failure(Failure.ERROR, front + ", where the target does not answer")
+                    .withHint("akkadctl: run the target there, or restart the members one by one with another --front");
         }
     }
 

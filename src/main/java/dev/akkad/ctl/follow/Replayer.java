@@ -74,10 +74,8 @@ final class Replayer implements AutoCloseable {
             throws RpcException, Target.BusyException, ChangeFeed.GapException, Failure, InterruptedException {
         try (StaggeredFeed feed = new StaggeredFeed(member, lag.targetRevision() + 1)) {
             while (true) {
-                if (!source.hasStandbyState()) {
-                    feed.prefetch(lag.sourceRevision());
-                }
-                for (ChangeFeed.Revision revision : feed.poll(POLL)) {
+                long backlogEnd = source.hasStandbyState() ? 0 : lag.sourceRevision();
+                for (ChangeFeed.Revision revision : feed.poll(POLL, backlogEnd)) {
                     if (revision.number() > lag.targetRevision()) {
                         add(revision.number(), revision.events());
                     }

@@ -21,16 +21,19 @@ final class Stragglers implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(400);
 
     private final Context context;
-    private final Cluster source;
+    private final Cluster given;
     private final Cluster target;
     private final long beganNanos = System.nanoTime();
     private final Set<Long> named = new HashSet<>();
     private final Worker worker;
+    private volatile Cluster source;
     private long term;
+    private long revision;
 
     Stragglers(Context context) {
         this.context = context;
-        this.source = context.source().copy();
+        this.given = context.source().copy();
+        this.source = given;
         this.target = context.target().copy();
         this.worker =
                 new Worker(new Task("renew", INTERVAL, Long.MAX_VALUE, context.workspace()), INTERVAL, this::renew);
@@ -38,6 +41,12 @@ final class Stragglers implements AutoCloseable {
 
     private void renew() throws RpcException, Failure, InterruptedException {
         long elapsedNanos = System.nanoTime() - beganNanos;
+        long seen = source.revision();
+        if (revision != 0 && seen != revision) {
+            // Somebody disarmed the alarm. In etcd 3.5, a NOSPACE alarm displaces it too.
+            throw new Failure(Failure.ERROR, "the source has changed after revision " + revision + ": stop it at once");
+        }
+        revision = seen;
         Source member = source.currentMember();
         List<Long> renewed = new ArrayList<>();
         for (LeaseTimeToLiveResponse lease : member.describe(member.leases())) {
@@ -57,10 +66,12 @@ final class Stragglers implements AutoCloseable {
         }
     }
 
-    /** Returns when none of the source's endpoints takes a connection, or after a signal. */
-    void awaitStopOfSource() throws Failure {
-        try {
-            while (context.source().isListening()) {
+    /** Returns when none of the source's members takes a connection, or after a signal. */
+    void awaitStopOfSource() throws Failure, RpcException {
+        try (Cluster all = context.source().withAllMembers()) {
+            source = all.copy();
+            context.print(CutOver.STOP_SOURCE);
+            while (all.isListening()) {
                 worker.requireRunning();
                 Deadline.after(INTERVAL).await();
             }
@@ -73,6 +84,7 @@ final class Stragglers implements AutoCloseable {
     @Override
     public void close() {
         worker.close();
+        given.close();
         source.close();
         target.close();
     }

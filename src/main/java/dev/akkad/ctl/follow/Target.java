@@ -2,6 +2,7 @@ package dev.akkad.ctl.follow;
 
 import dev.akkad.auth.Accounts;
 import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
 import dev.akkad.wire.pb.mvccpb.Event;
@@ -12,7 +13,7 @@ import java.util.Map;
 
 /** Writes to the cluster that follows. Every write can be repeated. Thread-safe. */
 interface Target extends AutoCloseable {
-    /** Another command has the right to write, or the target serves. */
+    /** Another command holds the target or has changed it, so the work must begin again from its current state. */
     final class BusyException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -26,6 +27,9 @@ interface Target extends AutoCloseable {
 
     /** Returns if this command may write now. */
     void claim() throws RpcException, BusyException, Failure, InterruptedException;
+
+    /** See {@link Cluster#limitTo}. */
+    void limitTo(Deadline deadline);
 
     /** Beyond this many events, a revision should be replayed with fewer operations. */
     int opsMax();

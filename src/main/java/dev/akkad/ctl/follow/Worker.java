@@ -3,12 +3,18 @@ package dev.akkad.ctl.follow;
 import dev.akkad.ctl.backup.run.Task;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.client.RpcException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A thread that repeats a step until it is closed, or the step throws what a retry cannot mend. */
 final class Worker implements AutoCloseable {
+    private static final Pattern OVER_LIMIT =
+            Pattern.compile("request is too large|larger than max|too many operations");
+
     private final Thread thread;
     private volatile @Nullable Failure failure;
 
@@ -23,13 +29,25 @@ final class Worker implements AutoCloseable {
     private void repeat(Task task, Duration pause, Task.Step step) {
         try {
             while (true) {
-                task.complete(step);
+                task.complete(() -> run(step));
                 Deadline.after(pause).await();
             }
         } catch (Failure e) {
             failure = e;
         } catch (InterruptedException e) {
             // Closed.
+        }
+    }
+
+    private static void run(Task.Step step) throws RpcException, IOException, Failure, InterruptedException {
+        try {
+            step.run();
+        } catch (RpcException e) {
+            if (OVER_LIMIT.matcher(e.text()).find()) {
+                throw new Failure(Failure.ERROR, "the target refuses a change of the source: " + e.text())
+                        .withHint("akkadctl: raise the target's --max-request-bytes or --max-txn-ops");
+            }
+            throw e;
         }
     }
 

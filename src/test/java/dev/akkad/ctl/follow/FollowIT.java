@@ -4,6 +4,7 @@ import static dev.akkad.it.cluster.Program.AKKAD;
 import static dev.akkad.it.cluster.Program.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
@@ -141,6 +142,8 @@ final class FollowIT {
         move.source.put("k", "1");
         move.seeded();
         assertFails(move.source.akkadctl("follow", move.fronts()), "the same cluster");
+        assertFails(
+                Tools.akkadctl(move.fronts(), "follow", move.target.cluster().endpoints(), "--cut-over"), "is a front");
         assertThat(move.run("--abort").ok()).startsWith("No cut-over is in progress");
         try (Subject other = new Subject(TestCluster.of(ETCD, 1))) {
             other.put("k", "another history");
@@ -185,7 +188,7 @@ final class FollowIT {
                 "user grant-role changed app");
 
         assertFails(move.cutOver("--user=changed:new"), "needs the root role");
-        move.cutOver(ROOT).ok();
+        move.cutOver(ROOT, "--insecure-fence=" + Judges.isEtcd35()).ok();
         assertThat(follower.awaitExit()).as(follower.output()).isZero();
         assertThat(move.target.akkadctl("user", "list", ROOT).lines()).containsExactly("certified", "changed", "root");
         assertThat(move.target.akkadctl("role", "list", ROOT).lines()).containsExactly("app");
