@@ -1,6 +1,7 @@
 package dev.akkad.member.codec;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.Principal;
 import dev.akkad.member.codec.PeerMessage.AmIKnown;
@@ -10,6 +11,8 @@ import dev.akkad.member.codec.PeerMessage.RaftBatch;
 import dev.akkad.member.codec.PeerMessage.RoundTrip;
 import dev.akkad.member.codec.PeerMessage.SnapshotAck;
 import dev.akkad.member.codec.PeerMessage.SnapshotChunk;
+import dev.akkad.member.codec.PeerMessage.TimeToLiveRequest;
+import dev.akkad.member.codec.PeerMessage.TimeToLiveResponse;
 import dev.akkad.member.codec.PeerMessage.YouAreKnown;
 import dev.akkad.member.codec.PeerMessage.YouAreRemoved;
 import java.util.List;
@@ -18,14 +21,26 @@ import java.util.Map;
 /** The messages that members exchange to start, to idle and to serve, without Jackson. */
 final class DirectPeerMessages {
     private static final Map<Class<?>, String> KINDS = Map.of(
-            RaftBatch.class, "raft",
-            RoundTrip.class, "roundTrip",
-            KeepAliveRequest.class, "keepAlive",
-            KeepAliveResponse.class, "keptAlive",
-            SnapshotAck.class, "chunkAck",
-            AmIKnown.class, "amIKnown",
-            YouAreKnown.class, "youAreKnown",
-            YouAreRemoved.class, "removed");
+            RaftBatch.class,
+            "raft",
+            RoundTrip.class,
+            "roundTrip",
+            KeepAliveRequest.class,
+            "keepAlive",
+            KeepAliveResponse.class,
+            "keptAlive",
+            TimeToLiveRequest.class,
+            "timeToLive",
+            TimeToLiveResponse.class,
+            "timeLeft",
+            SnapshotAck.class,
+            "chunkAck",
+            AmIKnown.class,
+            "amIKnown",
+            YouAreKnown.class,
+            "youAreKnown",
+            YouAreRemoved.class,
+            "removed");
 
     private DirectPeerMessages() {}
 
@@ -33,8 +48,9 @@ final class DirectPeerMessages {
         return KINDS.containsKey(message.getClass());
     }
 
-    static boolean reads(String kind) {
-        return KINDS.containsValue(kind);
+    /** A lease may have a million keys. */
+    static boolean readsQuickly(String kind, int bytes) {
+        return KINDS.containsValue(kind) && (bytes <= SizeLimits.BATCH_BYTES || !kind.equals("timeLeft"));
     }
 
     static void write(CborWriter out, PeerMessage message) {
@@ -49,6 +65,12 @@ final class DirectPeerMessages {
             writeCaller(out, m.caller());
         } else if (message instanceof KeepAliveResponse m) {
             out.kind("keptAlive").number(m.correlation()).number(m.ttlSeconds());
+        } else if (message instanceof TimeToLiveRequest m) {
+            out.kind("timeToLive").number(m.correlation()).number(m.leaseId()).bool(m.keys());
+            writeCaller(out, m.caller());
+        } else if (message instanceof TimeToLiveResponse m) {
+            out.kind("timeLeft").number(m.correlation()).bool(m.leads()).number(m.ttlSeconds());
+            out.number(m.grantedTtlSeconds()).list(m.keys(), CborWriter::bytes);
         } else if (message instanceof SnapshotAck m) {
             out.kind("chunkAck").number(m.index()).number(m.nextOffset()).bool(m.rejected());
             out.number(m.transfer()).number(m.gapIn());
@@ -102,6 +124,9 @@ final class DirectPeerMessages {
                         in.hasField() && in.bool());
             case "keepAlive" -> new KeepAliveRequest(in.number(), in.number(), readCaller(in));
             case "keptAlive" -> new KeepAliveResponse(in.number(), in.number());
+            case "timeToLive" -> new TimeToLiveRequest(in.number(), in.number(), in.bool(), readCaller(in));
+            case "timeLeft" ->
+                new TimeToLiveResponse(in.number(), in.bool(), in.number(), in.number(), in.list(CborReader::bytes));
             case "chunk" -> readWithoutTokens(in);
             case "chunkAck" ->
                 new SnapshotAck(

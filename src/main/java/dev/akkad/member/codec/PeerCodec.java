@@ -31,7 +31,7 @@ public final class PeerCodec {
      */
     public static boolean isRare(Bytes bytes) {
         String kind = CborReader.kindOf(bytes);
-        return kind != null && !DirectPeerMessages.reads(kind);
+        return kind != null && !DirectPeerMessages.readsQuickly(kind, bytes.length());
     }
 
     /** The message in {@code bytes}; anything but exactly one message is refused. */

@@ -3,6 +3,8 @@ package dev.akkad.member.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.Principal;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.RaftEvent;
 import java.net.URL;
@@ -19,7 +21,11 @@ class WithoutJacksonTest {
         public Boolean call() throws CodecException {
             PeerMessage beat = new PeerMessage.RaftBatch(List.of(new Message.TimeoutNow(2, 1, 3)));
             List<RaftEvent> events = List.of(new RaftEvent.TermStarted(7));
-            return !PeerCodec.isRare(PeerCodec.encode(beat))
+            PeerMessage asked = new PeerMessage.TimeToLiveRequest(1, 2, true, Principal.NOBODY);
+            PeerMessage left = new PeerMessage.TimeToLiveResponse(1, true, 3, 4, List.of(Bytes.utf8("k")));
+            return PeerCodec.decode(PeerCodec.encode(asked)).equals(asked)
+                    && PeerCodec.decode(PeerCodec.encode(left)).equals(left)
+                    && !PeerCodec.isRare(PeerCodec.encode(beat))
                     && PeerCodec.decode(PeerCodec.encode(beat)).equals(beat)
                     && EventCodec.decode(EventCodec.encode(events)).equals(events);
         }
