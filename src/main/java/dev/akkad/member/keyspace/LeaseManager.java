@@ -217,6 +217,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
                 answerRevoked(id); // revoked while this actor was restarting
             }
         }
+        EtcdError refusal = standby.mode().refusal();
+        if (refusal != null) { // the revocations that they wait for are refused
+            unfinished.takeLate().forEach(query -> replies.refuse(query.from(), query.keepAlive(), refusal));
+        }
         return this;
     }
 
@@ -265,10 +269,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
             // can delay beyond a lease's TTL, while the new leader can respond at once.
             List.copyOf(barriers).forEach(barrier -> inFlight.refuse(barrier, EtcdError.LEADER_CHANGED));
             clock.demote();
-            List<Renewal> late =
-                    unfinished.late.values().stream().flatMap(List::stream).toList();
-            unfinished.late.clear();
-            late.forEach(query -> notLeader(query.from(), query.keepAlive()));
+            unfinished.takeLate().forEach(query -> notLeader(query.from(), query.keepAlive()));
         }
         return this;
     }

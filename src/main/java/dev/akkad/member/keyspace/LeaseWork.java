@@ -49,6 +49,12 @@ public final class LeaseWork {
         asked.values().forEach(next::tell);
     }
 
+    List<Renewal> takeLate() {
+        List<Renewal> taken = late.values().stream().flatMap(List::stream).toList();
+        late.clear();
+        return taken;
+    }
+
     void revoking(long term, long id) {
         if (term != revokingTerm) {
             revokingTerm = term;
