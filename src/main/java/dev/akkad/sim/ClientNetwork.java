@@ -61,6 +61,11 @@ final class ClientNetwork {
         send(member, question, answered, refused, wanted, () -> outcome -> {});
     }
 
+    /** Asks a random member; a refused connection is like a lost request. */
+    void askAny(SplittableRandom choice, Question question, Consumer<Outcome> answered) {
+        ask(world.members().get(choice.nextInt(world.members().size())), question, answered, () -> {});
+    }
+
     /** @param arrived called when the request reaches a process; returns the check for its answer */
     private void send(
             SimMember member,

@@ -28,6 +28,11 @@ final class Compactor {
         return asked;
     }
 
+    /** Records a compaction that another client has requested. */
+    void expect(long revision) {
+        asked = Math.max(asked, revision);
+    }
+
     private void pause() {
         long mean = world.options().of(Setting.COMPACT_MILLIS);
         world.laterMillis(1 + random.nextLong(2 * mean), this::compact);

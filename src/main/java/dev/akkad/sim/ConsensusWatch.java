@@ -70,6 +70,7 @@ final class ConsensusWatch {
     private final TreeMap<Long, Membership> memberships = new TreeMap<>();
 
     private Consumer<ConfigChange> whenChanged = change -> {};
+    private Consumer<Entry> whenCommitted = entry -> {};
     private long newestTerm;
 
     ConsensusWatch(Findings findings, Tally tally, Bounds bounds) {
@@ -86,6 +87,11 @@ final class ConsensusWatch {
     /** @param listener called once for each change, when it is committed */
     void whenChanged(Consumer<ConfigChange> listener) {
         whenChanged = listener;
+    }
+
+    /** @param listener called once for each entry, before any client hears of it */
+    void whenCommitted(Consumer<Entry> listener) {
+        whenCommitted = listener;
     }
 
     /** The membership after all committed changes. */
@@ -275,6 +281,7 @@ final class ConsensusWatch {
             committed.add(now);
             committedBy.add(newestTerm);
             checkDurable(journal, index, now.term());
+            whenCommitted.accept(entry);
             if (entry.kind() == Entry.Kind.CONFIG) {
                 ConfigChange change = ConfigChange.decode(entry.data());
                 memberships.put(index, membership().after(change));

@@ -111,7 +111,11 @@ public enum Defect {
     HUB_IGNORES_FORMER_BYTES(SAFETY),
     HISTORY_IGNORES_FORMER_BYTES(SAFETY),
     JOIN_WALKS_EVERYTHING(LIVENESS),
-    WATCHES_OUTNUMBER_ROOM(LIVENESS);
+    WATCHES_OUTNUMBER_ROOM(LIVENESS),
+    OUTDATED_FOLLOWER_WRITES(SAFETY),
+    STANDBY_RENEWS(SAFETY),
+    EXPIRY_SURVIVES_HANDOVER(SAFETY),
+    CHECKPOINT_SURVIVES_CUT_OVER(SAFETY);
 
     /** Per thread, because each thread of a sweep runs a simulation of its own. */
     private static final ThreadLocal<@Nullable Defect> ON = new ThreadLocal<>();

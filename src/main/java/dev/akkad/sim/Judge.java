@@ -48,6 +48,18 @@ final class Judge {
         }
     }
 
+    /** Checks only the watches. Each revision that a bump skipped counts as a put of a key that nobody watches. */
+    void watchesAcrossBumps() {
+        List<Commit> log = new ArrayList<>();
+        for (Commit commit : world.revisions().commits()) {
+            for (long skipped = log.size() + 2L; skipped < commit.revision(); skipped++) {
+                log.add(new Commit(skipped, List.of(new Action.Put("", ""))));
+            }
+            log.add(commit);
+        }
+        world.watchers().forEach(watcher -> watches(watcher, log));
+    }
+
     private void unsafe(String text) {
         world.findings().add(Findings.Kind.SAFETY, text);
     }

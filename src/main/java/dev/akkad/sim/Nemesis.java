@@ -147,6 +147,12 @@ final class Nemesis {
         stopped = true;
     }
 
+    /** Starts the faults in a script, which has none otherwise. */
+    void resume() {
+        stopped = false;
+        start();
+    }
+
     private SimMember randomMember() {
         return world.members().get(random.nextInt(world.members().size()));
     }

@@ -306,6 +306,24 @@ public enum Scenario {
     CROWDED_STREAM(
             Script.CROWDED_STREAM.setting() + " members=1",
             EnumSet.of(Defect.JOIN_WALKS_EVERYTHING, Defect.WATCHES_OUTNUMBER_ROOM)),
+    /** The cluster becomes a standby and serves again, over and over, while processes, actors and links fail. */
+    CUT_OVERS(
+            Script.CUT_OVERS.setting()
+                    + " seconds=40 users=1 watchers=3 compact-millis=1000 compare-millis=1000 client-loss-permille=20"
+                    + " snapshot-entries=50 catch-up-entries=5 crash=4 crash-all=1 crash-before-journal=2"
+                    + " crash-before-store=2 crash-after-store=2 crash-at-snapshot=2 kill-keyspace=8"
+                    + " kill-lease-manager=8 strike=20 partition=2 isolate-leader=2 blackhole=2 pause=2 hand-over=6"
+                    + " disconnect=20",
+            EnumSet.of(Defect.OUTDATED_FOLLOWER_WRITES, Defect.STANDBY_RENEWS)),
+    /** The same with lease checkpoints, and with leaders that often stay from one cut-over to the next. */
+    MOVED_LEASES(
+            Script.CUT_OVERS.setting() + " seconds=40 checkpoint-millis=500 hand-over=10 kill-lease-manager=4",
+            EnumSet.of(Defect.EXPIRY_SURVIVES_HANDOVER, Defect.CHECKPOINT_SURVIVES_CUT_OVER)),
+    /** A standby with a lease and automatic compaction has no follower. */
+    IDLE_STANDBY(
+            Script.IDLE_STANDBY.setting()
+                    + " seconds=400 tick-millis=1000 progress-millis=600000 kept-millis=60000 checkpoint-millis=1000",
+            EnumSet.noneOf(Defect.class)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

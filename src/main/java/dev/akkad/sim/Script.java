@@ -62,7 +62,9 @@ enum Script {
     REPLACED_WRITE(Script::replaceEntriesBeingWritten),
     LONE_RESTART(StartupScripts::restartWithoutAMajority),
     LAGGING_GUARDS(StartupScripts::callAMemberThatLags),
-    LOST_OVERFLOW(Script::loseTheOverflowFile);
+    LOST_OVERFLOW(Script::loseTheOverflowFile),
+    CUT_OVERS(CutOvers::moveBackAndForth),
+    IDLE_STANDBY(CutOvers::standByIdly);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);

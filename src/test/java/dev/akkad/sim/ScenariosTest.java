@@ -6,6 +6,7 @@ import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.Tier;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,5 +27,13 @@ final class ScenariosTest {
         Options options = scenario.options(1);
 
         assertThat(Simulation.run(options).findings()).as(options.commandLine()).isEmpty();
+    }
+
+    @Test
+    @Tier.Faults
+    void aDayWithoutAFollowerChangesNoRevision() {
+        Options options = Scenario.IDLE_STANDBY.options(1).with(Setting.SECONDS, 86_400);
+
+        assertThat(Simulation.run(options).findings()).isEmpty();
     }
 }
