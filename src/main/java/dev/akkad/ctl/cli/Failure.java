@@ -1,5 +1,7 @@
 package dev.akkad.ctl.cli;
 
+import org.jspecify.annotations.Nullable;
+
 /** Ends a command with an error message and an exit code. The codes are etcdctl's. */
 public final class Failure extends Exception {
     private static final long serialVersionUID = 1L;
@@ -18,11 +20,11 @@ public final class Failure extends Exception {
 
     /** @param text printed after {@code Error: }; empty if the command has already reported the error */
     public Failure(int exitCode, String text) {
-        this(exitCode, text, "");
+        this(exitCode, text, "", null);
     }
 
-    private Failure(int exitCode, String text, String hint) {
-        super(text, null, false, false);
+    private Failure(int exitCode, String text, String hint, @Nullable Throwable cause) {
+        super(text, cause, false, false);
         this.exitCode = exitCode;
         this.hint = hint;
     }
@@ -38,7 +40,11 @@ public final class Failure extends Exception {
 
     /** Returns a copy with a hint, which is printed on the next line. */
     public Failure withHint(String advice) {
-        return new Failure(exitCode, text(), advice);
+        return new Failure(exitCode, text(), advice, getCause());
+    }
+
+    public Failure withCause(Throwable cause) {
+        return new Failure(exitCode, text(), hint, cause);
     }
 
     public int exitCode() {

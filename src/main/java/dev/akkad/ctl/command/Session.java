@@ -207,7 +207,7 @@ public final class Session implements AutoCloseable {
     static Failure failure(int exitCode, String text, RpcException e) {
         Failure failure = e.isLoginFailure()
                 ? new Failure(Failure.BAD_CONNECTION, String.valueOf(e.getMessage()))
-                : new Failure(exitCode, text);
+                : new Failure(exitCode, text).withCause(e);
         if (e.isLoginFailure() && e.isTransient() && e.tried().isEmpty()) {
             return failure.withHint("akkadctl: the login did not complete; it needs a majority of the members");
         }
