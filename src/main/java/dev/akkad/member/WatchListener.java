@@ -13,6 +13,11 @@ public interface WatchListener {
     /** The session cannot continue (no leader for too long on a stream that requires one, member stopping). */
     void onError(dev.akkad.machine.EtcdError error);
 
+    /** Whether events may wait 100 ms for later ones, which costs the member far less. */
+    default boolean wantsBatches() {
+        return false;
+    }
+
     /** The client's address, for the page; empty = unknown. */
     default String client() {
         return "";

@@ -97,6 +97,11 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         return transport.remote();
     }
 
+    /** By its lower-case name. */
+    public @Nullable String header(String name) {
+        return transport.header(name);
+    }
+
     public boolean isEnded() {
         return ended;
     }

@@ -36,6 +36,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private final WatchStream session;
     private final WatchSendMeter meter;
     private final String client;
+    private final boolean wantsBatches;
     private final WatchPace pace = new WatchPace();
     private boolean isPaused;
     private int heldCredit;
@@ -45,6 +46,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     public WatchCall(GrpcCall call) {
         this.call = call;
         this.client = call.remote();
+        this.wantsBatches = "true".equals(call.header("akkad-watch-batches"));
         this.meter = new WatchSendMeter(call.loop().member().meters().watches());
         this.session = call.member().openWatch(this);
         session.request(CREDIT);
@@ -101,6 +103,11 @@ public final class WatchCall implements GrpcStream, WatchListener {
             waiting.add(new Waiting(response, handOverNanos));
         }
         flush();
+    }
+
+    @Override
+    public boolean wantsBatches() {
+        return wantsBatches;
     }
 
     @Override

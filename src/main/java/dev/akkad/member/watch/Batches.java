@@ -2,9 +2,11 @@ package dev.akkad.member.watch;
 
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-/** Groups the revisions of a catching-up watcher into responses, never splitting a revision. */
+/** Groups the revisions of a watcher into responses, never splitting a revision. */
 final class Batches {
     private Batches() {}
 
@@ -32,6 +34,16 @@ final class Batches {
             batches.add(joined(missed.subList(from, missed.size())));
         }
         return batches;
+    }
+
+    /** @param published of any watchers */
+    static List<WatcherEvents> byWatcher(List<WatcherEvents> published) {
+        Map<Long, List<WatcherEvents>> byTicket = new LinkedHashMap<>();
+        for (WatcherEvents events : published) {
+            byTicket.computeIfAbsent(events.ticket(), ticket -> new ArrayList<>())
+                    .add(events);
+        }
+        return byTicket.values().stream().flatMap(events -> of(events).stream()).toList();
     }
 
     private static WatcherEvents joined(List<WatcherEvents> revisions) {

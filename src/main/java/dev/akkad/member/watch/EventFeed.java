@@ -174,7 +174,12 @@ final class EventFeed {
     }
 
     void onEventsPublished(HubReply.EventsPublished published) {
-        published.events().forEach(this::accept);
+        if (ports.wantsBatches()) {
+            Batches.byWatcher(published.events()).forEach(this::accept);
+            hub.hold();
+        } else {
+            published.events().forEach(this::accept);
+        }
     }
 
     /** Queues whole revisions. If the outbox is full, the watcher leaves the hub and catches up later. */
@@ -263,8 +268,9 @@ final class EventFeed {
         lag(watcher);
     }
 
-    /** Repeats the reads that found the store unavailable. */
+    /** Repeats the reads that found the store unavailable, and fetches held events. */
     void retry() {
+        hub.release();
         for (Watcher watcher : watchers.values()) {
             if (watcher.mode == Watcher.Mode.PARKED) {
                 lag(watcher);

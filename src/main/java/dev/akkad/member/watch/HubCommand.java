@@ -35,6 +35,9 @@ public sealed interface HubCommand {
     /** Answered by {@link HubReply.RevisionRead}, after every event up to that revision. */
     record ReadRevision(HubToken hub, HubSubscriber session, long correlation) implements HubCommand {}
 
+    /** Holds the session's events back until its next command, or until they fill a batch. No reply. */
+    record Hold(HubToken hub, HubSubscriber session) implements HubCommand {}
+
     /** Removes all registrations of the session. No reply. */
     record Close(HubToken hub, HubSubscriber session) implements HubCommand {}
 }

@@ -19,6 +19,7 @@ final class HubLink {
     private long tickets;
     private @Nullable HubStarted hub;
     private long revision;
+    private boolean isHolding;
 
     HubLink(HubSubscriber self, SessionPorts ports) {
         this.self = self;
@@ -57,6 +58,22 @@ final class HubLink {
     void leave(long ticket) {
         if (hub != null) {
             unsent.add(new HubCommand.Leave(hub.token(), self, ticket));
+        }
+    }
+
+    /** Lets the hub collect events until the timer causes a {@link #release}. */
+    void hold() {
+        if (hub != null && !isHolding) {
+            ports.retryLater();
+            unsent.add(new HubCommand.Hold(hub.token(), self));
+            isHolding = true;
+        }
+    }
+
+    void release() {
+        if (isHolding) {
+            askRevision(unused -> {});
+            isHolding = false;
         }
     }
 

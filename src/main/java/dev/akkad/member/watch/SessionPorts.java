@@ -22,6 +22,11 @@ interface SessionPorts {
     /** Reports changes in the numbers of watchers, catching-up watchers and queued events. */
     default void changed(int watchers, int slowWatchers, int pendingEvents) {}
 
+    /** See {@link dev.akkad.member.WatchListener#wantsBatches}. */
+    default boolean wantsBatches() {
+        return false;
+    }
+
     /** The client's address. */
     default String client() {
         return "";

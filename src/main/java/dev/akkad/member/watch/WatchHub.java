@@ -38,6 +38,7 @@ public final class WatchHub {
                     .on(HubCommand.Join.class, WatchHub::onJoin)
                     .on(HubCommand.Leave.class, WatchHub::onLeave)
                     .on(HubCommand.ReadRevision.class, WatchHub::onReadRevision)
+                    .on(HubCommand.Hold.class, WatchHub::onHold)
                     .on(HubCommand.Close.class, WatchHub::onClose)
                     .build();
 
@@ -50,14 +51,34 @@ public final class WatchHub {
     /** A turn ends after the command that reaches this many scanned events. */
     static final int TURN_EVENTS = 4096;
 
+    /** Held events are sent at this size, which leaves room in the session's {@link Outbox}. */
+    static final long HELD_BYTES_MAX = Outbox.BYTES_MAX / 2;
+
+    private static final long EVENT_OVERHEAD_BYTES = Outbox.BYTES_MAX / Outbox.EVENTS_MAX;
+
     /** A session with at least one registered watcher, and its events since the last flush. */
     private static final class Session {
         final HubSubscriber subscriber;
         final Map<Long, Registration> registrations = new HashMap<>();
         List<WatcherEvents> unflushed = new ArrayList<>();
+        boolean isHeld;
+        long heldBytes;
 
         Session(HubSubscriber subscriber) {
             this.subscriber = subscriber;
+        }
+
+        /** Returns whether a flush has just become due. */
+        boolean add(WatcherEvents events) {
+            unflushed.add(events);
+            if (!isHeld) {
+                return unflushed.size() == 1;
+            }
+            boolean hadRoom = heldBytes < HELD_BYTES_MAX;
+            for (WatchEvent event : events.events()) {
+                heldBytes += EVENT_OVERHEAD_BYTES + event.bytes();
+            }
+            return hadRoom && heldBytes >= HELD_BYTES_MAX;
         }
     }
 
@@ -156,10 +177,9 @@ public final class WatchHub {
                 continue;
             }
             Session session = registration.session;
-            if (session.unflushed.isEmpty()) {
+            if (session.add(new WatcherEvents(registration.ticket, revision, registration.matched))) {
                 unflushed.add(session);
             }
-            session.unflushed.add(new WatcherEvents(registration.ticket, revision, registration.matched));
             registration.matched = List.of();
         }
         matched.clear();
@@ -183,7 +203,7 @@ public final class WatchHub {
         }
     }
 
-    /** Sends each affected session one message with everything published since the last flush. */
+    /** Sends each affected session one message with everything published since the last flush, unless it is held. */
     public void flush() {
         for (Session session : unflushed) {
             flush(session, currentRevision);
@@ -196,6 +216,7 @@ public final class WatchHub {
         List<WatcherEvents> events = session.unflushed;
         if (!events.isEmpty()) {
             session.unflushed = new ArrayList<>();
+            session.heldBytes = 0;
             session.subscriber.tell(new HubReply.EventsPublished(token, revision, events));
         }
     }
@@ -208,6 +229,7 @@ public final class WatchHub {
         compactRevision = Math.max(compactRevision, revision);
         flush();
         for (Session session : sessions.values()) {
+            flush(session, currentRevision);
             session.subscriber.tell(new HubReply.RevisionReached(token, currentRevision));
         }
     }
@@ -272,6 +294,11 @@ public final class WatchHub {
 
     private void carryOut(HubCommand command) {
         flush();
+        Session session = sessions.get(command.session());
+        if (session != null) {
+            session.isHeld = false;
+            flush(session, currentRevision);
+        }
         HANDLE.apply(this, command).ifPresent(command.session()::tell);
     }
 
@@ -344,6 +371,14 @@ public final class WatchHub {
 
     private Optional<HubReply> onReadRevision(HubCommand.ReadRevision read) {
         return Optional.of(new HubReply.RevisionRead(token, currentRevision, read.correlation()));
+    }
+
+    private Optional<HubReply> onHold(HubCommand.Hold hold) {
+        Session session = sessions.get(hold.session());
+        if (session != null) {
+            session.isHeld = true;
+        }
+        return Optional.empty();
     }
 
     private Optional<HubReply> onClose(HubCommand.Close close) {

@@ -90,6 +90,11 @@ final class WatchSession implements SessionPorts {
     }
 
     @Override
+    public boolean wantsBatches() {
+        return parts.listener().wantsBatches();
+    }
+
+    @Override
     public String client() {
         return parts.listener().client();
     }

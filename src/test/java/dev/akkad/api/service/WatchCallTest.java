@@ -173,6 +173,17 @@ final class WatchCallTest {
     }
 
     @Test
+    void onlyAStreamWithTheHintWantsBatches() throws InterruptedException {
+        watch();
+        assertThat(session().listener.wantsBatches()).isFalse();
+
+        client.withHeader("akkad-watch-batches", "true");
+        watch();
+
+        assertThat(session().listener.wantsBatches()).isTrue();
+    }
+
+    @Test
     void aStreamThatRequiresALeaderEndsOnceThereHasBeenNoneForTooLong() throws InterruptedException {
         client.withHeader("hasleader", "true");
         var stream = watch();

@@ -9,7 +9,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random writes, credits, compactions, failures of the session at any step and deaths of the hub between any
@@ -162,13 +163,15 @@ class SessionModelTest {
         }
     }
 
-    @Test
-    void everyWatchSeesExactlyItsEventsWhateverDies() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void everyWatchSeesExactlyItsEventsWhateverDies(boolean wantsBatches) {
         int events = 0;
         int progress = 0;
         int compacted = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             Run run = new Run(seed);
+            run.rig.wantsBatches = wantsBatches;
             try {
                 for (int i = 0; i < STEPS; i++) {
                     run.step();

@@ -27,6 +27,7 @@ final class SessionRig {
     int retries;
     int countedWatchers;
     boolean sendFails;
+    boolean wantsBatches;
     /** The actor fails at this step from now, once; 0 = at none. See {@link #step}. */
     int failsAt;
 
@@ -71,6 +72,11 @@ final class SessionRig {
         public void read(long readId, HistoryReader.Request request) {
             step();
             toReader.add(new PendingRead(readId, request));
+        }
+
+        @Override
+        public boolean wantsBatches() {
+            return wantsBatches;
         }
 
         @Override
