@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangeFeed implements AutoCloseable {
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
+
+    /** With this hint, akkad delays events by up to 100 ms and sends them in batches. etcd ignores it. */
+    private static final List<String> METADATA = Stream.concat(
+                    WatchStream.METADATA.stream(), Stream.of("akkad-watch-batches", "true"))
+            .toList();
 
     /** The events of one revision, and when the last of them arrived. */
     public record Revision(long number, List<Event> events, Instant arrival) {}
@@ -55,7 +61,7 @@ public final class ChangeFeed implements AutoCloseable {
                 WatchCalls.WATCH,
                 WatchRequest.newBuilder().setCreateRequest(watch).build(),
                 false,
-                WatchStream.METADATA,
+                METADATA,
                 task -> callbacks.add(new Callback(task, Instant.now())),
                 received -> response = received,
                 failure -> end = failure == null ? RpcException.lost() : failure,
