@@ -100,7 +100,7 @@ public final class SnapshotFile implements Closeable {
 
     public static void verifyHash(FileChannel file, ReadProgress progress) throws IOException {
         long bytes = file.size() - HASH_BYTES;
-        MessageDigest sha = sha256();
+        Sha256Stream sha = new Sha256Stream();
         InputStream input = Channels.newInputStream(file.position(0));
         byte[] buffer = new byte[BUFFER_BYTES];
         long left = bytes;
@@ -109,7 +109,7 @@ public final class SnapshotFile implements Closeable {
             if (read == 0) {
                 throw new DamagedException("the snapshot became shorter while it was read");
             }
-            sha.update(buffer, 0, read);
+            sha.write(buffer, 0, read);
             left -= read;
             progress.at(ReadProgress.Phase.VERIFYING, bytes - left, bytes);
         }

@@ -7,9 +7,8 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
+import dev.akkad.store.Sha256Stream;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,7 @@ public final class SnapshotCall implements SnapshotStreamListener {
 
     private final GrpcCall call;
     /** Used by the thread that reads, and after the last piece by the loop. */
-    private final MessageDigest sha = sha256();
+    private final Sha256Stream sha = new Sha256Stream();
 
     private @Nullable SnapshotStream export;
     private String version = "";
@@ -39,14 +38,6 @@ public final class SnapshotCall implements SnapshotStreamListener {
         call.onEnd(opened::close);
     }
 
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java platform has SHA-256", e);
-        }
-    }
-
     @Override
     public void onOpened(long bytes, String storageVersion) {
         call.loop().inbox().execute(() -> {
@@ -58,7 +49,7 @@ public final class SnapshotCall implements SnapshotStreamListener {
 
     @Override
     public void onPiece(Bytes read) {
-        sha.update(read.unsafeArray());
+        sha.write(read.unsafeArray(), 0, read.length());
         call.loop().inbox().execute(() -> {
             piece = UnsafeByteOperations.unsafeWrap(read.unsafeArray());
             sendPiece();

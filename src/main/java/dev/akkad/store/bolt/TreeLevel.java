@@ -7,8 +7,8 @@ import java.util.List;
 
 /** One level of a tree under construction: the records, or the children, that are not yet written to a page. */
 final class TreeLevel {
-    /** Up to this many records share a page and its overflow, as in bbolt, which wastes less padding. */
-    private static final int FEW = 4;
+    /** A leaf grows into overflow pages until its padding is at most its length divided by this. */
+    private static final int BYTES_PER_PADDING = 16;
 
     private static final int OVERFLOW_BYTES_MAX = 64 * 1024;
     /** So many children beyond a full page are held back, so that the last page never has a single one. */
@@ -53,7 +53,9 @@ final class TreeLevel {
         if (isBranch) {
             return bytes > BoltWriter.PAGE_BYTES && count > HELD_BACK ? count + 1 - HELD_BACK : 0;
         }
-        return bytes + next.bytes() > (count < FEW ? OVERFLOW_BYTES_MAX : BoltWriter.PAGE_BYTES) ? count : 0;
+        long extent = (long) PageFormat.pages(bytes) * BoltWriter.PAGE_BYTES;
+        boolean isDense = (extent - bytes) * BYTES_PER_PADDING <= extent;
+        return bytes + next.bytes() > (isDense ? extent : OVERFLOW_BYTES_MAX) ? count : 0;
     }
 
     /** How many elements make the next page, once all have been added. */

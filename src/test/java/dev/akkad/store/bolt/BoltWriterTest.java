@@ -163,10 +163,19 @@ final class BoltWriterTest {
     @ValueSource(ints = {1, 2, 3, 4, 119, 120, 121, 122, 123, 124, 125, 126, 239, 241, 243, 245, 7_400, 14_700})
     void everyNumberOfLeavesAroundTheSizeOfABranchWorks(int leaves) throws IOException {
         SortedMap<String, Records> buckets = new TreeMap<>();
-        // A leaf holds only a few records, whatever its length: four of these.
-        buckets.put("key", new Records(leaves * 4, 17, 1500, 1500, 3));
+        // Four of these fill a leaf.
+        buckets.put("key", new Records(leaves * 4, 17, 980, 980, 3));
 
         assertHolds(write(buckets), buckets);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1100, 1500, 2100, 3100, 4200})
+    void paddingAndBranchesAddLessThanATenth(int valueBytes) throws IOException {
+        BoltLayout layout =
+                measureByLengths(new TreeMap<>(Map.of("key", new Records(5000, 17, valueBytes, valueBytes, 1))));
+
+        assertThat(layout.bytes()).isLessThan(5500L * (PageFormat.ELEMENT_BYTES + 17 + valueBytes));
     }
 
     @Test
