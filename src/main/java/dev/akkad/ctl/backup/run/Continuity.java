@@ -21,10 +21,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Decides, for each new connection, whether the cluster continues the newest generation or begins another. */
-record Continuity(Repository repository, Source source, Settings settings, Workspace workspace) {
+/**
+ * Decides, for each new connection, whether the cluster continues the newest generation or begins another.
+ *
+ * @param onSharedTarget called if the cluster returns to the target after another one
+ */
+record Continuity(
+        Repository repository, Source source, Settings settings, Workspace workspace, Runnable onSharedTarget) {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration EVENTS_TIMEOUT = Duration.ofSeconds(30);
+    private static final int GENERATIONS_COMPARED = 32;
 
     /**
      * The end of a generation's changes, and the open feed of what follows.
@@ -60,6 +66,9 @@ record Continuity(Repository repository, Source source, Settings settings, Works
         Change last = stored.get(stored.size() - 1);
         Source.Position position = source.position();
         if (position.clusterId() != start.getClusterId()) {
+            if (hasSnapshotOf(position.clusterId(), catalog)) {
+                onSharedTarget.run();
+            }
             return begin(generation + 1, "the cluster id was " + Long.toHexString(start.getClusterId()));
         }
         long newest = Math.max(
@@ -82,6 +91,21 @@ record Continuity(Repository repository, Source source, Settings settings, Works
         }
         workspace.log("generation " + generation + " continues after revision " + last.getRevision());
         return Optional.of(new Tail(generation, start, last, source.feed(last.getRevision() + 1)));
+    }
+
+    /** A new id may be that of a restored cluster. One that returns shows that two clusters take turns. */
+    private boolean hasSnapshotOf(long clusterId, Catalog catalog) throws IOException {
+        for (int back = 1; back <= GENERATIONS_COMPARED; back++) {
+            Optional<Name> snapshot = catalog.newest(Kind.SNAPSHOT, catalog.newestGeneration() - back);
+            try {
+                if (snapshot.isPresent() && repository.header(snapshot.get()).getClusterId() == clusterId) {
+                    return true;
+                }
+            } catch (DamagedException e) {
+                workspace.log("warning: " + FileText.of(e));
+            }
+        }
+        return false;
     }
 
     /** Another program may have received the compacted revisions, and not yet stored them. */

@@ -31,6 +31,7 @@ final class Recorder {
     private final Task upload;
     private volatile @Nullable Recording recording;
     private volatile boolean isStopping;
+    private volatile boolean isTargetShared;
 
     Recorder(Client client, Run run) {
         this.client = client;
@@ -62,13 +63,29 @@ final class Recorder {
         if (isReplaced
                 && repository.header(next).getClusterId()
                         != current.source().position().clusterId()) {
-            throw new Failure(
-                    Failure.ERROR,
-                    "another cluster is backed up to " + repository.storage() + "; each needs its own target");
+            throw sharedTarget();
         }
         current.backlog().end(Backlog.End.STOPPED);
         throw new IOException(
                 isReplaced ? "another program has begun generation " + next.generation() : own + " is missing");
+    }
+
+    /** The backup goes on: this cluster may be the one that matters. */
+    private void onSharedTarget() {
+        isTargetShared = true;
+        run.workspace().log("warning: " + sharedTarget().text());
+    }
+
+    void requireOwnTarget() throws Failure {
+        if (isTargetShared) {
+            throw sharedTarget();
+        }
+    }
+
+    private Failure sharedTarget() {
+        return new Failure(
+                Failure.ERROR,
+                "another cluster is backed up to " + run.repository().storage() + "; each needs its own target");
     }
 
     void run() throws Failure, InterruptedException {
@@ -91,7 +108,8 @@ final class Recorder {
 
     private void record(Source source) throws IOException, RpcException, ChangeFeed.GapException, InterruptedException {
         Source second = source.copy();
-        Continuity.Tail tail = new Continuity(run.repository(), source, run.settings(), run.workspace()).find();
+        Continuity.Tail tail =
+                new Continuity(run.repository(), source, run.settings(), run.workspace(), this::onSharedTarget).find();
         Backlog backlog = new Backlog(tail.last().getRevision(), run.settings().changesInterval());
         Recording current = new Recording(tail.generation(), tail.start().getClusterId(), second, backlog);
         recording = current;

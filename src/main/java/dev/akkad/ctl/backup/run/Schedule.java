@@ -71,6 +71,7 @@ final class Schedule {
         snapshotIfDue();
         verification.complete(verifier::verifyIfDue);
         snapshot.complete(this::catchUp);
+        recorder.requireOwnTarget();
         retention.complete(pruner::prune);
         if (verifier.hasFoundDamage()) {
             throw new Failure(Failure.ERROR, "the backup is damaged before its newest snapshot");

@@ -215,6 +215,27 @@ final class BackupFaultsIT {
     }
 
     @Test
+    void twoClustersThatTakeTurnsAreBackedUpButFail() {
+        try (Subject subject = new Subject(TestCluster.of(1))) {
+            String other = TestCluster.of(1).endpoints();
+            subject.backUpOnce();
+            Tools.akkadctl(other, "backup", "run", subject.target(), "--once").ok(); // like a restored cluster
+            subject.put("k", "");
+
+            for (String endpoints : List.of(
+                    subject.cluster().endpoints(), other, subject.cluster().endpoints())) {
+                Shell.Result result = Tools.akkadctl(endpoints, "backup", "run", subject.target(), "--once");
+
+                assertThat(result.stderr()).contains("backed up to revision", "Error: another cluster is backed up to");
+                assertThat(result.exit()).isEqualTo(1);
+            }
+
+            subject.assertRestorable();
+            assertThat(subject.backUpOnce()).contains("generation 5 continues");
+        }
+    }
+
+    @Test
     void twoProgramsThatAreKilledLeaveNoGap() {
         Random random = new Random(1);
         try (Subject subject = new Subject(TestCluster.of(1))) {
