@@ -70,7 +70,7 @@ final class BackupCommands {
             throw Failure.arguments(
                     job.line().title() + " expects " + job.line().command().synopsis());
         }
-        try (Storage storage = Targets.open(job.words().get(0), job.flags());
+        try (Storage storage = Targets.open(job.words().get(0), job.flags(), job.io().err()::println);
                 CommandWorkspace workspace =
                         new CommandWorkspace(job.io(), CommandWorkspace.workDirectory(job.flags()), () -> "")) {
             Repository repository = new Repository(storage);

@@ -27,8 +27,8 @@ public final class RunCommand {
         Client client = session.newClient(session.client().copy());
         Values flags = session.flags();
         String url = flags.text("listen-metrics-url");
-        try (Storage storage = Targets.open(session.word(0), flags);
-                CommandWorkspace workspace = CommandWorkspace.withTimes(session.io(), flags);
+        try (CommandWorkspace workspace = CommandWorkspace.withTimes(session.io(), flags);
+                Storage storage = Targets.open(session.word(0), flags, workspace::log);
                 Run run = new Run(Settings.of(flags), new Repository(storage), workspace);
                 MetricsPort unused = url.isEmpty() ? null : new MetricsPort(url, run.metrics()::text)) {
             new ScratchFile(workspace.directory()).close();

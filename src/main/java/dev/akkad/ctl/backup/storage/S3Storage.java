@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +29,14 @@ final class S3Storage implements Storage {
     private final S3Connection connection;
     private final String bucket;
     private final String prefix;
+    private final Consumer<String> log;
 
     /** @param prefix empty, or ends in a slash */
-    S3Storage(S3Connection connection, String bucket, String prefix) {
+    S3Storage(S3Connection connection, String bucket, String prefix, Consumer<String> log) {
         this.connection = connection;
         this.bucket = bucket;
         this.prefix = prefix;
+        this.log = log;
     }
 
     @Override
@@ -82,7 +85,7 @@ final class S3Storage implements Storage {
 
     @Override
     public boolean create(String name, Content content) throws IOException {
-        try (S3Upload upload = new S3Upload(connection, bucket, prefix + name)) {
+        try (S3Upload upload = new S3Upload(connection, bucket, prefix + name, log)) {
             content.writeTo(upload);
             return upload.publish();
         }

@@ -1,10 +1,12 @@
 package dev.akkad.ctl.backup.storage;
 
+import dev.akkad.input.FileText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -26,15 +28,17 @@ final class S3Upload extends OutputStream {
     private final S3Connection connection;
     private final String bucket;
     private final String key;
+    private final Consumer<String> log;
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private final List<CompletedPart> parts = new ArrayList<>();
     private @Nullable String uploadId;
     private boolean isPublished;
 
-    S3Upload(S3Connection connection, String bucket, String key) {
+    S3Upload(S3Connection connection, String bucket, String key, Consumer<String> log) {
         this.connection = connection;
         this.bucket = bucket;
         this.key = key;
+        this.log = log;
     }
 
     @Override
@@ -128,7 +132,7 @@ final class S3Upload extends OutputStream {
                         abort -> abort.bucket(bucket).key(key).uploadId(uploadId)));
             }
         } catch (IOException e) {
-            // Storage.abortUploads will find it.
+            log.accept("warning: cannot abort an upload, whose parts stay until retention can: " + FileText.of(e));
         }
     }
 }

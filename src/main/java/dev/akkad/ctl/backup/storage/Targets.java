@@ -5,6 +5,7 @@ import dev.akkad.ctl.cli.Values;
 import dev.akkad.input.TypedPaths;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,7 +17,7 @@ public final class Targets {
     private Targets() {}
 
     /** @param flags include {@code BackupFlags.STORAGE} */
-    public static Storage open(String target, Values flags) throws Failure, IOException {
+    public static Storage open(String target, Values flags, Consumer<String> log) throws Failure, IOException {
         String endpoint = flags.text("s3-endpoint");
         if (!ENDPOINT.matcher(endpoint).matches()) {
             throw Failure.arguments("--s3-endpoint must be an http or https URL without credentials");
@@ -27,7 +28,8 @@ public final class Targets {
             return new S3Storage(
                     new S3Connection(endpoint, flags.text("s3-region")),
                     s3.group(1),
-                    prefix.isEmpty() ? "" : prefix + "/");
+                    prefix.isEmpty() ? "" : prefix + "/",
+                    log);
         }
         if (target.isEmpty() || target.matches("(?s)\\w+:/.*")) {
             throw Failure.arguments("the target must be a directory or s3://BUCKET/PREFIX");

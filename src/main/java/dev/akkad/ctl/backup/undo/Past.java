@@ -11,6 +11,7 @@ import dev.akkad.ctl.backup.storage.Storage;
 import dev.akkad.ctl.backup.storage.Targets;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Values;
+import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.ClusterCalls;
 import dev.akkad.ctl.command.Pages;
 import dev.akkad.ctl.command.Session;
@@ -56,7 +57,7 @@ final class Past implements Closeable {
         try {
             readCluster(revision, state);
         } catch (Failure e) {
-            if (!e.text().endsWith("has been compacted")) {
+            if (!(e.getCause() instanceof RpcException cause && cause.isCompacted())) {
                 throw e;
             }
             if (!session.flags().isGiven("from")) {
@@ -110,7 +111,7 @@ final class Past implements Closeable {
             }
             return History.of(SnapshotFile.openVerified(flags.path("from"), workspace.hashProgress()), workspace);
         }
-        try (Storage storage = Targets.open(flags.text("from"), flags)) {
+        try (Storage storage = Targets.open(flags.text("from"), flags, workspace::log)) {
             Repository repository = new Repository(storage);
             Catalog catalog = repository.restorableCatalog();
             Points.Point point = new Points(repository, catalog, flags.number("generation")).at(revision);

@@ -1,6 +1,7 @@
 package dev.akkad.ctl.backup.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.akkad.Eventually;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,7 @@ final class S3StorageIT extends StorageContract {
     private static SeaweedFs server;
     private static int prefixes;
 
+    private final List<String> warnings = new ArrayList<>();
     private Link link;
     private Storage storage;
 
@@ -60,7 +63,8 @@ final class S3StorageIT extends StorageContract {
     @BeforeEach
     void connect() throws IOException {
         link = new Link(server.port());
-        storage = new S3Storage(new S3Connection(link.endpoint(), ""), SeaweedFs.BUCKET, "my prod/" + ++prefixes + "/");
+        storage = new S3Storage(
+                new S3Connection(link.endpoint(), ""), SeaweedFs.BUCKET, "my prod/" + ++prefixes + "/", warnings::add);
     }
 
     @AfterEach
@@ -100,6 +104,18 @@ final class S3StorageIT extends StorageContract {
                     storage.abortUploads(Instant.now().plusSeconds(600), name -> false);
                 }))
                 .isTrue();
+    }
+
+    @Test
+    void aFailedAbortIsLoggedAndHidesNoError() {
+        assertThatThrownBy(() -> storage.create("a", out -> {
+                    out.write(new byte[LARGE]);
+                    link.cutAfter(0);
+                    throw new IOException("the content failed");
+                }))
+                .hasMessage("the content failed");
+
+        assertThat(warnings).singleElement().asString().contains("cannot abort", storage + "a");
     }
 
     /** The server still executes the requests, so an upload that seems to fail has happened. */
