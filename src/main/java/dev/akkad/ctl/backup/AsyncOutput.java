@@ -4,23 +4,41 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.concurrent.CompletableFuture;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
-/** Buffers a stream, and writes it on another thread. Flush it before closing. */
+/** Buffers a stream, and writes it to each target on a thread of its own. Flush it before closing. */
 final class AsyncOutput extends OutputStream {
-    private static final int BUFFER_BYTES = 1 << 20;
+    private static final int BUFFER_BYTES = 1 << 18;
 
-    private final OutputStream out;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor();
+    /** Enough that the slowest target stays busy while the other threads wait for a processor. */
+    private static final int BUFFERS = 64;
+
+    private record Target(OutputStream out, ExecutorService thread) {
+        Future<ByteBuffer> write(ByteBuffer full) {
+            return thread.submit(() -> {
+                out.write(full.array(), full.arrayOffset(), full.position());
+                return full;
+            });
+        }
+    }
+
+    private record Pending(ByteBuffer buffer, List<Future<ByteBuffer>> writes) {}
+
+    private final List<Target> targets;
+    private final Queue<Pending> pending = new ArrayDeque<>();
     private ByteBuffer filling = ByteBuffer.allocate(BUFFER_BYTES);
-    private Future<ByteBuffer> writing = CompletableFuture.completedFuture(ByteBuffer.allocate(BUFFER_BYTES));
 
-    AsyncOutput(OutputStream out) {
-        this.out = out;
+    AsyncOutput(OutputStream... outs) {
+        this.targets = Stream.of(outs)
+                .map(out -> new Target(out, Executors.newSingleThreadExecutor()))
+                .toList();
     }
 
     @Override
@@ -40,19 +58,28 @@ final class AsyncOutput extends OutputStream {
     }
 
     private void swap() throws IOException {
-        ByteBuffer full = filling;
-        filling = await(writing);
-        writing = thread.submit(() -> {
-            out.write(full.array(), full.arrayOffset(), full.position());
-            return full.clear();
-        });
+        pending.add(new Pending(
+                filling, targets.stream().map(target -> target.write(filling)).toList()));
+        filling = pending.size() < BUFFERS ? ByteBuffer.allocate(BUFFER_BYTES) : awaitOldest();
+    }
+
+    private ByteBuffer awaitOldest() throws IOException {
+        Pending oldest = pending.remove();
+        for (Future<ByteBuffer> write : oldest.writes()) {
+            await(write);
+        }
+        return oldest.buffer().clear();
     }
 
     @Override
     public void flush() throws IOException {
         swap();
-        await(writing);
-        out.flush();
+        while (!pending.isEmpty()) {
+            awaitOldest();
+        }
+        for (Target target : targets) {
+            target.out().flush();
+        }
     }
 
     /** Throws what the task threw. */
@@ -69,6 +96,6 @@ final class AsyncOutput extends OutputStream {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        targets.forEach(target -> target.thread().shutdownNow());
     }
 }

@@ -5,21 +5,33 @@ import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
+import dev.akkad.store.bolt.BoltFile;
 import java.io.Closeable;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The records of a history without their values, on disk and numbered from 0. Finds the superseded ones. */
+/**
+ * The records of a history without their values, on disk and numbered from 0. Finds the superseded ones. The encoding
+ * is part of a stored {@link SnapshotIndex}.
+ */
 final class Heads implements Closeable {
     private static final int KEY_OVERHEAD_BYTES = 128;
-    private static final int FIXED_BYTES = 2 * Integer.BYTES + 4 * Long.BYTES + 1;
+    private static final int FIXED_BYTES = 2 * Integer.BYTES + 5 * Long.BYTES + 1;
 
-    /** @param bytes length of the stored value */
-    record Head(Revision revision, boolean isTombstone, long version, long lease, int bytes, Bytes key) {
+    /**
+     * @param bytes length of the stored value
+     * @param position in the snapshot file, or {@link BoltFile#NO_POSITION}
+     */
+    record Head(Revision revision, boolean isTombstone, long version, long lease, int bytes, long position, Bytes key) {
+        byte[] storedKey() {
+            return RevisionCodec.encode(revision, isTombstone).unsafeArray();
+        }
+
         boolean supersedes() {
             return isTombstone || version > 1;
         }
@@ -27,7 +39,7 @@ final class Heads implements Closeable {
 
     @FunctionalInterface
     interface Visitor {
-        void visit(int number, Head head);
+        void visit(int number, Head head) throws IOException;
     }
 
     private final ScratchFile file;
@@ -40,7 +52,7 @@ final class Heads implements Closeable {
     }
 
     /** Adds a record of etcd's bucket {@code key}. */
-    void add(byte[] key, byte[] value) throws IOException {
+    void add(byte[] key, byte[] value, long position) throws IOException {
         Revision revision = RevisionCodec.decode(Bytes.wrap(key));
         boolean isTombstone = RevisionCodec.isTombstone(Bytes.wrap(key));
         KeyValue kv = KeyValueCodec.decodeWithoutValue(Bytes.wrap(value));
@@ -52,9 +64,27 @@ final class Heads implements Closeable {
                 .putLong(kv.version())
                 .putLong(kv.lease())
                 .putInt(value.length)
+                .putLong(position)
                 .put(kv.key().unsafeArray());
         file.out().write(head.array());
         count = Math.incrementExact(count);
+    }
+
+    void writeTo(DataOutputStream out) throws IOException {
+        out.writeInt(count);
+        file.in().transferTo(out);
+    }
+
+    void readFrom(DataInputStream in) throws IOException {
+        count += in.readInt();
+        in.transferTo(file.out());
+    }
+
+    /** Whether there are records, and one sequential read of the snapshot file meets them in order. */
+    boolean areInFileOrder() throws IOException {
+        long[] last = {0};
+        scan((number, head) -> last[0] = head.position() > last[0] ? head.position() : Long.MAX_VALUE);
+        return count > 0 && last[0] != Long.MAX_VALUE;
     }
 
     int count() {
@@ -77,6 +107,7 @@ final class Heads implements Closeable {
                             head.getLong(),
                             head.getLong(),
                             head.getInt(),
+                            head.getLong(),
                             Bytes.wrap(key)));
         }
     }

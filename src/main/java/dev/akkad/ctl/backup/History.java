@@ -16,10 +16,10 @@ import dev.akkad.wire.pb.mvccpb.Event;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.io.Closeable;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,18 +30,28 @@ public final class History implements Closeable {
     static final Bytes SCHEDULED_COMPACTION = Bytes.utf8("scheduledCompactRev");
     static final Bytes FINISHED_COMPACTION = Bytes.utf8("finishedCompactRev");
 
-    private final SnapshotFile snapshot;
+    /** The snapshot that a history begins with. */
+    interface Base extends Closeable {
+        /** Adds the heads of bucket {@code key} and all other buckets; returns the last revision. */
+        long load(Heads heads, Map<String, SortedMap<Bytes, Bytes>> buckets) throws IOException;
+
+        /** Visits the records of bucket {@code key}. */
+        void scan(Heads heads, BoltFile.Visitor visitor) throws IOException;
+    }
+
+    private final Base snapshot;
+    private final SortedMap<String, SortedMap<Bytes, Bytes>> buckets = new TreeMap<>();
     private final Workspace workspace;
     private final Heads heads;
     private final ScratchFile appended;
     private final Map<Long, Long> leaseTtls = new HashMap<>();
     private long appendedRecords;
-    private long revision = Keyspace.EMPTY_REVISION;
+    private long revision;
     private long snapshotCompaction;
     private long finishedCompaction;
     private long compaction;
 
-    private History(SnapshotFile snapshot, Workspace workspace) throws IOException {
+    private History(Base snapshot, Workspace workspace) throws IOException {
         this.snapshot = snapshot;
         this.workspace = workspace;
         this.heads = new Heads(
@@ -51,6 +61,10 @@ public final class History implements Closeable {
 
     /** Closing the history closes the snapshot. */
     public static History of(SnapshotFile snapshot, Workspace workspace) throws IOException {
+        return of(new LocalSnapshot(snapshot, workspace), workspace);
+    }
+
+    static History of(Base snapshot, Workspace workspace) throws IOException {
         History history = new History(snapshot, workspace);
         try {
             history.readSnapshot();
@@ -62,14 +76,8 @@ public final class History implements Closeable {
     }
 
     private void readSnapshot() throws IOException {
-        long[] read = {0};
         try {
-            database().scan(Bucket.REVISIONS_NAME, (key, value) -> {
-                heads.add(key, value);
-                revision = main(key);
-                read[0] += value.length;
-                workspace.progress("reading the snapshot", read[0], database().bytes());
-            });
+            revision = snapshot.load(heads, buckets);
             finishedCompaction = meta(FINISHED_COMPACTION);
             snapshotCompaction = Math.max(finishedCompaction, meta(SCHEDULED_COMPACTION));
         } catch (BoltDamagedException | IllegalArgumentException e) {
@@ -79,13 +87,10 @@ public final class History implements Closeable {
         revision = Math.max(revision, compaction); // before 3.5.16, etcd could compact its newest record away
     }
 
-    private long meta(Bytes key) throws IOException {
-        Bytes value = bucket(Bucket.META.etcdName()).get(key);
+    private long meta(Bytes key) {
+        Bytes value =
+                buckets.getOrDefault(Bucket.META.etcdName(), new TreeMap<>()).get(key);
         return value == null ? 0 : RevisionCodec.decode(value).main();
-    }
-
-    private static long main(byte[] key) {
-        return RevisionCodec.decode(Bytes.wrap(key)).main();
     }
 
     /** Appends the next revision. */
@@ -107,11 +112,9 @@ public final class History implements Closeable {
     }
 
     private void append(byte[] key, byte[] value) throws IOException {
-        heads.add(key, value);
-        for (byte[] part : List.of(key, value)) {
-            appended.out().writeInt(part.length);
-            appended.out().write(part);
-        }
+        heads.add(key, value, BoltFile.NO_POSITION);
+        writePart(appended.out(), key);
+        writePart(appended.out(), value);
         appendedRecords++;
     }
 
@@ -150,14 +153,19 @@ public final class History implements Closeable {
             }
             workspace.progress(step, number[0], heads.count());
         };
-        database().scan(Bucket.REVISIONS_NAME, filter);
+        snapshot.scan(heads, filter);
         DataInputStream in = appended.in();
         for (long i = 0; i < appendedRecords; i++) {
-            filter.visit(part(in), part(in));
+            filter.visit(readPart(in), readPart(in));
         }
     }
 
-    private static byte[] part(DataInputStream in) throws IOException {
+    static void writePart(DataOutputStream out, byte[] part) throws IOException {
+        out.writeInt(part.length);
+        out.write(part);
+    }
+
+    static byte[] readPart(DataInputStream in) throws IOException {
         byte[] part = new byte[in.readInt()];
         in.readFully(part);
         return part;
@@ -204,15 +212,9 @@ public final class History implements Closeable {
         return leaseTtls;
     }
 
-    BoltFile database() {
-        return snapshot.database();
-    }
-
-    /** A copy of one of the snapshot's small buckets. */
-    SortedMap<Bytes, Bytes> bucket(String name) throws IOException {
-        SortedMap<Bytes, Bytes> records = new TreeMap<>();
-        database().scan(name, (key, value) -> records.put(Bytes.wrap(key), Bytes.wrap(value)));
-        return records;
+    /** The snapshot's, except {@code key}. Not to be changed. */
+    SortedMap<String, SortedMap<Bytes, Bytes>> buckets() {
+        return buckets;
     }
 
     @Override

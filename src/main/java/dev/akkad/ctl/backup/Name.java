@@ -25,6 +25,7 @@ public record Name(Kind kind, long generation, long revision, Instant time, Inst
         START,
         CHANGES,
         SNAPSHOT,
+        INDEX,
         VERIFIED,
         PRUNED
     }
@@ -32,7 +33,8 @@ public record Name(Kind kind, long generation, long revision, Instant time, Inst
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final Pattern FORM = Pattern.compile("(?<generation>\\d+)/(start\\.gz|changes-(?<first>\\d+)\\.gz"
-            + "|full-(?<revision>\\d+)-(?<time>[^Z]+Z)\\.db\\.gz(\\.(?<marker>verified|pruned)-(?<marked>.+))?)");
+            + "|full-(?<revision>\\d+)-(?<time>[^Z]+Z)\\.db\\.gz"
+            + "((?<index>\\.index)|\\.(?<marker>verified|pruned)-(?<marked>.+))?)");
     private static final Comparator<Name> ORDER = Comparator.comparingLong(Name::generation)
             .thenComparingLong(Name::revision)
             .thenComparing(Name::time)
@@ -51,9 +53,14 @@ public record Name(Kind kind, long generation, long revision, Instant time, Inst
         return new Name(Kind.SNAPSHOT, generation, revision, time.truncatedTo(ChronoUnit.MILLIS), Instant.EPOCH);
     }
 
-    /** The snapshot of this marker. */
+    /** The snapshot of this marker or index. */
     public Name snapshot() {
         return snapshot(generation, revision, time);
+    }
+
+    /** The index of this snapshot. */
+    public Name index() {
+        return new Name(Kind.INDEX, generation, revision, time, Instant.EPOCH);
     }
 
     /** A marker of this snapshot. */
@@ -83,6 +90,9 @@ public record Name(Kind kind, long generation, long revision, Instant time, Inst
         }
         Name snapshot = snapshot(
                 generation, Long.parseLong(parts.group("revision")), TIME.parse(parts.group("time"), Instant::from));
+        if (parts.group("index") != null) {
+            return snapshot.index();
+        }
         String marker = parts.group("marker");
         return marker == null
                 ? snapshot
@@ -103,6 +113,7 @@ public record Name(Kind kind, long generation, long revision, Instant time, Inst
             case CHANGES -> String.format(Locale.ROOT, "%06d/changes-%019d.gz", generation, revision);
             case SNAPSHOT ->
                 String.format(Locale.ROOT, "%06d/full-%019d-%s.db.gz", generation, revision, TIME.format(time));
+            case INDEX -> snapshot() + ".index";
             case VERIFIED -> snapshot() + ".verified-" + TIME.format(marked);
             case PRUNED -> snapshot() + ".pruned-" + TIME.format(marked);
         };

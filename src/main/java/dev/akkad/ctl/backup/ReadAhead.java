@@ -14,6 +14,9 @@ import java.util.concurrent.Future;
 
 /** Reads objects in order, several at once, because each request to object storage takes tens of milliseconds. */
 final class ReadAhead<T> implements AutoCloseable {
+    /** For an object of 16 MiB, its parsed events, and the rest of a replay. */
+    private static final long HEAP_PER_OBJECT = 64 << 20;
+
     @FunctionalInterface
     private interface Reader<T> {
         T read(Name name) throws IOException;
@@ -35,8 +38,9 @@ final class ReadAhead<T> implements AutoCloseable {
         return new ReadAhead<>(names, repository::header, 32);
     }
 
-    static ReadAhead<List<Change>> changes(Repository repository, Collection<Name> names) {
-        return new ReadAhead<>(names, repository::changes, 4);
+    static ReadAhead<List<Change>> changes(Repository repository, Collection<Name> names, boolean checksSha256) {
+        int width = (int) Math.max(1, Math.min(4, Runtime.getRuntime().maxMemory() / HEAP_PER_OBJECT));
+        return new ReadAhead<>(names, name -> repository.changes(name, checksSha256), width);
     }
 
     /** Call once for each name; a failure concerns only that name. */

@@ -6,6 +6,7 @@ import dev.akkad.store.level.DamagedException;
 import dev.akkad.wire.pb.backuppb.Change;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Builds a {@link History} from a backup's objects. */
@@ -29,9 +30,21 @@ public record Replay(Repository repository, Catalog catalog, Workspace workspace
         throw new DamagedException("generation " + snapshot.generation() + " has no intact snapshot up to " + snapshot);
     }
 
+    /**
+     * Faster than {@link #to} for one scan, which may end in a {@link DamagedException} after it has passed on damaged
+     * records. Empty if the snapshot has no index.
+     */
+    public Optional<History> streamTo(Points.Point point) throws IOException {
+        Name snapshot = point.snapshot();
+        return catalog.all().contains(snapshot.index())
+                ? Optional.of(
+                        complete(new SnapshotIndex(repository, snapshot, workspace).open(), snapshot, point.revision()))
+                : Optional.empty();
+    }
+
     private History complete(History history, Name base, long last) throws IOException {
         try {
-            extend(history, base, last, name -> {});
+            extend(history, base, last, false, name -> {});
             return history;
         } catch (IOException e) {
             history.close();
@@ -76,9 +89,10 @@ public record Replay(Repository repository, Catalog catalog, Workspace workspace
      *
      * @param intact told each object that has been read
      */
-    void extend(History history, Name snapshot, long last, Consumer<Name> intact) throws IOException {
+    void extend(History history, Name snapshot, long last, boolean checksSha256, Consumer<Name> intact)
+            throws IOException {
         List<Name> names = catalog.changesAfter(snapshot, last);
-        try (ReadAhead<List<Change>> objects = ReadAhead.changes(repository, names)) {
+        try (ReadAhead<List<Change>> objects = ReadAhead.changes(repository, names, checksSha256)) {
             for (Name name : names) {
                 requireReached(history, snapshot, name.revision() - 1);
                 for (Change change : objects.next()) {

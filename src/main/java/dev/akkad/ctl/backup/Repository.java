@@ -1,6 +1,8 @@
 package dev.akkad.ctl.backup;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.akkad.ctl.backup.storage.Storage;
 import dev.akkad.input.FileText;
 import dev.akkad.store.SnapshotFile;
@@ -8,8 +10,9 @@ import dev.akkad.store.level.DamagedException;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.backuppb.Changes;
 import dev.akkad.wire.pb.backuppb.Header;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +27,11 @@ import java.util.zip.ZipException;
 public final class Repository {
     private static final int FORMAT = 1;
     private static final int BUFFER_BYTES = 1 << 18;
+
+    @FunctionalInterface
+    interface ContentReader {
+        void read(Header header, DataInputStream content) throws IOException;
+    }
 
     private final Storage storage;
 
@@ -104,20 +112,18 @@ public final class Repository {
 
     /** Copies an object's content and checks its CRC. */
     public Header read(Name name, OutputStream content) throws IOException {
+        return stream(name, (header, in) -> in.transferTo(content));
+    }
+
+    /** Checks the CRC after the reader is done, which need not read to the end. */
+    Header stream(Name name, ContentReader reader) throws IOException {
         try (InputStream in = storage.open(name.toString())) {
             byte[] start = in.readNBytes(GzipHeader.BYTES_MAX);
             Header header = header(name, start);
-            try (InputStream inflated =
-                    new GZIPInputStream(new SequenceInputStream(new ByteArrayInputStream(start), in), BUFFER_BYTES)) {
-                byte[] buffer = new byte[BUFFER_BYTES];
-                long left = header.getContentBytes();
-                for (int read = inflated.read(buffer); read >= 0 && left >= 0; read = inflated.read(buffer)) {
-                    content.write(buffer, 0, read);
-                    left -= read;
-                }
-                if (left != 0) {
-                    throw damaged(name, "its length is wrong");
-                }
+            try (InputStream inflated = new ObjectReader(
+                    new SequenceInputStream(new ByteArrayInputStream(start), in), header.getContentBytes())) {
+                reader.read(header, new DataInputStream(new BufferedInputStream(inflated, BUFFER_BYTES)));
+                inflated.transferTo(OutputStream.nullOutputStream());
             }
             return header;
         } catch (NoSuchFileException | ZipException | EOFException e) {
@@ -127,13 +133,23 @@ public final class Repository {
 
     /** At least one. */
     public List<Change> changes(Name name) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Header header = read(name, out);
-        byte[] content = out.toByteArray();
-        if (!sha256(content).equals(header.getContentSha256())) {
+        return changes(name, true);
+    }
+
+    /** @param checksSha256 in addition to gzip's CRC */
+    List<Change> changes(Name name, boolean checksSha256) throws IOException {
+        byte[][] read = {{}};
+        Header header = stream(name, (announced, in) -> {
+            read[0] = new byte[Math.toIntExact(announced.getContentBytes())];
+            in.readFully(read[0]);
+        });
+        byte[] content = read[0];
+        if (checksSha256 && !sha256(content).equals(header.getContentSha256())) {
             throw damaged(name, "its SHA-256 is wrong");
         }
-        List<Change> changes = Changes.parseFrom(content).getChangesList();
+        CodedInputStream shared = UnsafeByteOperations.unsafeWrap(content).newCodedInput();
+        shared.enableAliasing(true);
+        List<Change> changes = Changes.parseFrom(shared).getChangesList();
         if (changes.isEmpty()
                 || name.kind() == Name.Kind.CHANGES && changes.get(0).getRevision() != name.revision()) {
             throw damaged(name, "it holds other revisions");
@@ -153,5 +169,25 @@ public final class Repository {
 
     static DamagedException damaged(Name name, String reason) {
         return new DamagedException(name + " is damaged: " + reason);
+    }
+
+    /** Inflates an object, and checks its length. */
+    private static final class ObjectReader extends GZIPInputStream {
+        private long left;
+
+        ObjectReader(InputStream in, long contentBytes) throws IOException {
+            super(in, BUFFER_BYTES);
+            this.left = contentBytes;
+        }
+
+        @Override
+        public int read(byte[] bytes, int offset, int length) throws IOException {
+            int read = super.read(bytes, offset, length);
+            left -= Math.max(read, 0);
+            if (read < 0 ? left != 0 : left < 0) {
+                throw new ZipException("its length is wrong");
+            }
+            return read;
+        }
     }
 }

@@ -51,6 +51,7 @@ public record Retention(Duration changes, int days) {
             boolean isLastOfDay = seen.add(LocalDate.ofInstant(snapshot.time(), ZoneOffset.UTC));
             if (seen.size() <= days && (isLastOfDay || nextRevision < snapshot.revision())) {
                 kept.add(snapshot);
+                kept.add(snapshot.index());
             }
             nextRevision = snapshot.revision();
         }

@@ -5,14 +5,12 @@ import dev.akkad.lease.Lease;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
-import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.Sha256Stream;
 import dev.akkad.store.bolt.BoltLayout;
 import dev.akkad.store.bolt.BoltWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.SortedMap;
@@ -36,9 +34,8 @@ public final class SnapshotWriter {
     }
 
     public static void write(History history, OutputStream out) throws IOException {
-        MessageDigest sha = SnapshotFile.sha256();
-        try (AsyncOutput file = new AsyncOutput(out);
-                AsyncOutput pages = new AsyncOutput(new DigestOutputStream(file, sha))) {
+        Sha256Stream sha = new Sha256Stream();
+        try (AsyncOutput pages = new AsyncOutput(sha, out)) {
             new SnapshotWriter(history).writeDatabase(pages);
             pages.flush();
         }
@@ -46,11 +43,7 @@ public final class SnapshotWriter {
     }
 
     private void writeDatabase(OutputStream out) throws IOException {
-        for (String name : history.database().buckets()) {
-            if (!name.equals(Bucket.REVISIONS_NAME)) {
-                buckets.put(name, history.bucket(name));
-            }
-        }
+        history.buckets().forEach((name, records) -> buckets.put(name, new TreeMap<>(records)));
         bucket(Bucket.ALARM).clear();
         addLeases();
         BitSet compacted = compact();
@@ -107,10 +100,7 @@ public final class SnapshotWriter {
         writer.beginBucket(Bucket.REVISIONS_NAME);
         history.heads().scan((number, head) -> {
             if (!compacted.get(number)) {
-                writer.measure(
-                        RevisionCodec.encode(head.revision(), head.isTombstone())
-                                .unsafeArray(),
-                        head.bytes());
+                writer.measure(head.storedKey(), head.bytes());
             }
         });
         return finish(writer);

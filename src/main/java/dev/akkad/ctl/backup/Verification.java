@@ -62,6 +62,7 @@ public final class Verification {
         try (History history = replay.open(snapshot, true)) {
             compare(history, snapshot, snapshot + " differs");
             intact.add(snapshot);
+            verifyIndex(history, snapshot);
             if (catalog.isPruned(snapshot)) {
                 return;
             }
@@ -70,11 +71,21 @@ public final class Verification {
                 long last = new Points(repository, catalog, snapshot.generation())
                         .newest()
                         .revision();
-                replay.extend(history, snapshot, last, intact::add);
+                replay.extend(history, snapshot, last, true, intact::add);
             } else if (!repository.header(next).getFollowsGap()) {
-                replay.extend(history, snapshot, next.revision(), intact::add);
+                replay.extend(history, snapshot, next.revision(), true, intact::add);
                 compare(history, next, "the changes after " + snapshot + " differ");
             }
+        }
+    }
+
+    /** A damaged index leaves its snapshot sound, because a restore can do without it. */
+    private void verifyIndex(History history, Name snapshot) throws IOException {
+        if (catalog.all().contains(snapshot.index())) {
+            findings.check(snapshot.index(), () -> {
+                new SnapshotIndex(repository, snapshot, replay.workspace()).verify(history);
+                intact.add(snapshot.index());
+            });
         }
     }
 
@@ -94,7 +105,7 @@ public final class Verification {
     private void read(Name name) throws IOException {
         switch (name.kind()) {
             case START, CHANGES -> repository.changes(name);
-            case SNAPSHOT, VERIFIED, PRUNED -> {
+            case SNAPSHOT, INDEX, VERIFIED, PRUNED -> {
                 if (!catalog.isPruned(name)) {
                     repository.header(name.snapshot());
                 }

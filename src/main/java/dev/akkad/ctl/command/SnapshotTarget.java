@@ -59,6 +59,11 @@ public final class SnapshotTarget implements Closeable {
         };
     }
 
+    /** Whether nobody sees what is written before {@link #publish}. */
+    public boolean isFile() {
+        return file != null;
+    }
+
     public long size() {
         return size;
     }

@@ -16,11 +16,13 @@ import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.command.BackupFlags;
 import dev.akkad.ctl.command.SnapshotTarget;
+import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** {@code akkadutl backup}. None of these commands writes to the backup. */
@@ -70,7 +72,8 @@ final class BackupCommands {
             throw Failure.arguments(
                     job.line().title() + " expects " + job.line().command().synopsis());
         }
-        try (Storage storage = Targets.open(job.words().get(0), job.flags(), job.io().err()::println);
+        try (Storage storage =
+                        Targets.open(job.words().get(0), job.flags(), job.io().err()::println);
                 CommandWorkspace workspace =
                         new CommandWorkspace(job.io(), CommandWorkspace.workDirectory(job.flags()), () -> "")) {
             Repository repository = new Repository(storage);
@@ -101,10 +104,10 @@ final class BackupCommands {
     private static void restore(Job job) throws Failure, IOException {
         Points.Point restored = read(job, 2, replay -> {
             Points.Point point = point(job.flags(), replay);
-            try (SnapshotTarget target = new SnapshotTarget(job.words().get(1), job.io());
-                    History history = replay.to(point)) {
-                SnapshotWriter.write(history, target.stream());
-                target.publish();
+            if (!restoreByIndex(job, replay, point)) {
+                try (SnapshotTarget target = new SnapshotTarget(job.words().get(1), job.io())) {
+                    write(replay.to(point), target);
+                }
             }
             return point;
         });
@@ -113,6 +116,27 @@ final class BackupCommands {
                 .err()
                 .println("it holds revision " + restored.revision() + " of generation "
                         + restored.snapshot().generation());
+    }
+
+    /** Damage may show only at the end, so the target must be one that can be discarded. */
+    private static boolean restoreByIndex(Job job, Replay replay, Points.Point point) throws Failure, IOException {
+        try (SnapshotTarget target = new SnapshotTarget(job.words().get(1), job.io())) {
+            Optional<History> history = target.isFile() ? replay.streamTo(point) : Optional.empty();
+            if (history.isPresent()) {
+                write(history.get(), target);
+            }
+            return history.isPresent();
+        } catch (DamagedException e) {
+            replay.workspace().log("warning: " + e.getMessage() + "; trying again without the snapshot's index");
+            return false;
+        }
+    }
+
+    private static void write(History history, SnapshotTarget target) throws IOException {
+        try (history) {
+            SnapshotWriter.write(history, target.stream());
+            target.publish();
+        }
     }
 
     private static Points.Point point(Values flags, Replay replay) throws Failure, IOException {

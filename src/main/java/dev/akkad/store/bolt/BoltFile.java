@@ -23,9 +23,22 @@ import org.jspecify.annotations.Nullable;
 public final class BoltFile implements Closeable {
     /** Receives a bucket's records in key order, and may keep both arrays. */
     @FunctionalInterface
-    public interface Visitor {
+    public interface Visitor extends PositionVisitor {
         void visit(byte[] key, byte[] value) throws IOException;
+
+        @Override
+        default void visit(byte[] key, byte[] value, long position) throws IOException {
+            visit(key, value);
+        }
     }
+
+    @FunctionalInterface
+    public interface PositionVisitor {
+        /** @param position of the key in the file, which the value follows; {@link #NO_POSITION} in an inline bucket */
+        void visit(byte[] key, byte[] value, long position) throws IOException;
+    }
+
+    public static final long NO_POSITION = -1;
 
     private static final int META_AT_MIN = 1024;
     private static final int META_AT_MAX = 1 << 16;
@@ -119,6 +132,11 @@ public final class BoltFile implements Closeable {
 
     /** Visits all records of a bucket; none if there is no such bucket. */
     public void scan(String bucket, Visitor visitor) throws IOException {
+        locate(bucket, visitor);
+    }
+
+    /** Like {@link #scan}, with the records' positions. */
+    public void locate(String bucket, PositionVisitor visitor) throws IOException {
         byte[] value = buckets.get(bucket);
         if (value != null) {
             new BoltWalk(this).bucket(bucket, value, visitor);

@@ -10,7 +10,7 @@ final class BoltPage {
     private final boolean branch;
     private final int count;
 
-    /** @param bytes from the page's header to the end of what its elements claim */
+    /** @param bytes from the page's header to at least the end of what its elements claim */
     BoltPage(byte[] bytes, boolean branch, int count, String where) throws BoltDamagedException {
         this.raw = bytes;
         this.bytes = PageFormat.buffer(bytes);
@@ -53,9 +53,12 @@ final class BoltPage {
         return PageFormat.HEADER_BYTES + element * PageFormat.ELEMENT_BYTES;
     }
 
+    int keyAt(int element) {
+        return at(element) + bytes.getInt(at(element) + (branch ? 0 : 4));
+    }
+
     byte[] key(int element) {
-        int at = at(element);
-        return copy(at + bytes.getInt(at + (branch ? 0 : 4)), bytes.getInt(at + (branch ? 4 : 8)));
+        return copy(keyAt(element), bytes.getInt(at(element) + (branch ? 4 : 8)));
     }
 
     byte[] value(int element) {

@@ -25,7 +25,7 @@ final class BoltWalk {
     }
 
     /** @param value the bucket's entry in the root bucket */
-    void bucket(String name, byte[] value, BoltFile.Visitor visitor) throws IOException {
+    void bucket(String name, byte[] value, BoltFile.PositionVisitor visitor) throws IOException {
         String where = "bucket " + name;
         long root = PageFormat.buffer(value).getLong(0);
         if (root != 0) {
@@ -44,7 +44,7 @@ final class BoltWalk {
         if (!possible) {
             throw new BoltDamagedException(where + " has impossible content");
         }
-        leaf(new BoltPage(inline, false, count, where), where, false, visitor);
+        leaf(new BoltPage(inline, false, count, where), BoltFile.NO_POSITION, where, false, visitor);
     }
 
     /** Visits the entries of the buckets. */
@@ -71,7 +71,7 @@ final class BoltWalk {
         }
     }
 
-    private void subtree(long id, Place place, BoltFile.Visitor visitor) throws IOException {
+    private void subtree(long id, Place place, BoltFile.PositionVisitor visitor) throws IOException {
         if (place.depth() > DEPTH_MAX) {
             throw new BoltDamagedException(place.where() + " is deeper than any tree can be");
         }
@@ -83,7 +83,7 @@ final class BoltWalk {
             checkRange(page, id, place);
         }
         if (!page.isBranch()) {
-            leaf(page, place.where(), place.ofBuckets(), visitor);
+            leaf(page, id * pageBytes, place.where(), place.ofBuckets(), visitor);
             return;
         }
         for (int i = 0; i < page.count(); i++) {
@@ -101,7 +101,8 @@ final class BoltWalk {
         }
     }
 
-    private static void leaf(BoltPage page, String where, boolean ofBuckets, BoltFile.Visitor visitor)
+    private static void leaf(
+            BoltPage page, long start, String where, boolean ofBuckets, BoltFile.PositionVisitor visitor)
             throws IOException {
         for (int i = 0; i < page.count(); i++) {
             byte[] value = page.value(i);
@@ -113,14 +114,15 @@ final class BoltWalk {
                                 ? " holds a record that is not a bucket"
                                 : " holds a nested bucket or unknown flags"));
             }
-            visitor.visit(page.key(i), value);
+            visitor.visit(page.key(i), value, start == BoltFile.NO_POSITION ? start : start + page.keyAt(i));
         }
     }
 
     /** Reads a page, validating its sizes before allocating memory for it. */
     private BoltPage page(long id, String where) throws IOException {
         used.add(id, 1, where);
-        ByteBuffer header = PageFormat.buffer(file.bytes(id, 0, PageFormat.HEADER_BYTES));
+        byte[] first = file.bytes(id, 0, pageBytes);
+        ByteBuffer header = PageFormat.buffer(first);
         int flags = header.getShort(8);
         int count = Short.toUnsignedInt(header.getShort(10));
         long overflow = Integer.toUnsignedLong(header.getInt(12));
@@ -140,12 +142,13 @@ final class BoltWalk {
             throw new BoltDamagedException(at + " has more elements than fit: " + count);
         }
         boolean branch = flags == PageFormat.BRANCH;
-        long claimed = BoltPage.claimed(file.bytes(id, 0, table), branch, count, at);
+        long claimed = BoltPage.claimed(table <= pageBytes ? first : file.bytes(id, 0, table), branch, count, at);
         // bbolt allocates one extra page when the content ends exactly at a page boundary.
         if (claimed > extent || claimed > PAGE_CONTENT_MAX || overflow > claimed / pageBytes) {
             throw new BoltDamagedException(at + " holds " + claimed + " bytes in " + (overflow + 1) + " pages");
         }
-        return new BoltPage(file.bytes(id, 0, Math.toIntExact(claimed)), branch, count, at);
+        return new BoltPage(
+                claimed <= pageBytes ? first : file.bytes(id, 0, Math.toIntExact(claimed)), branch, count, at);
     }
 
     /** Call last: verifies that each page is either in use or on the freelist. */

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class HeadsTest {
@@ -28,7 +29,7 @@ final class HeadsTest {
                         .setKey(ByteString.copyFromUtf8("k" + keys.get(i)))
                         .setVersion(Collections.frequency(keys.subList(0, i + 1), keys.get(i)))
                         .build();
-                heads.add(RevisionCodec.encode(new Revision(i, 0)).unsafeArray(), kv.toByteArray());
+                heads.add(RevisionCodec.encode(new Revision(i, 0)).unsafeArray(), kv.toByteArray(), i);
             }
 
             assertThat(heads.superseded(0, 149).stream().toArray())
@@ -36,6 +37,19 @@ final class HeadsTest {
                             .filter(i -> keys.subList(i + 1, 150).contains(keys.get(i)))
                             .toArray());
             assertThat(directory).as("a scratch file has no name").isEmptyDirectory();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2, 3, true", "2, 1, 3, false", "1, 3, 2, false", "-1, -1, -1, false"})
+    void onlyAscendingPositionsAreInFileOrder(long a, long b, long c, boolean expected, @TempDir Path directory)
+            throws IOException {
+        try (Heads heads = new Heads(new ScratchFile(directory), 0)) {
+            for (long position : List.of(a, b, c)) {
+                heads.add(RevisionCodec.encode(new Revision(heads.count(), 0)).unsafeArray(), new byte[0], position);
+            }
+
+            assertThat(heads.areInFileOrder()).isEqualTo(expected);
         }
     }
 }

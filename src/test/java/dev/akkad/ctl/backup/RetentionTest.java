@@ -25,6 +25,8 @@ final class RetentionTest {
 
     @Test
     void keepsEveryRecentRevisionAndTheLastSnapshotOfEachDay() {
+        objects.addAll(List.of(
+                snapshot(132).index(), snapshot(144).index(), snapshot(192).index()));
         objects.add(snapshot(228).marker(Kind.VERIFIED, at(229)));
 
         Catalog left = prunedAt(241);
@@ -32,6 +34,7 @@ final class RetentionTest {
         assertThat(left.all(Kind.SNAPSHOT))
                 .map(Name::revision)
                 .containsExactly(132L, 156L, 180L, 192L, 204L, 216L, 228L);
+        assertThat(left.all(Kind.INDEX)).map(Name::revision).containsExactly(132L, 192L);
         assertThat(left.all(Kind.CHANGES).first().revision()).isEqualTo(191);
         assertThat(left.all()).contains(Name.start(1));
     }

@@ -45,7 +45,7 @@ final class ReleasedDataTest {
 
     /** The hashes are those that the cluster gave while it was backed up. */
     @ParameterizedTest
-    @ValueSource(strings = "format-1")
+    @ValueSource(strings = {"format-1", "format-1-indexed"})
     void aReleasedBackupRestoresEveryRevision(String format) throws IOException {
         Path sample = Path.of("src/test/resources/released-backups", format);
         Path backup = sample.resolve("backup");

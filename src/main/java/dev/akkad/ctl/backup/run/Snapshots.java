@@ -6,6 +6,7 @@ import dev.akkad.ctl.backup.Name;
 import dev.akkad.ctl.backup.Name.Kind;
 import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.backup.ScratchFile;
+import dev.akkad.ctl.backup.SnapshotIndex;
 import dev.akkad.ctl.backup.Workspace;
 import dev.akkad.ctl.backup.run.Recorder.Recording;
 import dev.akkad.ctl.client.Deadline;
@@ -27,6 +28,9 @@ import java.util.concurrent.ThreadLocalRandom;
 /** Decides when a snapshot is due, and takes it. */
 final class Snapshots {
     private static final long CHANGES_BYTES_MIN = 256 << 20;
+
+    /** A byte of snapshot costs a member more than a byte of changes; a restore reads both. */
+    private static final int CHANGES_PER_SNAPSHOT = 2;
 
     /** The backup is listed again after so many bytes of changes. */
     private static final long LISTING_BYTES = 64 << 20;
@@ -102,7 +106,7 @@ final class Snapshots {
             return Optional.of("--full-interval has passed");
         }
         long changes = catalog.bytes(catalog.changesAfter(newest, Long.MAX_VALUE));
-        if (changes > Math.max(CHANGES_BYTES_MIN, catalog.bytes(List.of(newest)))) {
+        if (changes > Math.max(CHANGES_BYTES_MIN, CHANGES_PER_SNAPSHOT * catalog.bytes(List.of(newest)))) {
             return Optional.of("the changes have outgrown the last one");
         }
         try {
@@ -129,7 +133,7 @@ final class Snapshots {
                     throw new IOException(
                             "it is stale: revision " + history.revision() + " instead of " + position.revision());
                 }
-                store(recording, header.setRevision(history.revision()), file);
+                store(recording, header.setRevision(history.revision()), file, history);
             }
         }
     }
@@ -166,7 +170,7 @@ final class Snapshots {
     }
 
     /** The changes go first: a later program compares only them with the cluster, so no snapshot may be ahead. */
-    private void store(Recording recording, Header.Builder header, ScratchFile file)
+    private void store(Recording recording, Header.Builder header, ScratchFile file, History history)
             throws IOException, InterruptedException {
         header.setFollowsGap(!recording.backlog().awaitStored(header.getRevision()));
         if (header.getFollowsGap() && recording.backlog().end() != Backlog.End.GAP) {
@@ -174,10 +178,13 @@ final class Snapshots {
         }
         Name name = Name.snapshot(recording.generation(), header.getRevision(), Instant.ofEpochMilli(header.getTime()));
         long bytes = header.getContentBytes();
-        repository.create(
+        boolean isOwn = repository.create(
                 name,
                 header.build(),
                 out -> file.in().transferTo(workspace.metered("storing the snapshot", bytes, out)));
         workspace.log("stored a snapshot of revision " + name.revision() + ", " + Sizes.text(bytes) + ": " + name);
+        if (isOwn) {
+            new SnapshotIndex(repository, name, workspace).create(history, recording.clusterId());
+        }
     }
 }

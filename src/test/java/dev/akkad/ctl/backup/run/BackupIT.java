@@ -16,6 +16,7 @@ import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.storage.DirectoryStorage;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
+import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.wire.pb.backuppb.Change;
@@ -105,6 +106,9 @@ final class BackupIT {
         subject.backUpOnce();
 
         assertThat(subject.assertRestorable()).hasSize(1);
+        if (Program.underTest() != Program.ETCD) { // whose pages have no fixed order
+            assertThat(catalog().all(Kind.INDEX)).hasSize(1);
+        }
         assertThat(Files.size(subject.restore())).isLessThan(100_000);
     }
 
