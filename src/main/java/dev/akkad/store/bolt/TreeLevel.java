@@ -7,6 +7,9 @@ import java.util.List;
 
 /** One level of a tree under construction: the records, or the children, that are not yet written to a page. */
 final class TreeLevel {
+    /** At least so many records share a page and its overflow, as in bbolt, which needs fewer branches. */
+    private static final int FEW = 4;
+
     /** A leaf grows into overflow pages until its padding is at most its length divided by this. */
     private static final int BYTES_PER_PADDING = 16;
 
@@ -54,7 +57,7 @@ final class TreeLevel {
             return bytes > BoltWriter.PAGE_BYTES && count > HELD_BACK ? count + 1 - HELD_BACK : 0;
         }
         long extent = (long) PageFormat.pages(bytes) * BoltWriter.PAGE_BYTES;
-        boolean isDense = (extent - bytes) * BYTES_PER_PADDING <= extent;
+        boolean isDense = count >= FEW && (extent - bytes) * BYTES_PER_PADDING <= extent;
         return bytes + next.bytes() > (isDense ? extent : OVERFLOW_BYTES_MAX) ? count : 0;
     }
 
