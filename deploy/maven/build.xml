@@ -34,7 +34,7 @@
     <delete dir="${out}" />
     <zip destfile="${inside}/akkad.jar" modificationtime="${moment}">
       <zipfileset src="${project.build.directory}/akkad.jar"
-          excludes="dev/akkad/ctl/backup/** dev/akkad/ctl/bench/** dev/akkad/ctl/follow/**
+          excludes="dev/akkad/ctl/backup/** dev/akkad/ctl/bench/** dev/akkad/ctl/daemon/** dev/akkad/ctl/follow/**
             dev/akkad/wire/pb/backuppb/**" />
     </zip>
     <copy todir="${out}/engine">

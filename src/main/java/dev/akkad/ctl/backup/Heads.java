@@ -1,6 +1,7 @@
 package dev.akkad.ctl.backup;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.ctl.daemon.ScratchFile;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;

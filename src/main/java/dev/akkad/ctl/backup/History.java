@@ -1,6 +1,8 @@
 package dev.akkad.ctl.backup;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.ctl.daemon.ScratchFile;
+import dev.akkad.ctl.daemon.Workspace;
 import dev.akkad.input.FileText;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.Keyspace;

@@ -1,6 +1,7 @@
 package dev.akkad.ctl.backup;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.ctl.daemon.Workspace;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.RevisionCodec;

@@ -1,5 +1,7 @@
 package dev.akkad.ctl.backup;
 
+import dev.akkad.ctl.daemon.ScratchFile;
+import dev.akkad.ctl.daemon.Workspace;
 import dev.akkad.store.SnapshotFile;
 import dev.akkad.store.bolt.BoltDamagedException;
 import dev.akkad.store.level.DamagedException;

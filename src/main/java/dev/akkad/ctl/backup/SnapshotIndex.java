@@ -1,6 +1,8 @@
 package dev.akkad.ctl.backup;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.ctl.daemon.ScratchFile;
+import dev.akkad.ctl.daemon.Workspace;
 import dev.akkad.store.Sha256Stream;
 import dev.akkad.store.bolt.BoltFile;
 import dev.akkad.wire.pb.backuppb.Header;

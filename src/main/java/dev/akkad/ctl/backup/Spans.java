@@ -1,6 +1,7 @@
 package dev.akkad.ctl.backup;
 
 import dev.akkad.ctl.backup.Name.Kind;
+import dev.akkad.ctl.daemon.Workspace;
 import dev.akkad.wire.pb.backuppb.Header;
 import java.io.IOException;
 import java.time.Instant;

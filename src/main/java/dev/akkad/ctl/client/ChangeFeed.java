@@ -24,7 +24,7 @@ public final class ChangeFeed implements AutoCloseable {
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 
     /** With this hint, akkad delays events by up to 100 ms and sends them in batches. etcd ignores it. */
-    private static final List<String> METADATA = Stream.concat(
+    private static final List<String> BATCHED = Stream.concat(
                     WatchStream.METADATA.stream(), Stream.of("akkad-watch-batches", "true"))
             .toList();
 
@@ -49,7 +49,8 @@ public final class ChangeFeed implements AutoCloseable {
     private @Nullable RpcException end;
 
     /** @param deadline for connecting */
-    public ChangeFeed(Client client, long firstRevision, Deadline deadline) throws RpcException, InterruptedException {
+    public ChangeFeed(Client client, long firstRevision, boolean isBatched, Deadline deadline)
+            throws RpcException, InterruptedException {
         WatchCreateRequest watch = WatchCreateRequest.newBuilder()
                 .setKey(ALL)
                 .setRangeEnd(ALL)
@@ -61,7 +62,7 @@ public final class ChangeFeed implements AutoCloseable {
                 WatchCalls.WATCH,
                 WatchRequest.newBuilder().setCreateRequest(watch).build(),
                 false,
-                METADATA,
+                isBatched ? BATCHED : WatchStream.METADATA,
                 task -> callbacks.add(new Callback(task, Instant.now())),
                 received -> response = received,
                 failure -> end = failure == null ? RpcException.lost() : failure,

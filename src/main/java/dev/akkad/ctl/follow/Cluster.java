@@ -1,7 +1,6 @@
 package dev.akkad.ctl.follow;
 
 import com.google.protobuf.MessageLite;
-import dev.akkad.ctl.backup.run.Source;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
@@ -15,6 +14,7 @@ import dev.akkad.ctl.client.Rpcs.ClusterCalls;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.ctl.client.Rpcs.StandbyCalls;
+import dev.akkad.ctl.daemon.Source;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;

@@ -1,11 +1,11 @@
 package dev.akkad.ctl.follow;
 
-import dev.akkad.ctl.backup.Workspace;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.command.Session;
 import dev.akkad.ctl.command.StandbyCommands;
+import dev.akkad.ctl.daemon.Workspace;
 import dev.akkad.machine.EtcdError;
 import java.util.OptionalLong;
 

@@ -1,12 +1,12 @@
 package dev.akkad.ctl.follow;
 
-import dev.akkad.ctl.backup.run.Source;
-import dev.akkad.ctl.backup.run.Task;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.Rpc;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
+import dev.akkad.ctl.daemon.Source;
+import dev.akkad.ctl.daemon.Task;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;

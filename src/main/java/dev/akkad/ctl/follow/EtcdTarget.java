@@ -2,8 +2,6 @@ package dev.akkad.ctl.follow;
 
 import com.google.protobuf.MessageLite;
 import dev.akkad.auth.Accounts;
-import dev.akkad.ctl.backup.Workspace;
-import dev.akkad.ctl.backup.run.Source;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.Rpc;
@@ -11,6 +9,8 @@ import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.AuthCalls;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
+import dev.akkad.ctl.daemon.Source;
+import dev.akkad.ctl.daemon.Workspace;
 import dev.akkad.machine.StandbyRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleAddRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleDeleteRequest;

@@ -1,9 +1,5 @@
 package dev.akkad.ctl.follow;
 
-import dev.akkad.ctl.backup.CommandWorkspace;
-import dev.akkad.ctl.backup.Workspace;
-import dev.akkad.ctl.backup.run.MetricsPort;
-import dev.akkad.ctl.backup.run.Task;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.client.Client;
@@ -13,6 +9,10 @@ import dev.akkad.ctl.command.DestinationFlags;
 import dev.akkad.ctl.command.Interrupts;
 import dev.akkad.ctl.command.Session;
 import dev.akkad.ctl.command.StandbyCommands;
+import dev.akkad.ctl.daemon.CommandWorkspace;
+import dev.akkad.ctl.daemon.MetricsPort;
+import dev.akkad.ctl.daemon.Task;
+import dev.akkad.ctl.daemon.Workspace;
 import dev.akkad.wire.pb.standbypb.StandbyMode;
 import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.akkad.ctl.follow;
 
-import dev.akkad.ctl.backup.run.MetricsText;
-import dev.akkad.ctl.backup.run.Task;
+import dev.akkad.ctl.daemon.MetricsText;
+import dev.akkad.ctl.daemon.Task;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.akkad.ctl.follow;
 
 import dev.akkad.auth.Accounts;
-import dev.akkad.ctl.backup.Workspace;
-import dev.akkad.ctl.backup.run.Task;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.AuthCalls;
+import dev.akkad.ctl.daemon.Task;
+import dev.akkad.ctl.daemon.Workspace;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;

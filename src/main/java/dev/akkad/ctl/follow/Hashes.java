@@ -1,8 +1,8 @@
 package dev.akkad.ctl.follow;
 
-import dev.akkad.ctl.backup.run.Source;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.daemon.Source;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import java.io.IOException;
 

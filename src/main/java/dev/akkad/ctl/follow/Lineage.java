@@ -1,10 +1,10 @@
 package dev.akkad.ctl.follow;
 
-import dev.akkad.ctl.backup.run.Source;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.ChangeFeed;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.daemon.Source;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.mvccpb.Event;

@@ -1,12 +1,12 @@
 package dev.akkad.ctl.follow;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.ctl.backup.run.Source;
-import dev.akkad.ctl.backup.run.Task;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.ChangeFeed;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
+import dev.akkad.ctl.daemon.Source;
+import dev.akkad.ctl.daemon.Task;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;

@@ -1,10 +1,10 @@
 package dev.akkad.ctl.follow;
 
 import dev.akkad.auth.Accounts;
-import dev.akkad.ctl.backup.ScratchFile;
-import dev.akkad.ctl.backup.Workspace;
-import dev.akkad.ctl.backup.run.Source;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.daemon.ScratchFile;
+import dev.akkad.ctl.daemon.Source;
+import dev.akkad.ctl.daemon.Workspace;
 import dev.akkad.store.SnapshotFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

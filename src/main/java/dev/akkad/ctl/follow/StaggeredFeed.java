@@ -1,8 +1,8 @@
 package dev.akkad.ctl.follow;
 
-import dev.akkad.ctl.backup.run.Source;
 import dev.akkad.ctl.client.ChangeFeed;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.daemon.Source;
 import dev.akkad.wire.pb.mvccpb.Event;
 import java.time.Duration;
 import java.util.ArrayDeque;

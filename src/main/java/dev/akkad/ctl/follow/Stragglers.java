@@ -1,10 +1,10 @@
 package dev.akkad.ctl.follow;
 
-import dev.akkad.ctl.backup.run.Source;
-import dev.akkad.ctl.backup.run.Task;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.daemon.Source;
+import dev.akkad.ctl.daemon.Task;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.akkad.ctl.follow;
 
-import dev.akkad.ctl.backup.run.Task;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.daemon.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

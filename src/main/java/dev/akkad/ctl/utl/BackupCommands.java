@@ -1,6 +1,5 @@
 package dev.akkad.ctl.utl;
 
-import dev.akkad.ctl.backup.CommandWorkspace;
 import dev.akkad.ctl.backup.History;
 import dev.akkad.ctl.backup.Points;
 import dev.akkad.ctl.backup.Replay;
@@ -16,6 +15,7 @@ import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.command.BackupFlags;
 import dev.akkad.ctl.command.SnapshotTarget;
+import dev.akkad.ctl.daemon.CommandWorkspace;
 import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
 import java.time.DateTimeException;

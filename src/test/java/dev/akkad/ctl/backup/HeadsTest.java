@@ -3,6 +3,7 @@ package dev.akkad.ctl.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.ctl.daemon.ScratchFile;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.wire.pb.mvccpb.KeyValue;

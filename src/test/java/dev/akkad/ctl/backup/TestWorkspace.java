@@ -1,5 +1,6 @@
 package dev.akkad.ctl.backup;
 
+import dev.akkad.ctl.daemon.Workspace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

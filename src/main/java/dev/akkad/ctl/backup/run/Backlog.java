@@ -1,6 +1,7 @@
 package dev.akkad.ctl.backup.run;
 
 import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.daemon.Source;
 import dev.akkad.wire.pb.backuppb.Change;
 import java.time.Duration;
 import java.time.Instant;

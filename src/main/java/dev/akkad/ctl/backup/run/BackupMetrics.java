@@ -3,6 +3,8 @@ package dev.akkad.ctl.backup.run;
 import dev.akkad.ctl.backup.Catalog;
 import dev.akkad.ctl.backup.Name;
 import dev.akkad.ctl.backup.Verification;
+import dev.akkad.ctl.daemon.MetricsText;
+import dev.akkad.ctl.daemon.Task;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,11 +4,12 @@ import dev.akkad.ctl.backup.Catalog;
 import dev.akkad.ctl.backup.Name;
 import dev.akkad.ctl.backup.Name.Kind;
 import dev.akkad.ctl.backup.Repository;
-import dev.akkad.ctl.backup.Workspace;
 import dev.akkad.ctl.client.ChangeFeed;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.daemon.Source;
+import dev.akkad.ctl.daemon.Workspace;
 import dev.akkad.input.FileText;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.wire.pb.backuppb.Change;
@@ -90,7 +91,7 @@ record Continuity(
                     generation + 1, "the cluster's revision " + last.getRevision() + " no longer matches the backup's");
         }
         workspace.log("generation " + generation + " continues after revision " + last.getRevision());
-        return Optional.of(new Tail(generation, start, last, source.feed(last.getRevision() + 1)));
+        return Optional.of(new Tail(generation, start, last, source.batchedFeed(last.getRevision() + 1)));
     }
 
     /** A new id may be that of a restored cluster. One that returns shows that two clusters take turns. */
@@ -162,7 +163,7 @@ record Continuity(
         Source.Position position = source.position();
         long revision = position.revision();
         // Opened first, so that a slow snapshot cannot lose to a compaction.
-        ChangeFeed feed = source.feed(revision + 1);
+        ChangeFeed feed = source.batchedFeed(revision + 1);
         try {
             Change current = Change.newBuilder()
                     .setRevision(revision)

@@ -1,10 +1,11 @@
 package dev.akkad.ctl.backup.run;
 
-import dev.akkad.ctl.backup.Workspace;
 import dev.akkad.ctl.client.ChangeFeed;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.daemon.Source;
+import dev.akkad.ctl.daemon.Workspace;
 import dev.akkad.wire.pb.backuppb.Change;
 import java.time.Duration;
 import java.time.Instant;

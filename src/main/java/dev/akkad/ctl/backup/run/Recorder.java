@@ -7,6 +7,8 @@ import dev.akkad.ctl.client.ChangeFeed;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.daemon.Source;
+import dev.akkad.ctl.daemon.Task;
 import dev.akkad.input.FileText;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,9 +1,10 @@
 package dev.akkad.ctl.backup.run;
 
 import dev.akkad.ctl.backup.Repository;
-import dev.akkad.ctl.backup.Workspace;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.daemon.Task;
+import dev.akkad.ctl.daemon.Workspace;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

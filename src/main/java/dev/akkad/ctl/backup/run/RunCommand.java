@@ -1,8 +1,6 @@
 package dev.akkad.ctl.backup.run;
 
-import dev.akkad.ctl.backup.CommandWorkspace;
 import dev.akkad.ctl.backup.Repository;
-import dev.akkad.ctl.backup.ScratchFile;
 import dev.akkad.ctl.backup.storage.Storage;
 import dev.akkad.ctl.backup.storage.Targets;
 import dev.akkad.ctl.cli.Failure;
@@ -11,6 +9,9 @@ import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.command.Interrupts;
 import dev.akkad.ctl.command.Session;
+import dev.akkad.ctl.daemon.CommandWorkspace;
+import dev.akkad.ctl.daemon.MetricsPort;
+import dev.akkad.ctl.daemon.ScratchFile;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -4,6 +4,7 @@ import dev.akkad.ctl.backup.storage.Storage;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.daemon.Task;
 import dev.akkad.input.FileText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;

@@ -2,6 +2,7 @@ package dev.akkad.ctl.backup.run;
 
 import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.daemon.Task;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.wire.pb.backuppb.Change;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.akkad.ctl.backup.undo;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.ctl.backup.ScratchFile;
+import dev.akkad.ctl.daemon.ScratchFile;
 import dev.akkad.store.SnapshotFile;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.io.Closeable;

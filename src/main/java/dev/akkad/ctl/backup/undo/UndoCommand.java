@@ -1,6 +1,5 @@
 package dev.akkad.ctl.backup.undo;
 
-import dev.akkad.ctl.backup.CommandWorkspace;
 import dev.akkad.ctl.backup.undo.Plan.Action;
 import dev.akkad.ctl.backup.undo.Plan.Step;
 import dev.akkad.ctl.cli.Failure;
@@ -8,6 +7,7 @@ import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.command.Session;
 import dev.akkad.ctl.command.Visible;
+import dev.akkad.ctl.daemon.CommandWorkspace;
 import dev.akkad.input.Typed;
 import java.io.IOException;
 import java.util.EnumMap;

@@ -7,6 +7,7 @@ import dev.akkad.ctl.backup.Name;
 import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.backup.TestWorkspace;
 import dev.akkad.ctl.backup.storage.DirectoryStorage;
+import dev.akkad.ctl.daemon.Task;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.mvccpb.Event;
 import dev.akkad.wire.pb.mvccpb.KeyValue;

@@ -1,6 +1,5 @@
-package dev.akkad.ctl.backup.run;
+package dev.akkad.ctl.daemon;
 
-import dev.akkad.ctl.backup.Workspace;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.GrpcStatus;

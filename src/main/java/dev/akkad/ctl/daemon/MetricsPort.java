@@ -1,4 +1,4 @@
-package dev.akkad.ctl.backup.run;
+package dev.akkad.ctl.daemon;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.akkad.ctl.cli.Failure;

@@ -1,4 +1,4 @@
-package dev.akkad.ctl.backup.run;
+package dev.akkad.ctl.daemon;
 
 import com.google.protobuf.MessageLite;
 import dev.akkad.ctl.client.ChangeFeed;
@@ -41,7 +41,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster, through one connection: every answer comes from the same member process. Not thread-safe. */
+/** A cluster, through one connection: every answer comes from the same member process. Not thread-safe. */
 public final class Source {
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(Prefixes.ALL).setCountOnly(true).build();
@@ -149,7 +149,12 @@ public final class Source {
     }
 
     public ChangeFeed feed(long firstRevision) throws RpcException, InterruptedException {
-        return new ChangeFeed(client, firstRevision, deadline());
+        return new ChangeFeed(client, firstRevision, false, deadline());
+    }
+
+    /** Up to 100 ms later than {@link #feed}, and cheaper for the member. */
+    public ChangeFeed batchedFeed(long firstRevision) throws RpcException, InterruptedException {
+        return new ChangeFeed(client, firstRevision, true, deadline());
     }
 
     /** The granted TTLs; 0 for a lease that has ended. */

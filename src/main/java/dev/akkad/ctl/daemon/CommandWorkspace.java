@@ -1,4 +1,4 @@
-package dev.akkad.ctl.backup;
+package dev.akkad.ctl.daemon;
 
 import dev.akkad.ctl.cli.Ticker;
 import dev.akkad.ctl.cli.Values;
