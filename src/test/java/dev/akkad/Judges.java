@@ -59,6 +59,16 @@ public final class Judges {
         }
     }
 
+    /** The directory with etcd and etcdutl 3.5 or 3.6. */
+    public static Path olderEtcd(String version) {
+        String given = System.getenv().getOrDefault("AKKAD_OLDER_ETCD", "");
+        Path directory = (given.isEmpty() ? FETCHED.getParent() : Path.of(given)).resolve("etcd-" + version);
+        assertThat(directory.resolve("etcd"))
+                .as("run 'bin/check --long judges', or set AKKAD_OLDER_ETCD to a directory with etcd-3.5 and etcd-3.6")
+                .isExecutable();
+        return directory;
+    }
+
     /** Traces system calls. */
     public static Path strace() {
         return find("AKKAD_STRACE", "strace");
