@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -24,6 +25,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /** Writers that create config maps at a real API server, and a watch of them. */
 final class ConfigMapTraffic implements AutoCloseable {
@@ -33,13 +36,16 @@ final class ConfigMapTraffic implements AutoCloseable {
     private static final String CONFIG_MAP = """
             {"metadata":{"name":"%1$s","labels":{"traffic":""}},"data":{"value":"of %1$s"}}""";
     private static final String LAST = "last";
-    private static final int WRITERS = 4;
+    static final int WRITERS = 4;
 
     private final ApiClient api;
     private final Duration limit;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Queue<Written> acknowledged = new ConcurrentLinkedQueue<>();
     private final AtomicInteger names = new AtomicInteger();
+    private final Queue<String> failures = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger watchCalls = new AtomicInteger();
+    private final AtomicLong longestNanos = new AtomicLong();
     private final List<Future<?>> writers = new ArrayList<>();
     private final Future<List<Written>> watch;
     private volatile boolean writing = true;
@@ -68,11 +74,14 @@ final class ConfigMapTraffic implements AutoCloseable {
 
     private void keepWriting() throws IOException {
         while (writing) {
+            long began = System.nanoTime();
             try {
                 write("map-" + names.incrementAndGet());
             } catch (BenchException e) {
                 // Not acknowledged: the store may have it or not.
+                failures.add(e.getMessage());
             }
+            longestNanos.accumulateAndGet(System.nanoTime() - began, Math::max);
         }
     }
 
@@ -85,6 +94,7 @@ final class ConfigMapTraffic implements AutoCloseable {
         List<Written> seen = new ArrayList<>();
         long revision = start;
         while (true) {
+            watchCalls.incrementAndGet();
             try (BufferedReader events = new BufferedReader(
                     new InputStreamReader(api.stream(OURS + "&watch=true&resourceVersion=" + revision), UTF_8))) {
                 for (String line = events.readLine();
@@ -128,6 +138,21 @@ final class ConfigMapTraffic implements AutoCloseable {
 
     List<Written> acknowledged() {
         return List.copyOf(acknowledged);
+    }
+
+    /** The errors of writes since the last call. */
+    List<String> takeFailures() {
+        return Stream.generate(failures::poll).takeWhile(Objects::nonNull).toList();
+    }
+
+    /** Since the last call. */
+    Duration takeLongestWrite() {
+        return Duration.ofNanos(longestNanos.getAndSet(0));
+    }
+
+    /** 1 if the watch never had to resume. */
+    int watchCalls() {
+        return watchCalls.get();
     }
 
     /** By revision. */

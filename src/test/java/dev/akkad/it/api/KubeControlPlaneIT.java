@@ -93,11 +93,11 @@ final class KubeControlPlaneIT {
         return urls;
     }
 
-    private static void deploy(ApiClient api, String name) throws IOException {
+    static void deploy(ApiClient api, String name) throws IOException {
         api.create("/apis/apps/v1/namespaces/default/deployments", DEPLOYMENT.formatted(name, REPLICAS));
     }
 
-    private static void awaitScheduled(ApiClient api, String name) {
+    static void awaitScheduled(ApiClient api, String name) {
         String path = "/api/v1/namespaces/default/pods?labelSelector=app%3D" + name;
         Eventually.holds("the pods of " + name + " are scheduled", LIMIT, () -> {
             try {
