@@ -239,3 +239,10 @@ groups:
           severity: warning
         annotations:
           summary: "clients of {{ $labels.instance }} do not take their answers: long lists are about to be refused"
+      - alert: CutOverUnfinished
+        expr: akkad_standby_mode{job="akkad"} > 1
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "clients of {{ $labels.instance }} wait: run akkadctl follow with --cut-over or --abort"

@@ -6,8 +6,9 @@ global:
 
 rule_files:
   - akkad-rules.yml
-  # With `akkadctl backup run`; also enable the last job below.
+  # With `akkadctl backup run` or `akkadctl follow`; also enable its job below.
   #- akkad-backup-rules.yml
+  #- akkad-follow-rules.yml
 
 scrape_configs:
   - job_name: akkad
@@ -28,3 +29,6 @@ scrape_configs:
   #- job_name: akkad-backup
   #  static_configs:
   #    - targets: [127.0.0.1:2383]
+  #- job_name: akkad-follow
+  #  static_configs:
+  #    - targets: [127.0.0.1:2384]

@@ -28,6 +28,10 @@ final class MonitoringFiles {
         return read(new YAMLMapper(), RULES.resolveSibling("akkad-backup-rules.yml"));
     }
 
+    static JsonNode followRules() {
+        return read(new YAMLMapper(), RULES.resolveSibling("akkad-follow-rules.yml"));
+    }
+
     static JsonNode dashboard() {
         return read(new ObjectMapper(), DASHBOARD);
     }

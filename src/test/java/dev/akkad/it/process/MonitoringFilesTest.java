@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.akkad.ctl.backup.run.RunningBackup;
+import dev.akkad.ctl.follow.RoundTrip;
 import dev.akkad.it.cluster.MetricsPage;
 import java.util.HashSet;
 import java.util.Map;
@@ -80,7 +81,8 @@ class MonitoringFilesTest {
 
     @Test
     void rulesHaveTheFormOfPrometheus() {
-        Stream.of(MonitoringFiles.rules(), MonitoringFiles.backupRules()).forEach(MonitoringFilesTest::assertForm);
+        Stream.of(MonitoringFiles.rules(), MonitoringFiles.backupRules(), MonitoringFiles.followRules())
+                .forEach(MonitoringFilesTest::assertForm);
     }
 
     @Test
@@ -90,6 +92,15 @@ class MonitoringFilesTest {
                 .filteredOn(name -> !name.equals("up"))
                 .isNotEmpty()
                 .allMatch(name -> RunningBackup.firstScrape().contains("\n" + name + " "));
+    }
+
+    @Test
+    void theRulesOfAFollowerNameItsMetrics() {
+        assertThat(MonitoringFiles.followRules().findValuesAsText("expr"))
+                .flatMap(PromQl::metrics)
+                .filteredOn(name -> !name.equals("up"))
+                .isNotEmpty()
+                .allMatch(name -> RoundTrip.firstScrape().contains("\n" + name + " "));
     }
 
     private static void assertForm(JsonNode rules) {
