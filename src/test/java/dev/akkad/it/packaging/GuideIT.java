@@ -27,7 +27,8 @@ final class GuideIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/BACKUP.md", "docs/CLI.md", "docs/KUBERNETES.md", "docs/SECURITY.md"})
+    @ValueSource(
+            strings = {"docs/BACKUP.md", "docs/CLI.md", "docs/KUBERNETES.md", "docs/MIGRATION.md", "docs/SECURITY.md"})
     @Tier.Packaging
     void theCommandsOfThePageWork(String page) throws IOException {
         GuideRun.run(page, Files.readAllLines(Program.CHECKOUT.resolve(page)), directory);

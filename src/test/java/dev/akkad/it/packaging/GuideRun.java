@@ -18,7 +18,8 @@ import java.util.Map;
 /** Runs the blocks of a page, or of a part of one, in one bash session, and compares what they print. */
 final class GuideRun {
     private static final Duration BLOCK_LIMIT = Duration.ofMinutes(3);
-    private static final List<String> PORTS = List.of("2379", "22379", "32379", "2380", "22380", "32380");
+    private static final List<String> PORTS =
+            List.of("2379", "22379", "32379", "2380", "22380", "32380", "2479", "2579", "2580");
 
     private final String page;
     private final Path directory;
@@ -44,6 +45,7 @@ final class GuideRun {
         link("bin/akkad", program.executable());
         link("bin/akkadctl", Program.CHECKOUT.resolve("bin/akkadctl"));
         link("bin/akkadutl", Program.CHECKOUT.resolve("bin/akkadutl"));
+        link(".cache/tools/bin/etcd", Judges.etcd());
         link(".cache/tools/bin/etcdutl", Judges.etcdutl());
         link(".cache/tools/bin/openssl", Judges.openssl());
         link(".cache/tools/bin/curl", Judges.curl());
