@@ -64,6 +64,11 @@ final class Call<A extends MessageLite> extends Exchange {
     }
 
     @Override
+    protected int responseBytesMax() {
+        return rpc.responseBytesMax();
+    }
+
+    @Override
     protected boolean unary() {
         return unary;
     }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Every revision of a cluster, whole and in order, from a watch on all keys. It does not reconnect: only the caller can
  * tell whether it would meet the same history. While nobody polls, flow control pauses the watch. Not thread-safe.
+ *
+ * <p>It asks for fragments only after a response that was too large for its heap. etcd's time to cut them grows with
+ * the square of the events, to minutes for one large delete.
  */
 public final class ChangeFeed implements AutoCloseable {
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
@@ -27,6 +30,10 @@ public final class ChangeFeed implements AutoCloseable {
     private static final List<String> BATCHED = Stream.concat(
                     WatchStream.METADATA.stream(), Stream.of("akkad-watch-batches", "true"))
             .toList();
+
+    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(15);
+    private static final int WHOLE_BYTES_MAX =
+            (int) Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 12);
 
     /** The events of one revision, and when the last of them arrived. */
     public record Revision(long number, List<Event> events, Instant arrival) {}
@@ -44,25 +51,39 @@ public final class ChangeFeed implements AutoCloseable {
 
     private final BlockingQueue<Callback> callbacks = new LinkedBlockingQueue<>();
     private final RevisionJoiner joiner;
-    private final Client.Stream stream;
+    private final Client client;
+    private final List<String> metadata;
+    private Client.Stream stream;
+    private boolean isFragmented;
     private @Nullable WatchResponse response;
     private @Nullable RpcException end;
 
     /** @param deadline for connecting */
     public ChangeFeed(Client client, long firstRevision, boolean isBatched, Deadline deadline)
             throws RpcException, InterruptedException {
+        this(client, firstRevision, isBatched, WHOLE_BYTES_MAX, deadline);
+    }
+
+    ChangeFeed(Client client, long firstRevision, boolean isBatched, int wholeBytesMax, Deadline deadline)
+            throws RpcException, InterruptedException {
+        this.client = client.pinned(deadline);
+        this.metadata = isBatched ? BATCHED : WatchStream.METADATA;
+        this.joiner = new RevisionJoiner(firstRevision);
+        this.stream = open(WatchCalls.WATCH.limitedTo(wholeBytesMax), deadline);
+    }
+
+    private Client.Stream open(Rpc<WatchResponse> rpc, Deadline deadline) throws RpcException, InterruptedException {
         WatchCreateRequest watch = WatchCreateRequest.newBuilder()
                 .setKey(ALL)
                 .setRangeEnd(ALL)
-                .setStartRevision(firstRevision)
-                .setFragment(true)
+                .setStartRevision(joiner.next())
+                .setFragment(isFragmented)
                 .build();
-        this.joiner = new RevisionJoiner(firstRevision);
-        this.stream = client.open(
-                WatchCalls.WATCH,
+        return client.open(
+                rpc,
                 WatchRequest.newBuilder().setCreateRequest(watch).build(),
                 false,
-                isBatched ? BATCHED : WatchStream.METADATA,
+                metadata,
                 task -> callbacks.add(new Callback(task, Instant.now())),
                 received -> response = received,
                 failure -> end = failure == null ? RpcException.lost() : failure,
@@ -76,6 +97,11 @@ public final class ChangeFeed implements AutoCloseable {
      */
     public List<Revision> poll(Duration timeout) throws RpcException, GapException, InterruptedException {
         joiner.requireUnbroken();
+        if (end != null && end.code() == GrpcStatus.RESOURCE_EXHAUSTED && !isFragmented) {
+            isFragmented = true;
+            stream = open(WatchCalls.WATCH, Deadline.after(LOGIN_TIMEOUT));
+            end = null;
+        }
         if (end != null) {
             throw end;
         }

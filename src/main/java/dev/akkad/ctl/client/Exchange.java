@@ -54,6 +54,11 @@ public abstract class Exchange {
         ended(GrpcStatus.UNAVAILABLE, text);
     }
 
+    /** A larger response ends the call. */
+    protected int responseBytesMax() {
+        return Integer.MAX_VALUE;
+    }
+
     /** If false, responses are dropped as they arrive, and {@link #message} is never called. */
     protected boolean readsMessages() {
         return true;

@@ -223,6 +223,9 @@ final class FrameReader {
     /** Delivers each complete message before {@code end} and buffers the rest. */
     private void messages(Exchange exchange, ByteBuf data, int end) throws Http2Exception {
         while (end - data.readerIndex() >= GRPC_PREFIX_BYTES) {
+            if (refusesNext(exchange, data)) {
+                return;
+            }
             int start = data.readerIndex();
             int length = messageLength(data);
             if (end - start < GRPC_PREFIX_BYTES + length) {
@@ -240,6 +243,7 @@ final class FrameReader {
 
     private void continueMessage(Exchange exchange, ByteBuf partial) throws Http2Exception {
         boolean whole = partial.readableBytes() >= GRPC_PREFIX_BYTES
+                && !refusesNext(exchange, partial)
                 && partial.readableBytes() >= GRPC_PREFIX_BYTES + messageLength(partial);
         if (!whole) {
             return;
@@ -250,6 +254,17 @@ final class FrameReader {
         } finally {
             partial.release();
         }
+    }
+
+    /** Ends the call if the message that begins here is too large for it. */
+    private boolean refusesNext(Exchange exchange, ByteBuf data) {
+        int length = data.getInt(data.readerIndex() + 1);
+        if (length <= exchange.responseBytesMax()) {
+            return false;
+        }
+        connection.cancel(exchange);
+        exchange.ended(GrpcStatus.RESOURCE_EXHAUSTED, "a response of " + length + " bytes is too large");
+        return true;
     }
 
     private static int messageLength(ByteBuf data) throws Http2Exception {

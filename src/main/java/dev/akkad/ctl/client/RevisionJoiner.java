@@ -19,6 +19,10 @@ final class RevisionJoiner {
         this.next = firstRevision;
     }
 
+    long next() {
+        return next;
+    }
+
     void add(WatchResponse response, Instant arrival, Consumer<ChangeFeed.Revision> revisions) {
         if (response.getCompactRevision() > 0) {
             gap = "revision " + next + " has been compacted";

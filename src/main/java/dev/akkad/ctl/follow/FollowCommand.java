@@ -108,7 +108,10 @@ public final class FollowCommand {
                 "connecting to the " + role, Duration.ofMillis(250), endsByItself ? 1 : Long.MAX_VALUE, workspace);
         while (true) {
             try {
-                return Cluster.connect(role, client, Deadline.after(CONNECT_TIMEOUT));
+                return Cluster.connect(
+                        role,
+                        client,
+                        Deadline.after(CONNECT_TIMEOUT.plus(client.settings().dialTimeout())));
             } catch (RpcException e) {
                 task.failed(e);
                 task.awaitRetry();
