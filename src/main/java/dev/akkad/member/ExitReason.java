@@ -4,6 +4,8 @@ package dev.akkad.member;
 public enum ExitReason {
     /** A disk operation failed, or the data on disk is damaged. */
     DISK,
+    /** With {@code --autopilot} only: the data are damaged, and the host rebuilds the member. */
+    DAMAGED,
     /** State may be wrong: nothing may be served from it. */
     INVARIANT,
     /** An actor failed too often; the cause may be gone at the next start. */

@@ -186,9 +186,19 @@ public record MemberSettings(
      * @param strict refuse changes for which too few members have started or are connected
      * @param learnersMax maximum number of learners
      * @param alone {@code --force-new-cluster}: at startup the member removes all others and keeps its data
+     * @param replica {@code --replica}: as a learner it serves clients, and autopilot does not promote it
      */
-    public record Reconfiguration(boolean strict, int learnersMax, boolean alone) {
+    public record Reconfiguration(
+            boolean strict, int learnersMax, boolean alone, boolean replica, AutopilotSettings autopilot) {
         public static final Reconfiguration DEFAULT = new Reconfiguration(true, 1, false);
+
+        public Reconfiguration(boolean strict, int learnersMax, boolean alone) {
+            this(strict, learnersMax, alone, false, AutopilotSettings.OFF);
+        }
+    }
+
+    public AutopilotSettings autopilot() {
+        return reconfiguration.autopilot();
     }
 
     /** The journal's Akka persistence ID. */

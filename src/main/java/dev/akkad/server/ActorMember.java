@@ -7,6 +7,7 @@ import dev.akkad.api.http2.Front;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.join.Joiner;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.node.MemberSystem;
 import dev.akkad.member.node.PortDecorator;
@@ -51,6 +52,7 @@ public final class ActorMember implements RunningMember {
 
     private final CompletableFuture<ClientPort> port = new CompletableFuture<>();
     private final CompletableFuture<Integer> termination;
+    private final CompletableFuture<String> damage = new CompletableFuture<>();
     private final AtomicBoolean stopping = new AtomicBoolean();
 
     private ActorMember(
@@ -99,15 +101,13 @@ public final class ActorMember implements RunningMember {
                 List<String> notices = Stream.concat(lab.notices().stream(), PageHook.notices(settings).stream())
                         .toList();
                 ApiSettings api = MemberWiring.api(settings, certificates.client(), notices);
-                RemoteSettings remote = RemoteSettings.ofUrls(
-                                settings.peer().advertiseUrls().get(0).text(),
-                                EtcdUrl.texts(settings.peer().listenUrls()).toArray(String[]::new))
-                        .withTls(certificates.peer(), settings.peer().addressCheck());
+                RemoteSettings remote = MemberWiring.remote(settings, certificates);
                 Identity identity = identity(directory, settings, remote);
                 MemberSettings memberSettings = MemberWiring.settings(settings, identity);
                 boolean isLogEmpty = directory.isUnused();
                 boolean joins = memberSettings.founding().isEmpty();
                 CompletableFuture<MemberSystem> started = new CompletableFuture<>();
+                CompletableFuture<String> damage = new CompletableFuture<>();
                 MemberSystem member = MemberSystem.start(
                         memberSettings,
                         joins ? remote.withGreeted(Joining.others(settings)) : remote,
@@ -115,6 +115,10 @@ public final class ActorMember implements RunningMember {
                         directory,
                         lab.portDecorator(),
                         (exitReason, reason) -> {
+                            if (exitReason == ExitReason.DAMAGED) {
+                                damage.complete(reason);
+                                return;
+                            }
                             boolean hasLostData = exitReason == ExitReason.FORGOTTEN;
                             CompletionStage<?> last = hasLostData ? advise(started, settings, identity) : started;
                             last.whenComplete((done, failure) -> end(termination, exitReason, reason));
@@ -129,6 +133,7 @@ public final class ActorMember implements RunningMember {
                         .forEach(Runnable::run);
                 ActorMember running = new ActorMember(
                         identity.memberId(), member, certificates, vertx, page, closeExtras, termination);
+                var unused = damage.thenAccept(running.damage::complete);
                 running.serve(api, metrics);
                 IdentityWatch.start(member, settings, identity, isLogEmpty);
                 return running;
@@ -166,7 +171,8 @@ public final class ActorMember implements RunningMember {
             throws IOException {
         Optional<Identity> known = directory.identity();
         // A member that was refused or removed before it took part may since have been added under a new id.
-        boolean isBound = !(settings.peer().existing() && directory.isUnused());
+        boolean isBound = settings.reconfiguration().autopilot().enabled()
+                || !(settings.peer().existing() && directory.isUnused());
         if (known.isPresent() && isBound) {
             return known.get();
         }
@@ -200,7 +206,7 @@ public final class ActorMember implements RunningMember {
 
     private static int exitCode(ExitReason exitReason) {
         return switch (exitReason) {
-            case DISK -> ExitCode.DISK;
+            case DISK, DAMAGED -> ExitCode.DISK;
             case INVARIANT -> ExitCode.INTERNAL;
             case FAILING -> ExitCode.FAILING;
             case TERMINATED -> ExitCode.TERMINATED;
@@ -262,6 +268,16 @@ public final class ActorMember implements RunningMember {
     @Override
     public CompletionStage<Integer> termination() {
         return termination;
+    }
+
+    @Override
+    public CompletionStage<String> damage() {
+        return damage;
+    }
+
+    @Override
+    public void founded(Joiner.Found decision) {
+        member.node().admissions().founded(decision);
     }
 
     /** Lets running calls finish before the member stops. The port may not be open yet, or may have failed to open. */

@@ -5,6 +5,7 @@ import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.server.config.ClientSettings;
 import dev.akkad.server.config.ClusterIds;
 import dev.akkad.server.config.EtcdUrl;
@@ -41,6 +42,13 @@ public final class MemberWiring {
     public static DataDir.Settings directory(ServerSettings settings) {
         DataDir.Settings standard = DataDir.Settings.standard().keepingLog(settings.keepLog());
         return settings.unsafeNoFsync() ? standard.withoutSync() : standard;
+    }
+
+    static RemoteSettings remote(ServerSettings settings, Certificates certificates) {
+        return RemoteSettings.ofUrls(
+                        settings.peer().advertiseUrls().get(0).text(),
+                        EtcdUrl.texts(settings.peer().listenUrls()).toArray(String[]::new))
+                .withTls(certificates.peer(), settings.peer().addressCheck());
     }
 
     public static Metrics metrics(ServerSettings settings) {

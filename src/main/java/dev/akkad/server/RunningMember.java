@@ -1,5 +1,6 @@
 package dev.akkad.server;
 
+import dev.akkad.member.join.Joiner;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.server.config.EtcdUrl;
 import java.util.List;
@@ -23,6 +24,14 @@ public interface RunningMember {
     default List<ClusterNode> cluster() {
         return List.of();
     }
+
+    /** With {@code --autopilot}: completes with the reason when the member refuses clients because of damaged data. */
+    default CompletionStage<String> damage() {
+        return new CompletableFuture<>();
+    }
+
+    /** With {@code --autopilot}: passes on what the process has learned before this member started. */
+    default void founded(Joiner.Found decision) {}
 
     /** Reads the TLS files again, for new connections. */
     default void reloadCertificates() {}

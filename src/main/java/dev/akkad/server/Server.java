@@ -7,6 +7,7 @@ import dev.akkad.server.config.Version;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.EtcdDirectory;
 import dev.akkad.store.ReadProgress;
+import dev.akkad.store.RebuildFiles;
 import dev.akkad.store.RestoreArea;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,14 +40,15 @@ public final class Server {
      */
     public List<RunningMember> start(List<ServerSettings> all) {
         for (ServerSettings settings : all) {
-            if (isFresh(settings)) {
+            if (!hasAutopilot(settings) && isFresh(settings)) {
                 settings.peer().verifyBootstrap(settings.name());
             }
         }
         Ports.requireFree(all);
         List<RunningMember> members = new ArrayList<>();
         try {
-            all.forEach(settings -> members.add(start(settings)));
+            all.forEach(settings ->
+                    members.add(hasAutopilot(settings) ? PilotedMember.start(settings, this::start) : start(settings)));
         } catch (RuntimeException e) {
             members.forEach(RunningMember::stop);
             throw e;
@@ -54,8 +56,12 @@ public final class Server {
         return members;
     }
 
+    private static boolean hasAutopilot(ServerSettings settings) {
+        return settings.reconfiguration().autopilot().enabled();
+    }
+
     /** Whether the directory holds no member yet. A directory restored by etcdutl is converted first. */
-    private static boolean isFresh(ServerSettings settings) {
+    static boolean isFresh(ServerSettings settings) {
         Path directory = settings.dataDir();
         try {
             new EtcdDirectory(directory, settings.walDir())
@@ -100,7 +106,8 @@ public final class Server {
     }
 
     private static void warnOfOtherFiles(Path directory) {
-        String[] others = directory.toFile().list((parent, name) -> !name.equals("member"));
+        String[] others =
+                directory.toFile().list((parent, name) -> !name.equals("member") && !name.equals(RebuildFiles.NOTE));
         for (String name : others == null ? new String[0] : others) {
             LOG.atWarn()
                     .addKeyValue("filename", name)

@@ -30,6 +30,16 @@ final class MeterMetrics {
         watches(meters.watches());
         raft(meters.raft());
         store(meters.store());
+        families.counters(
+                "akkad_autopilot_steps_total",
+                "Steps that the autopilot has taken.",
+                "rule",
+                meters.autopilot().steps.all());
+        families.counters(
+                "akkad_autopilot_waits_total",
+                "Reasons for waiting, each once a minute.",
+                "rule",
+                meters.autopilot().waits.all());
     }
 
     private void keys(KeyMeters keys) {

@@ -193,7 +193,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.elections = new ElectionLog(env.clock());
         this.changes = new MemberChanges(env, machineState, shared.peerState(), guardian);
         this.lost = new LostProposals(inFlight);
-        this.logLoss = new LogLossDetector(guardian);
+        this.logLoss = new LogLossDetector(guardian, env.settings().autopilot());
         this.firstElection = new FirstElection(env, shared.peerState().connections);
         this.fencing = new Fencing(env, machineState);
         this.ticker = new TickCounter(

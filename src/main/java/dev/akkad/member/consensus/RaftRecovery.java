@@ -56,6 +56,7 @@ final class RaftRecovery {
                     if (message.reply() instanceof JournalReply.Recovered recovered) {
                         RaftLog log = recovered.log();
                         boolean isNew = log.lastIndex() == 0 && log.hardState().term() == 0;
+                        raftState.journalReplayed(isNew);
                         if (isNew) {
                             return FoundingCheck.create(env, raftState, peerState, guardian, () -> running.apply(log));
                         }
@@ -69,7 +70,9 @@ final class RaftRecovery {
                     }
                     if (message.reply() instanceof JournalReply.Damaged damaged) {
                         guardian.tell(new GuardianCommand.Fatal(
-                                ExitReason.DISK, "journal damaged: " + damaged.reason(), null));
+                                env.settings().autopilot().onDamage(ExitReason.DISK),
+                                "journal damaged: " + damaged.reason(),
+                                null));
                         return Behaviors.empty(); // the guardian ends the member
                     }
                     return Behaviors.same(); // a reply to a previous incarnation

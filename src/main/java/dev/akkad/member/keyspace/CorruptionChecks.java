@@ -95,6 +95,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         private final Iterator<KeyspaceHash> compactions;
         private @Nullable KeyspaceHash own;
         private @Nullable HashRound round;
+        private Runnable ifAgreed = () -> {};
         private boolean isRepeated;
 
         Comparison(
@@ -177,6 +178,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     public Receive<CheckCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(CompareFirst.class, this::onCompareFirst)
+                .onMessage(CheckCommand.CompareNow.class, this::onCompareNow)
                 .onMessageEquals(Timer.COMPARE, this::onCompare)
                 .onMessageEquals(Timer.COMPARE_COMPACTIONS, this::onCompareCompactions)
                 .onMessageEquals(Timer.REPEAT, this::onRepeat)
@@ -209,6 +211,16 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         Machine machine = machineState.machine();
         if (machine != null && raftState.leads() && isIdleOrRetry(Timer.COMPARE)) {
             begin(new Comparison(Kind.PERIODIC, machine, null, List.of()));
+        }
+        return this;
+    }
+
+    private Behavior<CheckCommand> onCompareNow(CheckCommand.CompareNow asked) {
+        Machine machine = machineState.machine();
+        if (machine != null && comparison == null) {
+            Comparison begun = new Comparison(Kind.PERIODIC, machine, null, List.of());
+            begun.ifAgreed = asked.ifAgreed();
+            begin(begun);
         }
         return this;
     }
@@ -276,6 +288,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         if (!of.machine.isAnyKeyAt(own.revision())) {
             comparison = null;
             passed(of, 0);
+            of.ifAgreed.run();
         } else if (of.own == null) {
             of.own = own;
             ask(of, own);
@@ -377,7 +390,11 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         HashVerdict verdict = verdict(of, round);
         if (verdict.isSuspect(self)) {
             guardian.tell(new GuardianCommand.Fatal(
-                    ExitReason.REFUSED, Long.toHexString(self) + " found data inconsistency with peers", null));
+                    verdict.blamed().contains(self)
+                            ? env.settings().autopilot().onDamage(ExitReason.REFUSED)
+                            : ExitReason.REFUSED,
+                    Long.toHexString(self) + " found data inconsistency with peers",
+                    null));
             return;
         }
         passed(of, verdict.compared());
@@ -411,13 +428,32 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
                         Long.toHexString(answer.getKey()),
                         answer.getValue(),
                         after);
-                raiseCorrupt.accept(answer.getKey());
+                raiseCorrupt.accept(
+                        env.settings().autopilot().enabled()
+                                ? outvoted(answer.getKey(), round, after)
+                                : answer.getKey());
                 return;
             }
         }
         HashVerdict verdict = verdict(of, round);
         verdict.blamed().forEach(raiseCorrupt::accept);
+        if (verdict.blamed().isEmpty() && 2 * (verdict.compared() + 1) > round.members()) {
+            of.ifAgreed.run();
+        }
         LOG.info("finished peer corruption check at {}: {} peers checked", before.revision(), verdict.compared());
+    }
+
+    /** Autopilot rebuilds the member that an alarm names, and it may be this one that lacks revisions. */
+    private long outvoted(long suspect, HashRound round, KeyspaceHash after) {
+        long hashed = round.answers().values().stream()
+                .filter(answer -> answer.state() == HashState.HASHED)
+                .count();
+        long ahead = round.answers().values().stream()
+                .filter(answer -> isAhead(answer, after))
+                .count();
+        return 2 * ahead > round.members()
+                ? self
+                : 2 * (hashed - ahead + 1) > round.members() ? suspect : HashVerdict.WHOLE_CLUSTER;
     }
 
     private static boolean isAhead(HashAnswer answer, KeyspaceHash after) {

@@ -13,6 +13,7 @@ public record MemberMeters(
         RaftMeters raft,
         StoreMeters store,
         PeerMeters peers,
+        AutopilotLog autopilot,
         Pauses pauses) {
     public MemberMeters() {
         this(
@@ -23,6 +24,7 @@ public record MemberMeters(
                 new RaftMeters(),
                 new StoreMeters(),
                 new PeerMeters(),
+                new AutopilotLog(),
                 new Pauses());
     }
 }

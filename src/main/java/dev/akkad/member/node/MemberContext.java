@@ -2,7 +2,9 @@ package dev.akkad.member.node;
 
 import dev.akkad.member.Clock;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
+import dev.akkad.member.autopilot.RuleContext;
 import dev.akkad.member.consensus.RaftMember;
 import dev.akkad.member.keyspace.CorruptionChecks;
 import dev.akkad.member.keyspace.KeyspaceActor;
@@ -76,6 +78,10 @@ public record MemberContext(
 
     public CorruptionChecks.Shared forChecks() {
         return new CorruptionChecks.Shared(env, raftState, machineState, peerState);
+    }
+
+    RuleContext forAutopilot(MemberNode node) {
+        return new RuleContext(env, raftState, machineState, peerState, node.as(Credentials.SELF));
     }
 
     public Reader.Shared forReaders() {

@@ -13,6 +13,7 @@ import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.auth.Credentials;
+import dev.akkad.member.autopilot.Autopilot;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.consensus.MembershipChangeForwarder;
@@ -60,11 +61,14 @@ import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.watch.WatchSessions;
 import dev.akkad.member.watch.WatchSettings;
+import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.NoSpaceException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The root actor of a member. It spawns and supervises the others, owns the store, and notifies each actor when one
@@ -152,7 +156,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.supervision = supervision;
         ActorRef<GuardianCommand> self = context.getSelf();
         ports.upkeep()
-                .onDamage(damage -> self.tell(new Fatal(ExitReason.DISK, String.valueOf(damage.getMessage()), null)));
+                .onDamage(damage -> self.tell(
+                        new Fatal(exitReason(ExitReason.DISK, damage), String.valueOf(damage.getMessage()), null)));
         this.readers = Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision);
         WatchSettings watchSettings = WatchSettings.of(
                 env.settings().timing().watchProgress(), env.settings().limits().requestBytesMax());
@@ -195,6 +200,9 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 BLOCKING);
         this.snapshotStreams = new SnapshotStreams(context, env, machineState, supervision, BLOCKING);
         spawnPeriodicActors(context, node);
+        if (env.settings().autopilot().enabled()) {
+            supervision.spawn(context, "autopilot", Autopilot.create(member.forAutopilot(node), self, checks), DEFAULT);
+        }
         this.forwarder = supervision.spawn(
                 context,
                 "membership",
@@ -413,8 +421,14 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     }
 
     private Behavior<GuardianCommand> onFatal(Fatal fatal) {
-        supervision.end(fatal.ending(), fatal.reason(), fatal.cause());
+        supervision.end(exitReason(fatal.ending(), fatal.cause()), fatal.reason(), fatal.cause());
         return this;
+    }
+
+    /** A rebuild mends wrong content, but not a disk that refuses to read or write. */
+    private ExitReason exitReason(ExitReason given, @Nullable Throwable cause) {
+        Throwable failure = cause instanceof UncheckedIOException ? cause.getCause() : cause;
+        return failure instanceof DamagedException ? env.settings().autopilot().onDamage(given) : given;
     }
 
     private Behavior<GuardianCommand> onUndecoded(Undecoded rare) {

@@ -25,6 +25,7 @@ import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
+import dev.akkad.member.autopilot.Admissions;
 import dev.akkad.member.keyspace.Readers;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -68,6 +69,7 @@ public final class MemberNode implements Member {
     private final InFlight inFlight;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final MembershipCalls membership;
+    private final Admissions admissions;
     private final Set<SnapshotStreamHandle> snapshotStreams = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ActorRef<RaftCommand> raft;
     private volatile @Nullable Readers readers;
@@ -83,7 +85,12 @@ public final class MemberNode implements Member {
         this.inFlight = member.inFlight();
         this.membership = new MembershipCalls(env, raftState, machineState, inFlight, member.peerState());
         this.admission = new Admission(member, this::wakeProposals);
+        this.admissions = new Admissions(member.forAutopilot(this));
         env.meters().raft().bindProposalsPending(inFlight.pending::proposals);
+    }
+
+    public Admissions admissions() {
+        return admissions;
     }
 
     MembershipCalls membership() {

@@ -95,6 +95,7 @@ public final class MemberSystem {
                 settings.limits().sizes(),
                 member.env().meters().peers().drops,
                 this::portFailed);
+        peerPort.answerJoins(node.admissions());
         PeerTraffic traffic = peerPort.traffic();
         member.env().meters().peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);
         try {

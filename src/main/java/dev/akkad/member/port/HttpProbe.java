@@ -2,11 +2,21 @@ package dev.akkad.member.port;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.akkad.member.join.JoinAnswer;
+import dev.akkad.member.join.JoinRequest;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.remote.ClusterInfo;
+import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpVersion;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -25,7 +35,7 @@ final class HttpProbe implements Probe {
 
     @Override
     public Optional<Responder> responder(List<String> peerUrls) {
-        return limited(ask(peerUrls, PeerPages.VERSION, this::responderOf)).join();
+        return limited(ask(peerUrls, get(PeerPages.VERSION), this::responderOf)).join();
     }
 
     /** The own uptime is read after the responder's, so a process is never older than itself. */
@@ -45,16 +55,35 @@ final class HttpProbe implements Probe {
     CompletableFuture<ClusterInfo.Answer> askMembers(List<String> peerUrls) {
         return ask(
                 peerUrls,
-                PeerPages.MEMBERS,
+                get(PeerPages.MEMBERS),
                 response -> new ClusterInfo.Answer(
                         id(response, PeerPages.CLUSTER_ID),
                         MembersJson.decode(response.content().toString(UTF_8))));
     }
 
-    private <T> CompletableFuture<T> ask(List<String> peerUrls, String path, PageQuery.Parser<T> parser) {
+    SortedMap<String, JoinAnswer> askToJoin(JoinRequest request, Map<String, List<String>> peers) {
+        HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.PUT, JoinJson.PATH);
+        head.headers().set(JoinJson.HEADER, JoinJson.encode(request));
+        Map<String, CompletableFuture<Optional<JoinAnswer>>> pending = new HashMap<>();
+        peers.forEach((name, urls) -> pending.put(
+                name,
+                limited(ask(
+                        urls,
+                        head,
+                        response -> JoinJson.answer(response.content().toString(UTF_8))))));
+        SortedMap<String, JoinAnswer> answers = new TreeMap<>();
+        pending.forEach((name, answer) -> answer.join().ifPresent(given -> answers.put(name, given)));
+        return answers;
+    }
+
+    private static HttpRequest get(String path) {
+        return new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
+    }
+
+    private <T> CompletableFuture<T> ask(List<String> peerUrls, HttpRequest head, PageQuery.Parser<T> parser) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         for (String url : port.settings().urlsToDial(peerUrls)) {
-            PeerPort.unlessClosed(port.loop(), new PageQuery<>(port, url, path, parser, answer)::ask);
+            PeerPort.unlessClosed(port.loop(), new PageQuery<>(port, url, head, parser, answer)::ask);
         }
         return answer;
     }

@@ -62,7 +62,8 @@ public final class Inquiry {
         }
     }
 
-    private static PeerPort open(RemoteSettings settings) throws IOException {
+    /** The port of a process that is no member yet. */
+    public static PeerPort open(RemoteSettings settings) throws IOException {
         return PeerPort.open(Greeting.NO_MEMBER, settings, TIMING, SizeLimits.FORMER, new Drops(), failure -> {});
     }
 

@@ -12,8 +12,8 @@ import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpClientCodec;
-import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
@@ -39,16 +39,16 @@ final class PageQuery<T> {
     private final PortContext port;
     private final Lookups lookups;
     private final String url;
-    private final String path;
+    private final HttpRequest head;
     private final Parser<T> parser;
     private final CompletableFuture<T> answer;
     private int attempts;
 
-    PageQuery(PortContext port, String url, String path, Parser<T> parser, CompletableFuture<T> answer) {
+    PageQuery(PortContext port, String url, HttpRequest head, Parser<T> parser, CompletableFuture<T> answer) {
         this.port = port;
         this.lookups = new Lookups(port);
         this.url = url;
-        this.path = path;
+        this.head = head;
         this.parser = parser;
         this.answer = answer;
     }
@@ -105,8 +105,8 @@ final class PageQuery<T> {
                 .addLast(below)
                 .addLast(new HttpClientCodec(), new HttpObjectAggregator(BODY_BYTES_MAX), new Reader());
         channel.config().setAutoRead(true);
-        FullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
-        request.headers().set("Host", PeerUrls.serverName(url));
+        FullHttpRequest request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, head.method(), head.uri());
+        request.headers().set(head.headers()).set("Host", PeerUrls.serverName(url));
         var unused = channel.writeAndFlush(request);
     }
 

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.base.EtcdVersion;
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.member.join.JoinHandler;
+import dev.akkad.member.join.JoinRequest;
+import dev.akkad.tls.TlsContext;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -19,11 +22,13 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.ssl.SslHandler;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
-/** Answers {@code GET /version} and {@code GET /members} as etcd's peer port does, once per connection. */
+/** Answers {@code GET /version} and {@code GET /members} as etcd's peer port does, and joiners; once per connection. */
 final class PeerPages {
     static final String MEMBERS = "/members";
     static final String VERSION = "/version";
@@ -38,6 +43,8 @@ final class PeerPages {
     private volatile Supplier<List<MemberRecord>> members = List::of;
     private volatile Supplier<String> clusterVersion = () -> "";
 
+    private volatile JoinHandler joins = JoinHandler.STARTING;
+
     PeerPages(PortContext port) {
         this.port = port;
         this.openedNanos = port.clock().monotonicNanos();
@@ -50,6 +57,10 @@ final class PeerPages {
     void show(Supplier<List<MemberRecord>> members, Supplier<String> clusterVersion) {
         this.members = members;
         this.clusterVersion = clusterVersion;
+    }
+
+    void answerJoins(JoinHandler handler) {
+        joins = handler;
     }
 
     /** For one connection, which stays within the limits of an unidentified one. */
@@ -125,10 +136,38 @@ final class PeerPages {
 
         /** The first answer loads Jackson, which would delay heartbeats. */
         private void respond(Channel channel, HttpRequest request) {
+            if (request.method().equals(HttpMethod.PUT) && request.uri().equals(JoinJson.PATH)) {
+                port.offLoop(
+                        channel,
+                        port.handshakes(),
+                        () -> JoinJson.request(request.headers().get(JoinJson.HEADER, "")),
+                        join -> respond(channel, join));
+            } else {
+                send(channel, () -> answer(request));
+            }
+        }
+
+        private void respond(Channel channel, Optional<JoinRequest> request) {
+            if (request.isEmpty()) {
+                send(channel, () -> text(HttpResponseStatus.BAD_REQUEST, "400 Bad Request"));
+                return;
+            }
+            TlsContext tls = port.settings().tls();
+            boolean isCertified = tls != null
+                    && tls.settings().asksForCertificate()
+                    && channel.pipeline().get(SslHandler.class) != null;
+            joins.handle(
+                    request.get(),
+                    isCertified,
+                    answer -> PeerPort.unlessClosed(
+                            port.loop(), () -> send(channel, () -> json(JoinJson.encode(answer)))));
+        }
+
+        private void send(Channel channel, Supplier<FullHttpResponse> answer) {
             port.offLoop(
                     channel,
                     port.handshakes(),
-                    () -> answer(request),
+                    answer,
                     response -> channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE));
         }
 

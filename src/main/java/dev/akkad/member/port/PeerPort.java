@@ -4,6 +4,9 @@ import akka.actor.typed.ActorSystem;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.Clock;
+import dev.akkad.member.join.JoinAnswer;
+import dev.akkad.member.join.JoinHandler;
+import dev.akkad.member.join.JoinRequest;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.meter.Drops;
@@ -31,7 +34,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -174,6 +179,15 @@ public final class PeerPort implements AutoCloseable {
     /** Asks these peers for {@code /members} until the result is complete. Former releases do not answer. */
     public CompletableFuture<ClusterInfo.Answer> askMembers(List<String> peerUrls) {
         return probe.askMembers(peerUrls);
+    }
+
+    public void answerJoins(JoinHandler handler) {
+        pages.answerJoins(handler);
+    }
+
+    /** Blocks for some seconds at most. @param peers their URLs by name */
+    public SortedMap<String, JoinAnswer> askToJoin(JoinRequest request, Map<String, List<String>> peers) {
+        return probe.askToJoin(request, peers);
     }
 
     /** Not for the port's own thread. */

@@ -13,6 +13,7 @@ public final class MutableRaftState implements RaftState {
     private volatile long recoveryIndex = Long.MAX_VALUE;
     private volatile boolean isChangeConfirmed;
     private volatile boolean isRemoved;
+    private volatile boolean wasJournalNew;
     private volatile boolean mustForceNewCluster;
 
     public MutableRaftState(MemberSettings settings) {
@@ -29,6 +30,10 @@ public final class MutableRaftState implements RaftState {
     /** A new cluster is forced once per process: a restart of the actor must not remove members added later. */
     public void journalRecovered() {
         mustForceNewCluster = false;
+    }
+
+    public void journalReplayed(boolean isNew) {
+        wasJournalNew = isNew;
     }
 
     public void publishView(RaftView next) {
@@ -66,6 +71,11 @@ public final class MutableRaftState implements RaftState {
     @Override
     public boolean leads() {
         return view.leader() == memberId;
+    }
+
+    @Override
+    public boolean isNew() {
+        return wasJournalNew && view.term() == 0;
     }
 
     @Override

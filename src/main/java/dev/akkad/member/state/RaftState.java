@@ -7,6 +7,9 @@ public interface RaftState {
     /** Whether this member is the leader, according to {@link #view}. */
     boolean leads();
 
+    /** Whether the journal is replayed, and this member has never been in a term. */
+    boolean isNew();
+
     LogTail tail();
 
     /** Size of the log in memory. */

@@ -300,6 +300,22 @@ final class Flags {
                                 "0",
                                 "Defragment at start if this much can be freed.")
                         .orExperimental(),
+                honoured(
+                        "autopilot",
+                        BOOL,
+                        "false",
+                        "Found, join, rejoin, repair and clear NOSPACE without an operator."),
+                honoured(
+                        "nospace-compaction-retention",
+                        DURATION,
+                        "0s",
+                        "With --autopilot, compact to this age under NOSPACE; 0 = never."),
+                honoured(
+                        "leader-priority",
+                        INT,
+                        "0",
+                        "The leader hands over to a healthy voter with a higher priority."),
+                honoured("replica", BOOL, "false", "As a learner, serve all calls, and never stop the cluster."),
                 honoured("max-learners", INT, "1", "Maximum number of learners.")
                         .orExperimental(),
                 ignored(

@@ -97,7 +97,8 @@ public final class SettingsReader {
         }
         PeerSettings peer =
                 new PeerReader(values, dataDir(name), service, warnings).read(name, listenPeer, advertisePeer);
-        Map<FeatureGate, Boolean> gates = FeatureGate.parse(values.gateAssignments());
+        Map<FeatureGate, Boolean> gates = FeatureGate.parse(
+                (values.bool("autopilot") ? "CompactHashCheck=true," : "") + values.gateAssignments());
         gates.forEach(this::warnOfGate);
         TransportSecurity security = new SecurityReader(values, dataDir(name), warnings).read();
         return new ServerSettings(
@@ -112,7 +113,9 @@ public final class SettingsReader {
                 new MemberSettings.Reconfiguration(
                         values.bool("strict-reconfig-check"),
                         (int) Math.min(inRange("max-learners", 0, Long.MAX_VALUE), Integer.MAX_VALUE),
-                        values.bool("force-new-cluster")),
+                        values.bool("force-new-cluster"),
+                        values.bool("replica"),
+                        AutopilotFlags.read(values, peer)),
                 timing,
                 CompactionFlags.parse(
                         values.text("auto-compaction-mode"), values.text("auto-compaction-retention"), warnings),

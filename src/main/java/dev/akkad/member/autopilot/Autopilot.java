@@ -1,0 +1,42 @@
+package dev.akkad.member.autopilot;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.machine.Machine;
+import dev.akkad.member.protocol.CheckCommand;
+import dev.akkad.member.protocol.GuardianCommand;
+import java.time.Duration;
+import java.util.List;
+
+/** Runs the rules twice a second. A restart only makes them observe again for their whole periods. */
+public final class Autopilot {
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    /** Runs on the actor. */
+    interface Rule {
+        void check(Machine machine);
+    }
+
+    /** The timer. */
+    public enum Check {
+        INSTANCE
+    }
+
+    private Autopilot() {}
+
+    public static Behavior<Check> create(
+            RuleContext context, ActorRef<GuardianCommand> guardian, ActorRef<CheckCommand> checks) {
+        return Behaviors.withTimers(timers -> {
+            List<Rule> rules = List.of(new Promotion(context), new Repair(context, guardian, checks));
+            timers.startTimerWithFixedDelay(Check.INSTANCE, INTERVAL);
+            return Behaviors.receiveMessage(check -> {
+                Machine machine = context.machine();
+                if (machine != null) {
+                    rules.forEach(rule -> rule.check(machine));
+                }
+                return Behaviors.same();
+            });
+        });
+    }
+}

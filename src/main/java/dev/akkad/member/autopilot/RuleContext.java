@@ -1,0 +1,39 @@
+package dev.akkad.member.autopilot;
+
+import dev.akkad.machine.Machine;
+import dev.akkad.member.Member;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.member.state.RaftState;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the rules see and act through. Thread-safe.
+ *
+ * @param member with the cluster's own permissions
+ */
+public record RuleContext(
+        MemberEnvironment env, RaftState raftState, MachineState machineState, PeerState peerState, Member member) {
+    long self() {
+        return env.settings().memberId();
+    }
+
+    long nowMillis() {
+        return env.clock().monotonicMillis();
+    }
+
+    /** Null until the member's state is whole. */
+    @Nullable
+    Machine machine() {
+        return member.startup().isWhole() ? machineState.machine() : null;
+    }
+
+    void step(String rule, String text) {
+        env.meters().autopilot().step(env.clock().wallMillis(), rule, text);
+    }
+
+    void waiting(String rule, String reason) {
+        env.meters().autopilot().waiting(env.clock().wallMillis(), rule, reason);
+    }
+}
