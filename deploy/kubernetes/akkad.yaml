@@ -46,7 +46,7 @@ metadata:
   labels: {app.kubernetes.io/name: akkad}
 spec:
   serviceName: akkad
-  # Must match --initial-cluster. To grow, run `akkadctl member add` before adding a replica.
+  # Those of --initial-cluster found the cluster. See docs/AUTOPILOT.md to grow it.
   replicas: 3
   # No pod is ready until a majority runs, so they must start together. Updates still go one by one.
   podManagementPolicy: Parallel
@@ -83,7 +83,9 @@ spec:
             - --name=$(POD_NAME)
             - --data-dir=/var/lib/akkad/data
             - --initial-cluster=akkad-0=http://akkad-0.akkad:2380,akkad-1=http://akkad-1.akkad:2380,akkad-2=http://akkad-2.akkad:2380
-            # Change this to `existing` once the cluster runs: doing so after a lost volume would cost the majority.
+            # Replaces a member that has lost or damaged its volume, and clears NOSPACE.
+            - --autopilot
+            # Change this to `existing` once the cluster runs, or the loss of all three volumes founds an empty one.
             - --initial-cluster-state=new
             - --initial-cluster-token=akkad-$(POD_NAMESPACE)
             - --initial-advertise-peer-urls=http://$(POD_NAME).akkad:2380

@@ -14,7 +14,9 @@ import dev.akkad.server.config.StartupException;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Identity;
 import dev.akkad.store.RebuildFiles;
+import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +44,13 @@ final class Enrolment {
                 firstRequest(), settings.reconfiguration().autopilot().founders());
         if (joiner.peers().isEmpty() && joiner.request().nonce() == 0) {
             throw StartupException.refused("cannot join: --initial-cluster names no other member");
+        }
+        if (settings.reconfiguration().alone() && !joiner.peers().isEmpty()) {
+            throw StartupException.refused("--force-new-cluster is for the member that still has its data");
+        }
+        if (files.isMarked() && Files.exists(files.aside())) {
+            throw new DamagedException("this member is damaged, and autopilot does not rebuild it again while "
+                    + files.aside() + " exists: check the disk");
         }
         if (!files.isMarked()) {
             open().close(); // an unusable directory must fail the start before the cluster is changed for it
@@ -83,7 +92,7 @@ final class Enrolment {
     private boolean carryOut(Joiner.Decision decision) throws IOException {
         if (decision instanceof Joiner.Wait wait) {
             log.waiting(System.currentTimeMillis(), RULE, wait.reason());
-            stopped.copy()
+            new CompletableFuture<>()
                     .completeOnTimeout(null, Joiner.ROUND.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
             return false;

@@ -13,7 +13,6 @@ import dev.akkad.store.DataDir;
 import dev.akkad.store.RebuildFiles;
 import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -54,9 +53,7 @@ final class PilotedMember implements RunningMember {
     /** @return the exit code */
     private int run() {
         try {
-            if (settings.reconfiguration().alone()) {
-                files.unmark(); // the operator has chosen these data
-            }
+
             OptionalInt exitCode = OptionalInt.empty();
             while (exitCode.isEmpty()) {
                 exitCode = runOnce();
@@ -108,7 +105,9 @@ final class PilotedMember implements RunningMember {
         CompletableFuture<String> damage = member.damage().toCompletableFuture();
         CompletableFuture<Boolean> serves =
                 member.ready().handle((none, failure) -> failure == null).toCompletableFuture();
-        var unused = stopped.thenRun(member::stop);
+        if (stopped.isDone()) {
+            member.stop();
+        }
         member.page().thenAccept(page::complete);
 
         CompletableFuture.anyOf(ended, damage, serves).join();
@@ -126,22 +125,20 @@ final class PilotedMember implements RunningMember {
         int exitCode = ended.copy()
                 .completeOnTimeout(ExitCode.DISK, STOP_SECONDS_MAX, TimeUnit.SECONDS)
                 .join();
+        current = Optional.empty();
         return exitCode == ExitCode.STOPPED ? OptionalInt.empty() : OptionalInt.of(exitCode);
     }
 
     /** @throws DamagedException if the member cannot be rebuilt */
     private void markDamaged(String reason) throws IOException {
-        if (Files.exists(files.aside())) {
-            throw new DamagedException(reason + "; autopilot does not rebuild it again while " + files.aside()
-                    + " exists: check the disk");
-        }
+
         if (Joining.others(settings).isEmpty()
                 || settings.reconfiguration().alone()
                 || !DataDir.isFounded(settings.dataDir())) {
             throw new DamagedException(reason);
         }
         files.mark(reason);
-        log.step(System.currentTimeMillis(), "repair", "rebuilding this member: " + reason);
+        log.step(System.currentTimeMillis(), "repair", "this member must be rebuilt: " + reason);
     }
 
     /** 0 until it has one. */
@@ -178,5 +175,6 @@ final class PilotedMember implements RunningMember {
     @Override
     public void stop() {
         stopped.complete(null);
+        current.ifPresent(RunningMember::stop);
     }
 }

@@ -45,6 +45,7 @@ public final class Server {
             }
         }
         Ports.requireFree(all);
+        all.forEach(Server::unmarkIfChosen);
         List<RunningMember> members = new ArrayList<>();
         try {
             all.forEach(settings ->
@@ -58,6 +59,20 @@ public final class Server {
 
     private static boolean hasAutopilot(ServerSettings settings) {
         return settings.reconfiguration().autopilot().enabled();
+    }
+
+    /** An operator who starts marked data without autopilot, or forces a cluster from them, has chosen them. */
+    private static void unmarkIfChosen(ServerSettings settings) {
+        RebuildFiles files = new RebuildFiles(settings.dataDir());
+        if (files.isMarked()
+                && (!hasAutopilot(settings) || settings.reconfiguration().alone())) {
+            LOG.warn("starting from data that autopilot has found damaged");
+            try {
+                files.unmark();
+            } catch (IOException e) {
+                throw StartupException.directory(e);
+            }
+        }
     }
 
     /** Whether the directory holds no member yet. A directory restored by etcdutl is converted first. */

@@ -45,9 +45,8 @@ public final class RebuildFiles {
     }
 
     public void unmark() throws IOException {
-        if (Files.deleteIfExists(marker)) {
-            Directories.sync(layout.member());
-        }
+        Files.delete(marker);
+        Directories.sync(layout.member());
     }
 
     /** The bytes that are missing for a second copy of the member's files. */

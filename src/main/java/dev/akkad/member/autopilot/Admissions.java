@@ -1,5 +1,6 @@
 package dev.akkad.member.autopilot;
 
+import akka.actor.typed.ActorRef;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.MemberRecord;
@@ -12,6 +13,8 @@ import dev.akkad.member.join.JoinRequest;
 import dev.akkad.member.join.JoinRules;
 import dev.akkad.member.join.Joiner;
 import dev.akkad.member.join.Witness;
+import dev.akkad.member.protocol.CheckCommand;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -21,17 +24,27 @@ import java.util.function.Consumer;
  * {@code --autopilot} answer too, but change nothing. Thread-safe.
  */
 public final class Admissions implements JoinHandler, JoinRules.Contact {
+    private static final long COMPARE_MILLIS = 2_000;
+    private static final long AGREED_MILLIS = 30_000;
+
     private final Witness witness = new Witness();
     private final RuleContext context;
     private final MemberSettings settings;
     private final Steps steps;
     private final long startedMillis;
+    private volatile Consumer<CheckCommand> checks = command -> {};
+    private volatile long nextComparisonMillis = Long.MIN_VALUE;
+    private volatile long agreedUntilMillis = Long.MIN_VALUE;
 
     public Admissions(RuleContext context) {
         this.context = context;
         this.settings = context.env().settings();
         this.steps = new Steps(context, "join");
         this.startedMillis = context.nowMillis();
+    }
+
+    public void connect(ActorRef<CheckCommand> corruptionChecks) {
+        checks = corruptionChecks::tell;
     }
 
     /** Takes over what this process has seen before it founded the cluster. */
@@ -41,7 +54,7 @@ public final class Admissions implements JoinHandler, JoinRules.Contact {
 
     @Override
     public void handle(JoinRequest request, boolean isCertified, Consumer<JoinAnswer> reply) {
-        if (request.token() != settings.autopilot().token()) {
+        if (request.token() != settings.autopilot().token() && request.clusterId() != settings.clusterId()) {
             reply.accept(JoinAnswer.undecided("it has another --initial-cluster-token"));
         } else if (context.raftState().isNew() && !settings.founding().isEmpty()) {
             reply.accept(witness.testify(request, settings.clusterId(), 0));
@@ -59,7 +72,7 @@ public final class Admissions implements JoinHandler, JoinRules.Contact {
 
     private JoinAnswer answer(JoinRequest request, boolean isCertified, boolean hasMajority) {
         Machine machine = context.machineState().machine();
-        if (machine == null) {
+        if (machine == null || machine.members().isEmpty()) {
             return JoinAnswer.running(0, List.of(), "it is starting");
         }
         JoinRules rules = new JoinRules(
@@ -69,7 +82,8 @@ public final class Admissions implements JoinHandler, JoinRules.Contact {
                 machine.removedMembers(),
                 this);
         if (hasMajority && context.raftState().leads()) {
-            return take(rules.next(request, isCertified), request);
+            JoinRules.Step step = rules.next(request, isCertified);
+            return take(step instanceof JoinRules.AddLearner ? ifFitToCopy(step, machine) : step, request);
         }
         long leader = context.raftState().view().leader();
         for (MemberRecord member : machine.members()) {
@@ -84,6 +98,27 @@ public final class Admissions implements JoinHandler, JoinRules.Contact {
                         0,
                         List.of(),
                         "it has no leader (if the majority's data are lost for good, restart it once with --force-new-cluster)");
+    }
+
+    /** A learner gets the leader's data. If those were corrupt, the two would then outvote a sound member. */
+    private JoinRules.Step ifFitToCopy(JoinRules.Step add, Machine machine) {
+        if (settings.reconfiguration().alone()) {
+            return new JoinRules.Wait(
+                    0,
+                    "restart the leader without --force-new-cluster, which would split the cluster at its next start");
+        }
+        if (!Collections.disjoint(Repair.alarmed(machine), List.of(0L, context.self()))) {
+            return new JoinRules.Wait(0, "the leader's own data may be corrupt");
+        }
+        long now = context.nowMillis();
+        if (now < agreedUntilMillis) {
+            return add;
+        }
+        if (now >= nextComparisonMillis) {
+            nextComparisonMillis = now + COMPARE_MILLIS;
+            checks.accept(new CheckCommand.CompareNow(() -> agreedUntilMillis = context.nowMillis() + AGREED_MILLIS));
+        }
+        return new JoinRules.Wait(0, "a majority must first confirm the leader's hash");
     }
 
     private JoinAnswer take(JoinRules.Step step, JoinRequest request) {

@@ -19,6 +19,7 @@ final class Promotion implements Autopilot.Rule {
     private CompletableFuture<Boolean> read = CompletableFuture.completedFuture(false);
 
     private long inSyncSinceMillis;
+    private boolean wasLearner;
 
     Promotion(RuleContext context) {
         this.context = context;
@@ -27,9 +28,12 @@ final class Promotion implements Autopilot.Rule {
 
     @Override
     public void check(Machine machine) {
-        if (!context.raftState().view().learner()
-                || context.env().settings().reconfiguration().replica()
-                || !read.isDone()) {
+        boolean isLearner = context.raftState().view().learner();
+        if (wasLearner && !isLearner) {
+            context.step("promote", "this member is a voter"); // even if the request has timed out
+        }
+        wasLearner = isLearner;
+        if (!isLearner || context.env().settings().reconfiguration().replica() || !read.isDone()) {
             return;
         }
         long now = context.nowMillis();

@@ -49,7 +49,7 @@ final class Repair implements Autopilot.Rule {
         }
     }
 
-    private static List<Long> alarmed(Machine machine) {
+    static List<Long> alarmed(Machine machine) {
         return machine.alarms().stream()
                 .filter(alarm -> alarm.type() == Request.AlarmType.CORRUPT)
                 .map(Response.AlarmMember::memberId)

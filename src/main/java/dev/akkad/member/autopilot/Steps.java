@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class Steps {
     private final RuleContext context;
     private final String rule;
-    private @Nullable Reply<Outcome> current;
+    private @Nullable Attempt current;
 
     Steps(RuleContext context, String rule) {
         this.context = context;
@@ -18,10 +18,13 @@ final class Steps {
 
     /** Does nothing while another request is under way. @param action such as "promote member 7" */
     void take(String action, Consumer<Reply<Outcome>> request) {
-        Reply<Outcome> reply = new Attempt(action);
+        Attempt reply = new Attempt(action);
         synchronized (this) {
             if (current != null && current.isWanted()) {
                 return;
+            }
+            if (current != null && !current.isOver) {
+                waiting("no answer in time to the request to " + current.action);
             }
             current = reply;
         }

@@ -43,7 +43,8 @@ public record JoinRules(
                 .filter(member -> overlaps(member, request))
                 .findFirst()
                 .orElse(null);
-        if (old != null && isVacant(old, request)) {
+        // A voter may have voted before it could publish itself, so autopilot replaces even one that seems vacant.
+        if (old != null && isVacant(old, request) && (old.learner() || !settings.enabled())) {
             return new Admit(old.id());
         }
         if (!settings.enabled()) {
@@ -59,7 +60,7 @@ public record JoinRules(
             return new Wait(
                     old.id(), "member %x must have been unreachable for %d s".formatted(old.id(), ABSENCE.toSeconds()));
         }
-        return old.learner() ? new Remove(old.id()) : ifLearnerFits(new Remove(old.id()));
+        return new Remove(old.id());
     }
 
     /** The voter that an operator has added to a single member. Until it starts there is no leader to ask. */
@@ -83,14 +84,11 @@ public record JoinRules(
     private Step add(JoinRequest request, boolean isCertified) {
         boolean isKnown = removed.contains(request.lostId())
                 || request.peerUrls().equals(settings.founders().get(request.name()));
-        return isKnown || isCertified
-                ? ifLearnerFits(new AddLearner())
-                : new Wait(0, "a new name needs a verified peer certificate, or akkadctl member add --learner");
-    }
-
-    private Step ifLearnerFits(Step step) {
+        if (!isKnown && !isCertified) {
+            return new Wait(0, "a new name needs a verified peer certificate, or akkadctl member add --learner");
+        }
         return members.stream().filter(MemberRecord::learner).count() < learnersMax
-                ? step
+                ? new AddLearner()
                 : new Wait(0, "--max-learners leaves no room until a learner is promoted or removed");
     }
 

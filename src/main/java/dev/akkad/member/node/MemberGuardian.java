@@ -209,6 +209,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 MembershipChangeForwarder.create(env, raftState, machineState, inFlight, peerState, raft),
                 DEFAULT);
         node.connect(raft, readers);
+        node.admissions().connect(checks);
         node.membership().connect(forwarder, raft);
         ActorRef<PeerProbe.Command> probe = supervision.spawn(
                 context, "peer-probe", PeerProbe.create(env, raftState, machineState, peerState), DEFAULT);

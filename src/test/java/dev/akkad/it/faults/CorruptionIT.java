@@ -179,7 +179,7 @@ final class CorruptionIT {
     }
 
     /** Changes the value of one key in the member's store, in a way that no checksum detects. */
-    private static void corrupt(TestCluster cluster, int wrong) {
+    static void corrupt(TestCluster cluster, int wrong) {
         cluster.client(wrong).execute(Action.Write.put("k", "right"), LIMIT);
         awaitStored(cluster, wrong);
         cluster.member(wrong).terminate(LIMIT);
