@@ -2,6 +2,7 @@ package dev.akkad.page;
 
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
+import dev.akkad.member.meter.AutopilotLog;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.meter.Pauses;
 import dev.akkad.member.node.Inspection;
@@ -23,6 +24,7 @@ final class EventLog {
     private final Inspection member;
     private final Deque<Event> events = new ArrayDeque<>();
     private final Deque<Situation.Election> elections = new ArrayDeque<>();
+    private List<AutopilotLog.Line> autopilotLines = List.of();
     private long leaderlessSince;
     private long leaderTerm;
     private long count;
@@ -76,11 +78,26 @@ final class EventLog {
         return member.member().meters().pauses().stallsDuring(member.clock().monotonicNanos(), window);
     }
 
-    synchronized void note(String text) {
+    /** Notes the autopilot's steps and reasons for waiting since the last call. */
+    synchronized void noteAutopilot() {
+        List<AutopilotLog.Line> recent = member.member().meters().autopilot().recent();
+        for (AutopilotLog.Line line : recent) {
+            if (!autopilotLines.contains(line)) {
+                note(line.wallMillis(), (line.isWaiting() ? "autopilot waits: " : "autopilot: ") + line.text());
+            }
+        }
+        autopilotLines = recent;
+    }
+
+    void note(String text) {
+        note(member.clock().wallMillis(), text);
+    }
+
+    private synchronized void note(long at, String text) {
         if (events.size() == EVENTS_MAX) {
             events.remove();
         }
-        events.add(new Event(++count, member.clock().wallMillis(), text));
+        events.add(new Event(++count, at, text));
     }
 
     synchronized List<Event> after(long number) {

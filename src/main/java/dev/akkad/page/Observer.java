@@ -5,6 +5,7 @@ import dev.akkad.member.MemberStatus;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.member.node.MemberReports;
+import dev.akkad.member.state.PeerReports;
 import dev.akkad.page.Situation.Sighting;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -50,7 +51,7 @@ final class Observer {
                 .toList();
         // The others' reports are of the last round, so they are compared with what was committed then.
         long committed = others.stream()
-                .map(info -> member.reports().of(info.id()))
+                .map(info -> member.exchange().of(info.id()))
                 .mapToLong(received -> received == null ? 0 : received.report().committed())
                 .reduce(committedBefore, Math::max);
         committedBefore = own.committed();
@@ -68,6 +69,7 @@ final class Observer {
                         false,
                         0,
                         own,
+                        0,
                         true,
                         Math.max(0, committed - own.applied()),
                         stuckSince(status.memberId(), own, committed, now)),
@@ -84,7 +86,7 @@ final class Observer {
     private Sighting sighting(MemberInfo peer, long now, long judged, long committed) {
         OptionalLong heard = member.lastHeardMillis(peer.id());
         boolean isHeard = heard.isPresent() && judged - heard.getAsLong() <= MemberReports.HEARD_MILLIS;
-        MemberReports.Received received = member.reports().of(peer.id());
+        PeerReports.Received received = member.exchange().of(peer.id());
         MemberReport fresh = received != null && isHeard && lastMillis - received.atMillis() <= FRESH_MILLIS
                 ? received.report()
                 : null;
@@ -95,9 +97,10 @@ final class Observer {
                 !peer.learner(),
                 isHeard,
                 heard.isPresent() ? now - (lastMillis - heard.getAsLong()) : 0,
-                roundTrip != null && !member.reports().canReport(peer.id()),
+                roundTrip != null && !member.exchange().canReport(peer.id()),
                 roundTrip == null ? 0 : TimeUnit.NANOSECONDS.toMicros(roundTrip),
                 received == null ? null : received.report(),
+                received == null ? 0 : Math.max(0, lastMillis - received.atMillis()),
                 fresh != null,
                 fresh == null ? 0 : Math.max(0, committed - fresh.applied()),
                 stuckSince(peer.id(), fresh, 0, now));

@@ -119,7 +119,7 @@ public final class PageServer {
     }
 
     private void askPeers() {
-        var unused = vertx.executeBlocking(Executors.callable(member.reports()::askPeers));
+        var unused = vertx.executeBlocking(Executors.callable(member.exchange()::askPeers));
     }
 
     private void now(Exchange exchange) {

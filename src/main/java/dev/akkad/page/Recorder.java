@@ -41,6 +41,7 @@ final class Recorder {
         this.member = member;
         this.events = new EventLog(member);
         this.observer = new Observer(member, events);
+        events.noteAutopilot();
         events.note("started");
         events.listen();
         this.situation = observer.look();
@@ -53,6 +54,7 @@ final class Recorder {
     }
 
     void sample() {
+        events.noteAutopilot();
         situation = observer.look();
         if (situation.own().role().equals(MemberReport.STARTING)) {
             return;
@@ -150,6 +152,13 @@ final class Recorder {
                     .put("quota", report.quotaBytes())
                     .put("syncMicros", report.syncMicros())
                     .put("mailbox", report.mailbox())
+                    .put("age", seen.reportAgeMillis())
+                    .put("version", report.version())
+                    .put("priority", report.priority())
+                    .put("replica", report.replica())
+                    .put("lag", report.lag())
+                    .put("reads", report.readsPerSecond())
+                    .put("watchers", report.watchers())
                     .put("page", report.pageUrl());
             report.lastTerms().forEach(to.putArray("terms")::add);
             report.heard().stream().map(situation::name).forEach(to.putArray("hears")::add);

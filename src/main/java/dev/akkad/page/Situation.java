@@ -3,6 +3,8 @@ package dev.akkad.page;
 import dev.akkad.machine.Response;
 import dev.akkad.machine.StandbyState;
 import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.node.MemberReports;
+import dev.akkad.member.state.PeerReports;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,12 +49,16 @@ record Situation(
             boolean isOlder,
             long roundTripMicros,
             @Nullable MemberReport report,
+            long reportAgeMillis,
             boolean isFresh,
             long behind,
             long stuckSince) {
 
+        /** Spans the interval between reports, or verdicts would come and go while nobody looks. */
         Optional<MemberReport> current() {
-            return isFresh ? Optional.ofNullable(report) : Optional.empty();
+            return isHeard && reportAgeMillis <= PeerReports.CURRENT_MILLIS
+                    ? Optional.ofNullable(report)
+                    : Optional.empty();
         }
     }
 
@@ -73,6 +79,18 @@ record Situation(
                 .map(Sighting::name)
                 .findFirst()
                 .orElse(Long.toHexString(id));
+    }
+
+    /** The peers that have reached {@code silent} since this member lost it. */
+    List<Sighting> reaching(Sighting silent) {
+        // A report counts a member as heard for a while after its last answer, and members ping at different times.
+        long lostAt = silent.heardAt() + 2 * MemberReports.HEARD_MILLIS;
+        return peers.stream()
+                .filter(peer -> now - peer.reportAgeMillis() > lostAt)
+                .filter(peer -> peer.current()
+                        .filter(report -> report.heard().contains(silent.id()))
+                        .isPresent())
+                .toList();
     }
 
     long voters() {

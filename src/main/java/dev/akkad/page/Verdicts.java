@@ -111,10 +111,13 @@ final class Verdicts {
                                 seen.voters()),
                 times.get(times.size() - 1),
                 silent.stream().map(this::lastHeard).toList(),
-                isTogether
-                        ? namesOf(silent) + " fell silent at the same moment: look at the network of " + self
-                                + " first, then at whether they run."
-                        : "Start " + namesOf(silent) + ", or fix the network in between. Writes resume by themselves.",
+                brokenLinks(silent)
+                        .orElse(
+                                isTogether
+                                        ? namesOf(silent) + " fell silent at the same moment: look at the network of "
+                                                + self + " first, then at whether they run."
+                                        : "Start " + namesOf(silent)
+                                                + ", or fix the network in between. Writes resume by themselves."),
                 STALE_READS);
     }
 
@@ -123,9 +126,19 @@ final class Verdicts {
     }
 
     private String lastHeard(Sighting peer) {
-        return peer.heardAt() == 0
+        List<Sighting> others = seen.reaching(peer);
+        String own = peer.heardAt() == 0
                 ? peer.name() + " has not answered since " + self + " started."
                 : peer.name() + " last answered " + Words.span(seen.now() - peer.heardAt()) + " ago.";
+        return others.isEmpty() ? own : own + " It still answers " + namesOf(others) + ".";
+    }
+
+    /** Advice if all of {@code silent} are known to run. */
+    private Optional<String> brokenLinks(List<Sighting> silent) {
+        return silent.stream().anyMatch(peer -> seen.reaching(peer).isEmpty())
+                ? Optional.empty()
+                : Optional.of(
+                        "Other members reach " + namesOf(silent) + ": fix the network from " + self + " to there.");
     }
 
     private Optional<Verdict> noLeader() {
@@ -312,8 +325,9 @@ final class Verdicts {
                 namesOf(silent) + (silent.size() == 1 ? " does" : " do") + " not answer. " + outlook(),
                 silent.stream().mapToLong(Sighting::heardAt).min().orElse(0),
                 silent.stream().map(this::lastHeard).toList(),
-                "Start " + namesOf(silent)
-                        + ", or fix the network in between. A member that has lost its disk must be replaced.");
+                brokenLinks(silent)
+                        .orElse("Start " + namesOf(silent) + ", or fix the network in between."
+                                + " A member that has lost its disk must be replaced."));
     }
 
     private String outlook() {

@@ -3,42 +3,54 @@ import { Lane, Role, Slider, Table, joined, roleOf, tint } from './parts.js';
 import { drift, link } from './route.js';
 import { clock, millis, number, size, span, visible } from './text.js';
 
-const COLUMNS = ['member', 'role', 'term', 'behind', 'round trip', 'disk p99', 'store / quota', 'mailbox', 'heard'];
+const COLUMNS = [
+  'member', 'role', 'version', 'priority', 'term', 'behind', 'reads/s', 'watchers', 'round trip', 'disk p99',
+  'store / quota', 'mailbox', 'heard', 'reported',
+];
 const SLOW_MICROS = 100_000;
 const EVENTS_SHOWN = 12;
 
 function role(member) {
   if (member.older) return 'older release';
-  if (member.fresh) return html`<${Role} role=${member.role} />`;
+  const replica = member.replica ? ', replica' : '';
+  if (member.heard && member.role) return html`<${Role} role=${member.role} />${replica}`;
   if (member.heard) return 'asking…';
-  const last = member.role ? ` (last: ${roleOf(member.role)[1]})` : '';
+  const last = member.role ? ` (last: ${roleOf(member.role)[1]}${replica})` : '';
   return html`<span class="failing"><span aria-hidden="true">✕ </span>silent</span>${last}`;
 }
 
 function row(member, now) {
   const isSelf = member.name === now.self;
   const known = (text) => (member.role ? text() : '–');
+  const ifSent = (text) => (member.version ? text() : '–'); // an older release reports less
   const ago = member.heardAt ? `${span(now.at - member.heardAt)} ago` : 'never';
   return {
     stale: !member.fresh,
     cells: [
       visible(member.name),
       role(member),
+      ifSent(() => visible(member.version)),
+      ifSent(() => member.priority),
       known(() => member.term),
-      member.fresh ? number(member.behind) : '–',
+      member.fresh ? number(member.behind) : ifSent(() => number(member.lag)),
+      ifSent(() => number(member.reads)),
+      ifSent(() => number(member.watchers)),
       member.roundTripMicros ? millis(member.roundTripMicros) : '–',
       known(() => (member.syncMicros ? millis(member.syncMicros) + (member.syncMicros > SLOW_MICROS ? ' ▲' : '') : 'idle')),
       member.role === 'starting' ? '–'
         : known(() => `${size(member.size)} / ${member.quota > 0 ? size(member.quota) : 'none'}`),
       known(() => number(member.mailbox)),
       isSelf ? 'this one' : member.heard ? 'now' : ago,
+      known(() => (member.fresh ? 'now' : `${span(member.age)} ago`)),
     ],
   };
 }
 
 function Members({ live: { now, broken } }) {
   const rows = now.members.map((member) => row(member, now)).map((each) => ({ ...each, stale: each.stale || broken }));
-  return html`<section aria-label="Members"><${Table} columns=${COLUMNS} rows=${rows} /></section>`;
+  return html`<section class="wide" tabindex="0" aria-label="Members">
+    <${Table} columns=${COLUMNS} rows=${rows} />
+  </section>`;
 }
 
 /** Each sample with the second before it, and the writes a second in that time. */

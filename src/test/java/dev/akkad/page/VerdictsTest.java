@@ -35,6 +35,8 @@ final class VerdictsTest {
         long applied = 10;
         long size = 100;
         long syncMicros = 1000;
+        List<Long> heard = List.of();
+        long reportAge;
         long behind;
         long stuckSince;
 
@@ -59,12 +61,29 @@ final class VerdictsTest {
                     syncMicros,
                     0,
                     1,
-                    List.of(),
+                    heard,
                     "",
-                    "");
+                    "",
+                    "1.0.0",
+                    0,
+                    false,
+                    0,
+                    0,
+                    0);
             boolean isHeard = heardAt == NOW;
             return new Situation.Sighting(
-                    id, "m" + id, isVoter, isHeard, heardAt, false, 1, report, isHeard, behind, stuckSince);
+                    id,
+                    "m" + id,
+                    isVoter,
+                    isHeard,
+                    heardAt,
+                    false,
+                    1,
+                    report,
+                    reportAge,
+                    isHeard && reportAge == 0,
+                    behind,
+                    stuckSince);
         }
     }
 
@@ -129,6 +148,26 @@ final class VerdictsTest {
         m3.heardAt = NOW - 60_000;
 
         assertThat(says(Kind.NO_MAJORITY, "Start m2 and m3").since()).isEqualTo(m2.heardAt);
+    }
+
+    @Test
+    void aMemberThatOthersReachIsNotSaidToBeStopped() {
+        m2.heard = List.of(1L, 3L);
+        m3.heardAt = NOW - 2000;
+        says(Kind.MEMBER_GONE, "Start m3"); // m2 may not have noticed yet
+        m3.heardAt = NOW - 60_000;
+        says(Kind.MEMBER_GONE, "It still answers m2.", "fix the network from m1");
+        m2.reportAge = 30_000;
+        says(Kind.MEMBER_GONE, "Start m3");
+    }
+
+    @Test
+    void aVerdictOnAPeerHoldsBetweenItsReports() {
+        m2.syncMicros = 250_000;
+        m2.reportAge = 16_000;
+        says(Kind.SLOW_DISK, "m2 took");
+        m2.reportAge = 30_000;
+        says(Kind.HEALTHY, "3 of 3");
     }
 
     @Test

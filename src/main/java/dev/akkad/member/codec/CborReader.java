@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CborReader {
     private static final int TYPE_BITS = 0xe0;
+    private static final int REPLACEMENT_CHARACTER = 0xfffd;
 
     private static final class GaveUp extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -75,8 +76,13 @@ final class CborReader {
         return name;
     }
 
-    /** Skips the numbers and booleans that a later release has added. */
     void endKind() {
+        endRecord();
+        close();
+    }
+
+    /** Skips the numbers and booleans that a later release has added. */
+    void endRecord() {
         while (hasField()) {
             if (peek() == TRUE || peek() == FALSE) {
                 at++;
@@ -84,7 +90,6 @@ final class CborReader {
                 number();
             }
         }
-        close();
         close();
     }
 
@@ -129,6 +134,16 @@ final class CborReader {
         int length = length(BYTES);
         at += length;
         return Bytes.wrap(Arrays.copyOfRange(array, at - length, at));
+    }
+
+    String text() {
+        int length = length(TEXT);
+        String text = new String(array, at, length, StandardCharsets.UTF_8);
+        at += length;
+        if (text.indexOf(REPLACEMENT_CHARACTER) >= 0) {
+            throw giveUp();
+        }
+        return text;
     }
 
     /** Like {@link #bytes}, as a {@link Bytes#slice} of the input. */

@@ -99,7 +99,15 @@ final class CborWriter {
     }
 
     CborWriter bytes(Bytes value) {
-        head(BYTES, value.length());
+        return string(BYTES, value);
+    }
+
+    CborWriter text(String value) {
+        return string(TEXT, Bytes.utf8(value));
+    }
+
+    private CborWriter string(int type, Bytes value) {
+        head(type, value.length());
         if (value.length() > copiedBytesMax) {
             if (array != null) {
                 endPart(array);

@@ -8,6 +8,8 @@ import dev.akkad.member.codec.PeerMessage.AmIKnown;
 import dev.akkad.member.codec.PeerMessage.KeepAliveRequest;
 import dev.akkad.member.codec.PeerMessage.KeepAliveResponse;
 import dev.akkad.member.codec.PeerMessage.RaftBatch;
+import dev.akkad.member.codec.PeerMessage.ReportRequest;
+import dev.akkad.member.codec.PeerMessage.ReportResponse;
 import dev.akkad.member.codec.PeerMessage.RoundTrip;
 import dev.akkad.member.codec.PeerMessage.SnapshotAck;
 import dev.akkad.member.codec.PeerMessage.SnapshotChunk;
@@ -20,27 +22,18 @@ import java.util.Map;
 
 /** The messages that members exchange to start, to idle and to serve, without Jackson. */
 final class DirectPeerMessages {
-    private static final Map<Class<?>, String> KINDS = Map.of(
-            RaftBatch.class,
-            "raft",
-            RoundTrip.class,
-            "roundTrip",
-            KeepAliveRequest.class,
-            "keepAlive",
-            KeepAliveResponse.class,
-            "keptAlive",
-            TimeToLiveRequest.class,
-            "timeToLive",
-            TimeToLiveResponse.class,
-            "timeLeft",
-            SnapshotAck.class,
-            "chunkAck",
-            AmIKnown.class,
-            "amIKnown",
-            YouAreKnown.class,
-            "youAreKnown",
-            YouAreRemoved.class,
-            "removed");
+    private static final Map<Class<?>, String> KINDS = Map.ofEntries(
+            Map.entry(RaftBatch.class, "raft"),
+            Map.entry(RoundTrip.class, "roundTrip"),
+            Map.entry(KeepAliveRequest.class, "keepAlive"),
+            Map.entry(KeepAliveResponse.class, "keptAlive"),
+            Map.entry(TimeToLiveRequest.class, "timeToLive"),
+            Map.entry(TimeToLiveResponse.class, "timeLeft"),
+            Map.entry(SnapshotAck.class, "chunkAck"),
+            Map.entry(ReportRequest.class, "picture"),
+            Map.entry(AmIKnown.class, "amIKnown"),
+            Map.entry(YouAreKnown.class, "youAreKnown"),
+            Map.entry(YouAreRemoved.class, "removed"));
 
     private DirectPeerMessages() {}
 
@@ -74,6 +67,8 @@ final class DirectPeerMessages {
         } else if (message instanceof SnapshotAck m) {
             out.kind("chunkAck").number(m.index()).number(m.nextOffset()).bool(m.rejected());
             out.number(m.transfer()).number(m.gapIn());
+        } else if (message instanceof ReportRequest) {
+            out.kind("picture");
         } else if (message instanceof AmIKnown) {
             out.kind("amIKnown");
         } else if (message instanceof YouAreKnown m) {
@@ -135,6 +130,8 @@ final class DirectPeerMessages {
                         in.bool(),
                         in.hasField() ? in.number() : 0,
                         in.hasField() ? in.smallNumber() : 0);
+            case "picture" -> empty(in, new ReportRequest());
+            case "pictured" -> new ReportResponse(DirectReports.read(in));
             case "amIKnown" -> empty(in, new AmIKnown());
             case "youAreKnown" -> new YouAreKnown(in.bool());
             case "removed" -> empty(in, new YouAreRemoved());

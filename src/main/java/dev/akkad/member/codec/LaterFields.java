@@ -49,6 +49,9 @@ final class LaterFields extends InjectableValues {
         if (type == boolean.class) {
             return false;
         }
+        if (type == String.class) {
+            return "";
+        }
         if (type == Bytes.class) {
             return Bytes.EMPTY;
         }
@@ -58,6 +61,6 @@ final class LaterFields extends InjectableValues {
         if (type == List.class) {
             return List.of();
         }
-        throw new IllegalArgumentException(type + " (expected: int, long, boolean, Bytes, Principal or List)");
+        throw new IllegalArgumentException(type + " (expected: int, long, boolean, String, Bytes, Principal or List)");
     }
 }

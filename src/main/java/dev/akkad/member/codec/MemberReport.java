@@ -1,9 +1,10 @@
 package dev.akkad.member.codec;
 
+import dev.akkad.base.LaterField;
 import java.util.List;
 
 /**
- * What one member says about itself at one moment, for the page. Below 4 KiB, whatever the member holds.
+ * What one member says about itself at one moment. Below 4 KiB, whatever the member holds.
  *
  * @param role a {@code RoleName} in lower case, {@code learner}, or {@code starting} until its state is whole
  * @param leader 0 = none known
@@ -15,6 +16,11 @@ import java.util.List;
  * @param heard the peers that answer its pings
  * @param stalls what held it up in the last minute; empty = nothing
  * @param pageUrl empty = it serves no page
+ * @param version akkad's; empty = an older release, which sends none of the following fields either
+ * @param priority {@code --leader-priority}
+ * @param replica whether it is a learner with {@code --replica}
+ * @param lag entries that it knows to be committed and has not applied
+ * @param readsPerSecond the mean since its previous report
  */
 public record MemberReport(
         String role,
@@ -34,6 +40,12 @@ public record MemberReport(
         long slowWatchers,
         List<Long> heard,
         String stalls,
-        String pageUrl) {
+        String pageUrl,
+        @LaterField String version,
+        @LaterField int priority,
+        @LaterField boolean replica,
+        @LaterField long lag,
+        @LaterField long readsPerSecond,
+        @LaterField long watchers) {
     public static final String STARTING = "starting";
 }

@@ -19,6 +19,11 @@ public final class PeerCodec {
                 : CompositeBytes.of(encode(chunk));
     }
 
+    /** A {@link PeerMessage.ReportResponse}, without Jackson. */
+    public static Bytes encodeReport(MemberReport report) {
+        return CborWriter.write(report, DirectReports::writeResponse);
+    }
+
     public static Bytes encode(PeerMessage message) {
         return DirectPeerMessages.writes(message)
                 ? CborWriter.write(message, DirectPeerMessages::write)

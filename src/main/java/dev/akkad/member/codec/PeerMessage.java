@@ -178,9 +178,10 @@ public sealed interface PeerMessage {
             @LaterField boolean stalled)
             implements PeerMessage {}
 
-    /** Sent once a second while somebody looks at the sender's page. Needs the fourth protocol. */
+    /** Asks for a report now: somebody looks at the sender's page, or one is overdue. Needs the fourth protocol. */
     record ReportRequest() implements PeerMessage {}
 
+    /** From the sixth protocol on, it is also sent unasked. */
     record ReportResponse(MemberReport report) implements PeerMessage {}
 
     /**

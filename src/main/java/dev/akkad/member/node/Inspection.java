@@ -36,6 +36,10 @@ public final class Inspection {
         return node.reports;
     }
 
+    public ReportExchange exchange() {
+        return node.exchange;
+    }
+
     public Clock clock() {
         return member.env().clock();
     }

@@ -122,7 +122,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final ActorRef<CheckCommand> checks;
     private final ActorRef<ForwarderCommand> forwarder;
     private final PeerRouter router;
-    private final MemberReports reports;
+    private final ReportExchange reports;
     private final Runnable noSpace;
     private final SnapshotStreams snapshotStreams;
     private ActorRef<KeyspaceCommand> keyspace;
@@ -151,7 +151,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.inFlight = member.inFlight();
         this.peerState = member.peerState();
         this.ports = ports;
-        this.reports = node.reports;
+        this.reports = node.exchange;
         this.noSpace = node.admission.alarms::raiseNoSpace;
         this.supervision = supervision;
         ActorRef<GuardianCommand> self = context.getSelf();
@@ -212,7 +212,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         node.admissions().connect(checks);
         node.membership().connect(forwarder, raft);
         ActorRef<PeerProbe.Command> probe = supervision.spawn(
-                context, "peer-probe", PeerProbe.create(env, raftState, machineState, peerState), DEFAULT);
+                context, "peer-probe", PeerProbe.create(env, raftState, machineState, peerState, reports), DEFAULT);
         this.router = new PeerRouter(env, raftState, peerState, raft, context.getSelf(), probe);
         peerState.transport().receiver(router);
         resolvePeers(env.settings().founding());
@@ -457,9 +457,9 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         } else if (peer.message() instanceof PeerMessage.HashAnswer answer) {
             checks.tell(new CheckCommand.Answered(peer.from(), answer));
         } else if (peer.message() instanceof PeerMessage.ReportRequest) {
-            reports.onRequest(peer.from());
+            reports.onLinkRequest(peer.from());
         } else if (peer.message() instanceof PeerMessage.ReportResponse response) {
-            reports.onResponse(peer.from(), response.report());
+            reports.onReport(peer.from(), response.report());
         } else {
             leases.tell(new LeaseCommand.FromPeer(peer.from(), peer.message()));
         }

@@ -61,6 +61,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberNode implements Member {
     final MemberReports reports;
+    final ReportExchange exchange;
     final Admission admission;
     private final MemberContext member;
     private final MemberEnvironment env;
@@ -79,6 +80,7 @@ public final class MemberNode implements Member {
     public MemberNode(MemberContext member) {
         this.member = member;
         this.reports = new MemberReports(member);
+        this.exchange = new ReportExchange(member, reports);
         this.env = member.env();
         this.raftState = member.raftState();
         this.machineState = member.machineState();

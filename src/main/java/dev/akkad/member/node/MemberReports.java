@@ -2,11 +2,8 @@ package dev.akkad.member.node;
 
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
-import dev.akkad.machine.Protocol;
+import dev.akkad.member.Build;
 import dev.akkad.member.codec.MemberReport;
-import dev.akkad.member.codec.PeerCodec;
-import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.LogTail;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
@@ -15,13 +12,12 @@ import dev.akkad.store.CheckpointStore;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes this member's {@link MemberReport}, and keeps the last one from each peer. Thread-safe. */
+/** Makes this member's {@link MemberReport}. Thread-safe. */
 public final class MemberReports {
     /** Pings go once a second, so an answer older than this means that one was missed. */
     public static final long HEARD_MILLIS = 1750;
@@ -31,15 +27,14 @@ public final class MemberReports {
     private static final long STALLS_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long COUNT_KEPT_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
-    /** @param atMillis when it arrived, by the member's monotonic clock */
-    public record Received(MemberReport report, long atMillis) {}
+    /** The part of a report whose changes the peers learn at once. Cheap to make. */
+    record Summary(String role, long leader, boolean diskFull, List<Long> heard, String pageUrl) {}
 
-    private record Counted(long longest, long atNanos) {}
+    private record Load(long mailbox, long reads, long readsPerSecond, long atNanos) {}
 
     private final MemberContext member;
-    private final Map<Long, Received> received = new ConcurrentHashMap<>();
     private volatile Supplier<Map<String, Long>> mailboxes = Map::of;
-    private volatile @Nullable Counted counted;
+    private volatile @Nullable Load counted;
     private volatile String pageUrl = "";
 
     MemberReports(MemberContext member) {
@@ -55,7 +50,18 @@ public final class MemberReports {
         pageUrl = url;
     }
 
+    Summary summary() {
+        RaftView view = member.raftState().view();
+        return new Summary(
+                member.opening().isOpen() ? member.raftState().tail().roleText(view.learner()) : MemberReport.STARTING,
+                view.leader(),
+                member.machineState().spaceLow(),
+                peers().filter(this::isHeard).limit(HEARD_MAX).toList(),
+                cut(pageUrl));
+    }
+
     public MemberReport own() {
+        Summary summary = summary();
         MemberEnvironment env = member.env();
         boolean isWhole = member.opening().isOpen();
         MachineState machine = member.machineState();
@@ -63,10 +69,12 @@ public final class MemberReports {
         LogTail tail = member.raftState().tail();
         CheckpointStore store = machine.store();
         long now = env.clock().monotonicNanos();
+        long committed = Math.max(view.committed(), member.peerState().reports.committed());
+        Load load = load(now);
         return new MemberReport(
-                isWhole ? tail.roleText(view.learner()) : MemberReport.STARTING,
+                summary.role(),
                 view.term(),
-                view.leader(),
+                summary.leader(),
                 view.committed(),
                 machine.appliedIndex(),
                 tail.durable(),
@@ -75,30 +83,38 @@ public final class MemberReports {
                 isWhole ? machine.revision() : 0,
                 store == null ? 0 : store.sizeBytes(),
                 env.settings().limits().quotaBytes(),
-                machine.spaceLow(),
+                summary.diskFull(),
                 TimeUnit.NANOSECONDS.toMicros(env.meters().raft().recentSyncs.percentile99(now)),
-                longestMailbox(now),
+                load.mailbox(),
                 env.meters().watches().slowWatchers.sum(),
-                peers().filter(this::isHeard).limit(HEARD_MAX).toList(),
+                summary.heard(),
                 cut(env.meters().pauses().during(now, STALLS_NANOS)),
-                cut(pageUrl));
+                summary.pageUrl(),
+                Build.VERSION,
+                env.settings().autopilot().leaderPriority(),
+                view.learner() && env.settings().reconfiguration().replica(),
+                Math.max(0, committed - machine.appliedIndex()),
+                load.readsPerSecond(),
+                env.meters().watches().watchers.sum());
     }
 
     /** Counting visits every actor, so it is not repeated for each peer that asks. */
-    private long longestMailbox(long nowNanos) {
-        Counted last = counted;
+    private Load load(long nowNanos) {
+        Load last = counted;
         if (last == null || nowNanos - last.atNanos() > COUNT_KEPT_NANOS) {
-            last = new Counted(mailboxes.get().values().stream().reduce(0L, Math::max), nowNanos);
+            long reads = member.env().meters().reads().ended.sum();
+            long rate = last == null ? 0 : Math.round(1e9 * (reads - last.reads()) / (nowNanos - last.atNanos()));
+            last = new Load(mailboxes.get().values().stream().reduce(0L, Math::max), reads, rate, nowNanos);
             counted = last;
         }
-        return last.longest();
+        return last;
     }
 
     private static String cut(String text) {
         return text.substring(0, Math.min(text.length(), TEXT_CHARS_MAX));
     }
 
-    private Stream<Long> peers() {
+    Stream<Long> peers() {
         Machine machine = member.machineState().machine();
         long self = member.env().settings().memberId();
         return machine == null
@@ -106,38 +122,8 @@ public final class MemberReports {
                 : machine.members().stream().map(MemberRecord::id).filter(id -> id != self);
     }
 
-    private boolean isHeard(long peer) {
+    boolean isHeard(long peer) {
         OptionalLong last = member.peerState().connections.lastHeardMillis(peer);
         return last.isPresent() && member.env().clock().monotonicMillis() - last.getAsLong() <= HEARD_MILLIS;
-    }
-
-    /** Whether a peer's release can be asked. */
-    public boolean canReport(long peer) {
-        return member.peerState().protocols.speaks(peer, Protocol.FOURTH);
-    }
-
-    /** Asks every peer that can be asked. The first call of a process loads Jackson: not for an event loop. */
-    public void askPeers() {
-        List<Long> peers = peers().toList();
-        received.keySet().retainAll(peers);
-        peers.stream().filter(this::canReport).forEach(peer -> send(peer, new PeerMessage.ReportRequest()));
-    }
-
-    void onRequest(long from) {
-        send(from, new PeerMessage.ReportResponse(own()));
-    }
-
-    private void send(long to, PeerMessage message) {
-        member.peerState().transport().send(to, PeerTransport.Lane.RAFT, PeerCodec.encode(message));
-    }
-
-    void onResponse(long from, MemberReport report) {
-        if (peers().anyMatch(peer -> peer == from)) {
-            received.put(from, new Received(report, member.env().clock().monotonicMillis()));
-        }
-    }
-
-    public @Nullable Received of(long peer) {
-        return received.get(peer);
     }
 }

@@ -101,7 +101,14 @@ public final class MemberSystem {
         try {
             MemberPorts ports = portDecorator.ports(new MemberPorts(disk, disk, disk, new ToRemoting(), fatal));
             this.supervision = hosted.supervision(ports);
-            this.remoting = new Remoting(member, peerPort, ownAddress, remote, supervision, random.nextLong());
+            this.remoting = new Remoting(
+                    member,
+                    peerPort,
+                    ownAddress,
+                    remote,
+                    supervision,
+                    node.exchange::onClusterPayload,
+                    random.nextLong());
             this.system =
                     ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, SystemConfig.local(peerPort.thread()));
             hosted.start(
@@ -112,6 +119,7 @@ public final class MemberSystem {
                     Secrets.random(),
                     supervision);
             node.reports.mailboxes(this::mailboxes);
+            node.exchange.publishThrough(remoting::offerReport);
             var unused = system.getWhenTerminated().thenRun(this::ended);
         } catch (RuntimeException e) {
             peerPort.close();

@@ -57,21 +57,25 @@ final class PeerProbe {
     }
 
     static Behavior<Command> create(
-            MemberEnvironment env, RaftState raftState, MachineState machineState, PeerState peerState) {
+            MemberEnvironment env,
+            RaftState raftState,
+            MachineState machineState,
+            PeerState peerState,
+            ReportExchange reports) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             PeerProbe probe = new PeerProbe(env, raftState, machineState, peerState);
             timers.startTimerWithFixedDelay(Probe.NOW, INTERVAL);
             MemberSettings.Timing timing = env.settings().timing();
             timers.startTimerWithFixedDelay(Probe.GREET, Durations.times(timing.tick(), timing.heartbeatTicks()));
             return Behaviors.receive(Command.class)
-                    .onMessageEquals(Probe.NOW, probe::onProbe)
+                    .onMessageEquals(Probe.NOW, () -> probe.onProbe(reports))
                     .onMessageEquals(Probe.GREET, () -> probe.onGreet(timers))
                     .onMessage(Echoed.class, probe::onEchoed)
                     .build();
         }));
     }
 
-    private Behavior<Command> onProbe() {
+    private Behavior<Command> onProbe(ReportExchange reports) {
         SortedMap<Long, String> peers = peers();
         active.keySet().removeIf(id -> {
             boolean gone = !peers.containsKey(id);
@@ -85,6 +89,7 @@ final class PeerProbe {
         peerState.protocols.keepOnly(peers.keySet());
         peerState.sizes.keepOnly(peers.keySet());
         peers.keySet().forEach(this::probe);
+        reports.round(peers.keySet()); // on this timer, so that an idle member wakes no more often
         return Behaviors.same();
     }
 

@@ -2,6 +2,7 @@ package dev.akkad.member.node;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.ExitReason;
@@ -13,6 +14,7 @@ import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.ClusterInfoQuery;
 import dev.akkad.member.remote.ClusterInfoResponder;
 import dev.akkad.member.remote.ClusterJoiner;
+import dev.akkad.member.remote.ClusterReports;
 import dev.akkad.member.remote.DeferredTransport;
 import dev.akkad.member.remote.JoinerCommand;
 import dev.akkad.member.remote.OwnAddress;
@@ -66,6 +68,7 @@ public final class Remoting {
     private final PeerPort port;
     private final OwnAddress ownAddress;
     private final Supervision supervision;
+    private final PeerTransport.Receiver reportReceiver;
     private final long firstStreamId;
     private final Predicate<String> arteryReaches;
     private final DeferredTransport transport;
@@ -74,9 +77,11 @@ public final class Remoting {
     private final CompletableFuture<Void> knowsPeers = new CompletableFuture<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
 
+    /** Written under the lock. Reports read it without, because the lock is held while a node starts. */
+    private volatile @Nullable Incarnation current;
+
     // Guarded by this.
     private RemoteSettings settings;
-    private @Nullable Incarnation current;
     private JoinerCommand leader = new JoinerCommand.LeaderChanged(0, false);
     private List<MemberInfo> members = List.of();
     private boolean isReplacing;
@@ -88,6 +93,7 @@ public final class Remoting {
             OwnAddress ownAddress,
             RemoteSettings settings,
             Supervision supervision,
+            PeerTransport.Receiver reportReceiver,
             long firstStreamId) {
         this.member = member;
         this.self = member.env().settings();
@@ -95,6 +101,7 @@ public final class Remoting {
         this.ownAddress = ownAddress;
         this.settings = settings;
         this.supervision = supervision;
+        this.reportReceiver = reportReceiver;
         this.firstStreamId = firstStreamId;
         this.arteryReaches = url -> ownAddress.registered(settings).arteryReaches(url);
         this.transport = new DeferredTransport(port.traffic(), this::start);
@@ -119,6 +126,7 @@ public final class Remoting {
         private final RemoteSettings settings;
         private final ArteryPeerTransport artery;
         private final ActorRef<JoinerCommand> joiner;
+        private final ClusterReports reports;
         private volatile boolean isHeard;
         private volatile boolean isExcluded;
 
@@ -141,6 +149,7 @@ public final class Remoting {
             // The probes also show whether the address works, which must be known before the other is tried.
             int patientRounds = previous == null && settings.otherwise() == null ? PATIENT_ROUNDS : 0;
             ClusterInfoResponder.start(system, supervision, self.clusterId(), Remoting.this::appliedMembers);
+            this.reports = ClusterReports.start(system, supervision, self.clusterId(), self.memberId(), reportReceiver);
             QuarantineWatch.start(system, supervision, this);
             this.joiner = ClusterJoiner.start(
                     system,
@@ -176,8 +185,14 @@ public final class Remoting {
     }
 
     /** Empty until the first system has started. */
-    synchronized Optional<ActorSystem<?>> system() {
-        return current == null ? Optional.empty() : Optional.of(current.system);
+    Optional<ActorSystem<?>> system() {
+        return Optional.ofNullable(current).map(incarnation -> incarnation.system);
+    }
+
+    /** See {@link ClusterReports#offer}. */
+    boolean offerReport(long to, Bytes payload) {
+        Incarnation incarnation = current;
+        return incarnation != null && !incarnation.isExcluded && incarnation.reports.offer(to, payload);
     }
 
     CompletionStage<ClusterInfo.Answer> askRoster(List<String> peerUrls) {
@@ -225,7 +240,7 @@ public final class Remoting {
         }
         Set<Long> after = nodes().keySet();
         if (current != null) {
-            current.joiner.tell(membership());
+            tellMembers(current);
             if (changed.stream().anyMatch(info -> before.contains(info.id()) && !after.contains(info.id()))) {
                 // Akka would go on dialling that node in the old scheme.
                 current.rebuildNeeded("the scheme of a peer URL has changed");
@@ -237,8 +252,10 @@ public final class Remoting {
         }
     }
 
-    private JoinerCommand membership() {
-        return new JoinerCommand.MembersChanged(nodes());
+    private void tellMembers(Incarnation incarnation) {
+        SortedMap<Long, String> urls = nodes();
+        incarnation.joiner.tell(new JoinerCommand.MembersChanged(urls));
+        incarnation.reports.membersChanged(urls);
     }
 
     /** The first URLs of the members with which this one can form an Akka Cluster. */
@@ -282,7 +299,7 @@ public final class Remoting {
         port.relayTo(next.system);
         port.advertise(ownAddress.registered(next.settings));
         next.settings.greeted().forEach(next.artery::greet);
-        next.joiner.tell(membership());
+        tellMembers(next);
         next.joiner.tell(leader);
         PeerAddress other = next.settings.otherwise();
         if (other != null) {

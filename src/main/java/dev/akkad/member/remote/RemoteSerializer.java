@@ -20,6 +20,7 @@ import java.util.List;
  *   answer    version 1 │ cluster 8 │ from 8 │ in cluster 1 │ knows asker 1 │ uid 8
  *   who       version 1 │ n 2 │ address n
  *   roster    version 1 │ cluster 8 │ members 2 │ (n 2 │ member n: etcd's JSON) each
+ *   report    version 1 │ cluster 8 │ from 8 │ peer message to the end
  * </pre>
  *
  * <p>Anything else is rejected; Artery then logs and drops the message.
@@ -33,6 +34,7 @@ public final class RemoteSerializer extends SerializerWithStringManifest impleme
     private static final String ANSWER = "a";
     private static final String WHO = "w";
     private static final String ROSTER = "r";
+    private static final String REPORT = "m";
     private static final int FRAME_HEADER_BYTES = 1 + 4 * 8 + 2 * 4 + 2;
     private static final int PROBE_BYTES = 1 + 3 * 8 + 2;
 
@@ -61,6 +63,9 @@ public final class RemoteSerializer extends SerializerWithStringManifest impleme
         if (message instanceof ClusterInfo.Answer) {
             return ROSTER;
         }
+        if (message instanceof ReportEnvelope) {
+            return REPORT;
+        }
         throw unexpected(message);
     }
 
@@ -87,6 +92,10 @@ public final class RemoteSerializer extends SerializerWithStringManifest impleme
         } else if (message instanceof ClusterInfo.Answer answer) {
             out.putLong(answer.clusterId()).putShort((short) answer.members().size());
             answer.members().forEach(member -> writeShort(member.encode(), out));
+        } else if (message instanceof ReportEnvelope envelope) {
+            out.putLong(envelope.clusterId())
+                    .putLong(envelope.from())
+                    .put(envelope.payload().unsafeArray());
         } else {
             throw unexpected(message);
         }
@@ -111,7 +120,9 @@ public final class RemoteSerializer extends SerializerWithStringManifest impleme
                     new ClusterProbe.Answer(in.getLong(), in.getLong(), in.get() != 0, in.get() != 0, in.getLong());
                 case WHO -> new ClusterInfo.Question(read(in, in.getShort()).utf8());
                 case ROSTER -> readRoster(in);
-                default -> throw new NotSerializableException("manifest: " + manifest + " (expected: f, q, a, w or r)");
+                case REPORT -> new ReportEnvelope(in.getLong(), in.getLong(), read(in, in.remaining()));
+                default ->
+                    throw new NotSerializableException("manifest: " + manifest + " (expected: f, q, a, w, r or m)");
             };
         } catch (BufferUnderflowException | NegativeArraySizeException | IllegalArgumentException e) {
             throw new NotSerializableException("peer message of kind " + manifest + " cut short");
@@ -134,6 +145,9 @@ public final class RemoteSerializer extends SerializerWithStringManifest impleme
                 bytes += 2 + member.encode().length();
             }
             return bytes;
+        }
+        if (message instanceof ReportEnvelope envelope) {
+            return 1 + 2 * 8 + envelope.payload().length();
         }
         return 1 + 2 * 8 + 2 + 8;
     }

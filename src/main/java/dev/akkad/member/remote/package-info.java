@@ -10,7 +10,8 @@
  * <p>Start with {@link dev.akkad.member.remote.PeerTransport}, the contract, and {@link
  * dev.akkad.member.remote.ArteryPeerTransport}. {@link dev.akkad.member.remote.RemoteConfig} configures their
  * ActorSystem, which holds none of the member's own actors and may be replaced at any time; {@link
- * dev.akkad.member.remote.ClusterJoiner} maintains the cluster.
+ * dev.akkad.member.remote.ClusterJoiner} maintains the cluster, and {@link dev.akkad.member.remote.ClusterReports}
+ * carries the members' reports through it.
  *
  * <p>Raft's membership is authoritative. The Akka Cluster follows it and shows reachability, but nothing waits for it:
  * no remote death-watch, no receptionist, no automatic downing. Only this package imports {@code akka.cluster} and

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 public final class PeerState {
     public final Connections connections = new Connections();
 
+    public final PeerReports reports = new PeerReports();
+
     public final PeerProtocols protocols = new PeerProtocols();
 
     public final PeerSizes sizes = new PeerSizes();

@@ -69,6 +69,23 @@ final class PageIT {
         }
     }
 
+    @Test
+    void aPageFirstOpenedAfterTheCutShowsWhatTheMemberLastKnew() throws IOException {
+        try (Labs labs = start("--unsafe-no-fsync", "--leader-priority=4711");
+                Browser browser = new Browser()) {
+            TestCluster cluster = labs.cluster();
+            cluster.awaitAllUp(Duration.ofMinutes(2));
+            cluster.member(1).kill();
+            cluster.member(2).kill();
+
+            browser.open(page(0)).shows("m1 hears nobody", "Ask the others", "silent (last: ");
+
+            assertThat(browser.audit("now-last-known").text())
+                    .containsPattern("(?s)(4711.*){3}")
+                    .containsPattern("ago\\s+\\d+ s ago");
+        }
+    }
+
     private void cutOffAFollower(TestCluster cluster, Browser browser) throws IOException {
         int lonely = cluster.follower();
         String name = cluster.name(lonely);

@@ -15,11 +15,15 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The direct codecs against Jackson, which finds a record's components by itself. */
 class DirectCodecsTest {
     private static final int SEEDS = 600;
+
+    /** Jackson writes a longer text in chunks. */
+    private static final int UNSPLIT_CHARS_MAX = 3996;
 
     @Test
     void messagesHaveJacksonsBytes() throws Exception {
@@ -36,6 +40,11 @@ class DirectCodecsTest {
     }
 
     private static boolean isReadDirectly(PeerMessage message) {
+        if (message instanceof PeerMessage.ReportResponse response) {
+            MemberReport report = response.report();
+            return Stream.of(report.role(), report.stalls(), report.pageUrl(), report.version())
+                    .allMatch(text -> text.length() <= UNSPLIT_CHARS_MAX);
+        }
         return DirectPeerMessages.writes(message)
                 || message instanceof PeerMessage.SnapshotChunk chunk
                         && chunk.tokens().isEmpty();
@@ -49,6 +58,19 @@ class DirectCodecsTest {
             assertThat(PeerCodec.encodeChunk(chunk).joined())
                     .as("seed %d", seed)
                     .isEqualTo(JacksonCodec.encode(PeerMessage.class, chunk));
+        }
+    }
+
+    @Test
+    void reportsAreReadByJacksonAndWithoutIt() throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            PeerMessage.ReportResponse response = new RandomRecords(seed).of(PeerMessage.ReportResponse.class);
+            Bytes encoded = PeerCodec.encodeReport(response.report());
+
+            assertThat(directly(encoded))
+                    .as("seed %d", seed)
+                    .isEqualTo(response)
+                    .isEqualTo(byJackson(encoded));
         }
     }
 

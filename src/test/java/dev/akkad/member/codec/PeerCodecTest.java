@@ -32,6 +32,10 @@ class PeerCodecTest {
     private static final Principal CALLER = new Principal("u", 3);
     private static final Map<PeerMessage, String> GOLDEN = new LinkedHashMap<>();
 
+    /** Without the closing breaks. */
+    private static final String FOURTH_REPORT =
+            "9f6870696374757265649f9f666c6561646572020103040506820102070809f40a0b0c8103606175";
+
     static {
         raft(new Message.PreVoteRequest(2, 1, 3, 100, 1), "9f64726166749f819f67707265566f74659f020103186401ffffffff");
         raft(new Message.PreVoteResponse(2, 3, 1, true), "9f64726166749f819f68707265566f7465649f020301f5ffffffff");
@@ -87,12 +91,40 @@ class PeerCodecTest {
                 "9f6d6368616e6765526566757365649f0769554e4845414c5448590cffff");
         GOLDEN.put(new PeerMessage.ReportRequest(), "9f67706963747572659fffff");
         GOLDEN.put(
-                new PeerMessage.ReportResponse(new MemberReport(
-                        "leader", 2, 1, 3, 4, 5, 6, List.of(1L, 2L), 7, 8, 9, false, 10, 11, 12, List.of(3L), "", "u")),
-                "9f6870696374757265649f9f666c6561646572020103040506820102070809f40a0b0c8103606175ffffff");
+                new PeerMessage.ReportResponse(report("v", 13, true, 14, 15, 16)),
+                FOURTH_REPORT + "61760df50e0f10ffffff");
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");
         GOLDEN.put(new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true), "9f69726f756e64547269709f07f402050608f5ffff");
         GOLDEN.put(new PeerMessage.YouAreKnown(true), "9f6b796f754172654b6e6f776e9ff5ffff");
+    }
+
+    private static MemberReport report(
+            String version, int priority, boolean replica, long lag, long reads, long watchers) {
+        return new MemberReport(
+                "leader",
+                2,
+                1,
+                3,
+                4,
+                5,
+                6,
+                List.of(1L, 2L),
+                7,
+                8,
+                9,
+                false,
+                10,
+                11,
+                12,
+                List.of(3L),
+                "",
+                "u",
+                version,
+                priority,
+                replica,
+                lag,
+                reads,
+                watchers);
     }
 
     private static void raft(Message message, String golden) {
@@ -206,6 +238,17 @@ class PeerCodecTest {
         // ["keptAlive", [1, 2, 3]]
         assertThat(PeerCodec.decode(bytes("82696b657074416c697665" + "83010203")))
                 .isEqualTo(new PeerMessage.KeepAliveResponse(1, 2));
+    }
+
+    @Test
+    void reportsOfOlderAndNewerReleasesAreReadByBothDecoders() throws Exception {
+        PeerMessage expected = new PeerMessage.ReportResponse(report("", 0, false, 0, 0, 0));
+        for (String tail : List.of("", "6000f4000000" + "07f5")) {
+            Bytes input = bytes(FOURTH_REPORT + tail + "ffffff");
+
+            assertThat(CborReader.read(input, DirectPeerMessages::read)).isEqualTo(expected);
+            assertThat(JacksonCodec.decode(PeerMessage.class, input, "report")).isEqualTo(expected);
+        }
     }
 
     @Test

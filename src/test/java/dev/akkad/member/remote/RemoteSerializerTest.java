@@ -72,6 +72,16 @@ class RemoteSerializerTest {
     }
 
     @Test
+    void reportsComeBack() throws Exception {
+        ReportEnvelope envelope = new ReportEnvelope(7, -1, Bytes.utf8("abc"));
+
+        assertThat(AKKA.findSerializerFor(envelope)).isSameAs(serializer);
+        assertThat(serializer.fromBinary(serializer.toBinary(envelope), serializer.manifest(envelope)))
+                .isEqualTo(envelope);
+        damage(envelope);
+    }
+
+    @Test
     void rostersComeBack() throws Exception {
         MemberRecord member = new MemberRecord(-1, "m1", List.of("http://h:1"), List.of("http://c:1"), true);
         for (ClusterInfo said : List.of(
