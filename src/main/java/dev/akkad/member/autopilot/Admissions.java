@@ -149,6 +149,8 @@ public final class Admissions implements JoinHandler, JoinRules.Contact {
     public boolean isAbsent(long member) {
         long heardMillis =
                 context.peerState().connections.lastHeardMillis(member).orElse(startedMillis);
-        return member != context.self() && context.nowMillis() - heardMillis >= JoinRules.ABSENCE.toMillis();
+        return member != context.self()
+                && context.nowMillis() - heardMillis >= JoinRules.ABSENCE.toMillis()
+                && !context.peerState().reports.wasReached(member, JoinRules.ABSENCE, context.nowMillis());
     }
 }

@@ -18,15 +18,21 @@ import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
+import dev.akkad.member.Build;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.AuthSettings;
+import dev.akkad.member.autopilot.Admissions;
+import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.join.JoinRules;
 import dev.akkad.member.remote.ClusterNode;
+import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.state.PeerReports;
 import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.store.DataDir;
@@ -38,7 +44,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -95,6 +103,47 @@ final class RemotingTest {
     void aQuarantineAndADowningCostClientsNothing() {
         heals(leader, () -> quarantine(follower.akka, leader.akka));
         survives(follower, this::downTheFollower, () -> true);
+    }
+
+    @Test
+    @Tier.Faults
+    void theAkkaClusterCarriesReportsAndAMemberThatOthersReachIsNotAbsent() {
+        Observed third = members.get(follower.id % SIZE);
+        Inspection seen = third.system.inspection();
+        Admissions admissions = third.system.node().admissions();
+        members.forEach(member -> member.linksLoseReports = true);
+        awaitChangedReport(follower, third);
+        assertThat(seen.exchange().of(follower.id).report())
+                .returns(Build.VERSION, MemberReport::version)
+                .returns(1L, MemberReport::watchers);
+
+        follower.cutFrom.add((long) third.id);
+        Eventually.holds(
+                "one member has missed it for long",
+                LIMIT,
+                () -> seen.clock().monotonicMillis()
+                                - seen.lastHeardMillis(follower.id).orElseThrow()
+                        > JoinRules.ABSENCE.toMillis());
+        assertThat(admissions.isAbsent(follower.id)).isFalse();
+
+        follower.cutFrom.add((long) leader.id);
+        Eventually.holds("it is absent", LIMIT, () -> admissions.isAbsent(follower.id));
+    }
+
+    @Test
+    @Tier.Faults
+    void reportsThatTheAkkaClusterLosesAreFetchedOnThePeerLink() {
+        members.forEach(member -> member.system.node().exchange.publishThrough((to, lost) -> true));
+
+        awaitChangedReport(follower, leader);
+    }
+
+    private static void awaitChangedReport(Observed from, Observed at) {
+        from.system.inspection().reports().pageUrl("http://page");
+        Eventually.holds("the report arrives", LIMIT, () -> {
+            PeerReports.Received received = at.system.inspection().exchange().of(from.id);
+            return received != null && received.report().pageUrl().equals("http://page");
+        });
     }
 
     /** The member's threads outlive the system, and must not keep it and its buffers in a thread-local cache. */
@@ -247,6 +296,8 @@ final class RemotingTest {
         private final AtomicInteger events = new AtomicInteger();
         private final CompletableFuture<Void> watching = new CompletableFuture<>();
         private final MemberSystem system;
+        private final Set<Long> cutFrom = ConcurrentHashMap.newKeySet();
+        private volatile boolean linksLoseReports;
         private volatile ActorSystem<?> akka;
 
         Observed(int id, Path directory) throws IOException {
@@ -278,6 +329,29 @@ final class RemotingTest {
         @Override
         public void onError(EtcdError error) {
             harm.add("the watch of member " + id + " ends: " + error);
+        }
+
+        @Override
+        public PeerTransport transport(PeerTransport real) {
+            return new PeerTransport() {
+                @Override
+                public void send(long to, Lane lane, Bytes payload) {
+                    if (!cutFrom.contains(to)
+                            && !(linksLoseReports && payload.utf8().contains("pictured"))) {
+                        real.send(to, lane, payload);
+                    }
+                }
+
+                @Override
+                public void receiver(Receiver receiver) {
+                    real.receiver(receiver);
+                }
+
+                @Override
+                public void resolve(long memberId, List<String> peerUrls) {
+                    real.resolve(memberId, peerUrls);
+                }
+            };
         }
 
         @Override
