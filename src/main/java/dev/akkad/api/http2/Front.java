@@ -13,8 +13,10 @@ import io.netty.channel.ChannelOption;
 import io.netty.util.ReferenceCountUtil;
 import java.net.SocketAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,7 +43,10 @@ public final class Front extends ChannelInboundHandlerAdapter {
     private final Set<ChannelHandlerContext> connections = ConcurrentHashMap.newKeySet();
     private final PerSecond warnings = new PerSecond(1, () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime()));
     private CompletableFuture<List<SocketAddress>> lookup = CompletableFuture.completedFuture(List.of());
-    private volatile @Nullable Channel listener;
+    /** Accepted at the moment of a transition. If they were cut, gRPC would back off for a second. */
+    private final Queue<Channel> waiting = new ArrayDeque<>();
+
+    private volatile @Nullable ChannelHandlerContext listener;
     private @Nullable Mode mode;
 
     /** @param currentMode thread-safe; null until the member's state is whole */
@@ -56,30 +61,44 @@ public final class Front extends ChannelInboundHandlerAdapter {
 
     /** Call from any thread when the mode may have changed. */
     public void refresh() {
-        Channel open = listener;
-        if (open != null && open.isOpen()) {
-            open.eventLoop().execute(() -> adoptMode(open));
+        ChannelHandlerContext open = listener;
+        if (open != null && open.channel().isOpen()) {
+            open.executor().execute(() -> adoptMode(open));
         }
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        listener = context.channel();
-        adoptMode(context.channel());
+        listener = context;
+        adoptMode(context);
     }
 
-    private void adoptMode(Channel open) {
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        waiting.forEach(client -> client.unsafe().closeForcibly()); // they have no event loop yet
+        waiting.clear();
+    }
+
+    private void adoptMode(ChannelHandlerContext context) {
         Mode next = currentMode.get();
         if (next != mode) {
             mode = next;
             connections.forEach(Front::cut);
         }
-        open.config().setAutoRead(mode == Mode.SERVING || mode == Mode.STANDBY);
+        boolean accepts = mode == Mode.SERVING || mode == Mode.STANDBY;
+        context.channel().config().setAutoRead(accepts);
+        while (accepts && !waiting.isEmpty()) {
+            admit(context, waiting.remove());
+        }
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
-        Channel client = (Channel) accepted;
+        waiting.add((Channel) accepted);
+        adoptMode(context);
+    }
+
+    private void admit(ChannelHandlerContext context, Channel client) {
         if (mode == Mode.SERVING) {
             client.pipeline().addLast(new Guard(Mode.SERVING));
             context.fireChannelRead(client);
