@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A command, or a group of commands.
  *
  * @param name the last word of the command's path
- * @param alias selects it even if other names begin the same way; by default the name
+ * @param alias it and its prefixes select the command even if other names begin the same way; by default the name
  * @param synopsis what follows the name, such as {@code <key> [range_end]}
  * @param about a one-line description
  * @param flags its own flags; those of its parent groups are accepted too
@@ -84,11 +84,15 @@ public record Command<C>(
                 null);
     }
 
+    private boolean hasAlias(String word) {
+        return !alias.equals(name) && !word.isEmpty() && alias.startsWith(word);
+    }
+
     /** Finds a subcommand by its name, its alias or an unambiguous prefix of its name. */
     Optional<Command<C>> child(String word) {
         List<Command<C>> found = new ArrayList<>();
         for (Command<C> child : children) {
-            if (child.name.equals(word) || child.alias.equals(word)) {
+            if (child.name.equals(word) || child.hasAlias(word)) {
                 return Optional.of(child);
             }
             if (child.name.startsWith(word)) {

@@ -55,6 +55,13 @@ public final class Client implements AutoCloseable {
         return new Client(settings.at(addresses), loops);
     }
 
+    /** Like {@link #at}, but with this client's login: a learner accepts tokens, and issues none. */
+    public Client loggedInAt(List<Address> addresses) {
+        Client client = at(addresses);
+        client.token = token;
+        return client;
+    }
+
     /**
      * Returns a client that shares this one's connection and never dials another, so that all its answers come from one
      * member process. It may be used by another thread, and needs no closing.

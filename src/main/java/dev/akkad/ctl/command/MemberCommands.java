@@ -45,7 +45,9 @@ final class MemberCommands {
                                     "<memberID or name>",
                                     "Removes a member from the cluster",
                                     MemberCommands::remove)
-                            .examples("member remove 8e9e05c52164694d", "the member shuts down"),
+                            .examples("member remove 8e9e05c52164694d", "the member shuts down")
+                            .or("re"), // unambiguous in etcdctl, which has no replace
+                    ReplaceCommand.REPLACE,
                     Command.<Session>of(
                                     "update",
                                     "<memberID or name> [options]",
@@ -91,12 +93,10 @@ final class MemberCommands {
         MemberAddResponse added = session.call(ClusterCalls.ADD, request);
         String change = added.getMember().getIsLearner() ? "added as learner to" : "added to";
         print(session, added.getMember().getID(), change, added.getHeader(), added);
-        if (session.printer() instanceof SimplePrinter) {
-            explain(session, words.get(0), added);
-        }
+        explain(session, words.get(0), added.getMember(), added.getMembersList());
     }
 
-    private static List<String> peerUrls(Session session) throws Failure {
+    static List<String> peerUrls(Session session) throws Failure {
         String urls = session.flags().text("peer-urls");
         if (urls.isEmpty()) {
             throw Failure.arguments("member peer urls not provided");
@@ -128,11 +128,14 @@ final class MemberCommands {
     }
 
     /** Prints the environment variables to start the new member with. */
-    private static void explain(Session session, String name, MemberAddResponse added)
+    static void explain(Session session, String name, Member added, List<Member> members)
             throws Failure, InterruptedException {
-        long id = added.getMember().getID();
+        if (!(session.printer() instanceof SimplePrinter)) {
+            return;
+        }
+        long id = added.getID();
         List<String> cluster = new ArrayList<>();
-        for (Member member : added.getMembersList()) {
+        for (Member member : members) {
             for (String url : member.getPeerURLsList()) {
                 cluster.add((member.getID() == id ? name : member.getName()) + "=" + url);
             }
@@ -141,8 +144,7 @@ final class MemberCommands {
         out.println();
         out.println("ETCD_NAME=" + GoText.quote(name));
         out.println("ETCD_INITIAL_CLUSTER=" + GoText.quote(String.join(",", cluster)));
-        out.println("ETCD_INITIAL_ADVERTISE_PEER_URLS="
-                + GoText.quote(String.join(",", added.getMember().getPeerURLsList())));
+        out.println("ETCD_INITIAL_ADVERTISE_PEER_URLS=" + GoText.quote(String.join(",", added.getPeerURLsList())));
         out.println("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
     }
 
@@ -178,8 +180,7 @@ final class MemberCommands {
         print(session, id, "promoted in", promoted.getHeader(), promoted);
     }
 
-    private static void print(Session session, long id, String change, ResponseHeader header, Message response)
-            throws Failure {
+    static void print(Session session, long id, String change, ResponseHeader header, Message response) throws Failure {
         String text =
                 "Member " + GoText.padded16(id) + " " + change + " cluster " + GoText.padded16(header.getClusterId());
         session.printer().clusterChanged(text, response);

@@ -159,6 +159,13 @@ final class OperatorCommandsIT {
     }
 
     @Test
+    void removeKeepsItsAbbreviations() {
+        assertThat(run("member r 7b").stderr()).contains("member not found");
+        assertThat(run("member re 7b").stderr()).contains("member not found");
+        assertThat(run("member rep 7b").stderr()).contains("no member is named");
+    }
+
+    @Test
     void saveKeepsItsShortestAbbreviation() {
         assertThat(run("snapshot s " + directory.resolve("b.db")).ok()).startsWith("Snapshot saved");
     }

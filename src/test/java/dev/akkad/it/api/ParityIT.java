@@ -44,6 +44,7 @@ final class ParityIT {
             "snapshot restore",
             "backup run",
             "undo",
+            "member replace",
             "top",
             "history",
             "diff",
