@@ -111,6 +111,11 @@ final class LabPorts {
             }
 
             @Override
+            public boolean hasAmpleSpace() {
+                return real.upkeep().hasAmpleSpace();
+            }
+
+            @Override
             public TableStore.Steps defragment() throws IOException {
                 points.hit(Point.DEFRAG_BEFORE_COPY);
                 return real.upkeep().defragment();

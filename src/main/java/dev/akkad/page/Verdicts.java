@@ -202,7 +202,7 @@ final class Verdicts {
                 0,
                 because,
                 full.isEmpty() ? MAKE_ROOM + "." : "Free space on that disk, or stop that member.",
-                "Once raised, the alarm stays until you run akkadctl alarm disarm.");
+                "Without --autopilot, the alarm stays until you run akkadctl alarm disarm.");
     }
 
     private static String usage(String name, MemberReport report) {

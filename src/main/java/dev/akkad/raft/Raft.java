@@ -6,6 +6,7 @@ import dev.akkad.base.Dispatch;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.LongToIntFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -246,6 +247,11 @@ public final class Raft {
     /** The best target for a leadership transfer; 0 if no other voter is active and loaded, or at a non-leader. */
     public long heir() {
         return core.role() instanceof Leader leader ? leader.replication().heir() : Core.NOBODY;
+    }
+
+    /** The same, preferring responsive voters of a higher priority. */
+    public long heir(LongToIntFunction priority) {
+        return core.role() instanceof Leader leader ? leader.replication().heir(priority) : Core.NOBODY;
     }
 
     private @Nullable Progress peer(long id) {

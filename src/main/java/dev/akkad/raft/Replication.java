@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.LongToIntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -251,11 +252,28 @@ final class Replication {
         return heir;
     }
 
+    /** Like {@link #heir()}, unless a loaded voter of a higher priority has answered the latest heartbeats. */
+    long heir(LongToIntFunction priority) {
+        long heir = heir();
+        for (Map.Entry<Long, Progress> peer : peers.entrySet()) {
+            if (heir != Core.NOBODY
+                    && core.membership().isVoter(peer.getKey())
+                    && answers(peer.getValue())
+                    && !peer.getValue().isLoading()
+                    && priority.applyAsInt(peer.getKey()) > priority.applyAsInt(heir)) {
+                heir = peer.getKey();
+            }
+        }
+        return heir;
+    }
+
+    private boolean answers(Progress peer) {
+        return peer.isActive(core.ticks(), HEARTBEATS_MISSED_MAX * core.settings.heartbeatTicks() + 1);
+    }
+
     private boolean isBetterSuccessor(Progress peer, Progress than) {
-        int heartbeats = HEARTBEATS_MISSED_MAX * core.settings.heartbeatTicks() + 1;
-        boolean answers = peer.isActive(core.ticks(), heartbeats);
-        if (answers != than.isActive(core.ticks(), heartbeats)) {
-            return answers;
+        if (answers(peer) != answers(than)) {
+            return answers(peer);
         }
         return peer.match() != than.match() ? peer.match() > than.match() : peer.heardTick() > than.heardTick();
     }

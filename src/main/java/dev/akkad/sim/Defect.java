@@ -115,7 +115,9 @@ public enum Defect {
     OUTDATED_FOLLOWER_WRITES(SAFETY),
     STANDBY_RENEWS(SAFETY),
     EXPIRY_SURVIVES_HANDOVER(SAFETY),
-    CHECKPOINT_SURVIVES_CUT_OVER(SAFETY);
+    CHECKPOINT_SURVIVES_CUT_OVER(SAFETY),
+    ONLY_LEADER_SAMPLES(LIVENESS),
+    TRANSFERS_NOT_SHARED(SAFETY);
 
     /** Per thread, because each thread of a sweep runs a simulation of its own. */
     private static final ThreadLocal<@Nullable Defect> ON = new ThreadLocal<>();

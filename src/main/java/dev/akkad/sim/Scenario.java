@@ -324,6 +324,16 @@ public enum Scenario {
             Script.IDLE_STANDBY.setting()
                     + " seconds=400 tick-millis=1000 progress-millis=600000 kept-millis=60000 checkpoint-millis=1000",
             EnumSet.noneOf(Defect.class)),
+    /** Under autopilot, history fills the quota and the leader changes; then live data fill it. */
+    FILLED_QUOTA(
+            Script.FILLED_QUOTA.setting() + " quota-bytes=20000 tick-millis=100",
+            EnumSet.of(Defect.ONLY_LEADER_SAMPLES)),
+    /** Under autopilot, a full disk is emptied; then its member is removed with a full disk. */
+    FILLED_DISK(Script.FILLED_DISK.setting() + " tick-millis=100", EnumSet.noneOf(Defect.class)),
+    /** Members have priorities, while one lags, a leader hands over, and an operator moves the leader. */
+    PREFERRED_LEADER(Script.PREFERRED_LEADER.setting() + " tick-millis=200", EnumSet.noneOf(Defect.class)),
+    /** For an hour, the preferred member crashes whenever it leads, and the others restart too. */
+    FLAPPING_LEADER(Script.FLAPPING_LEADER.setting() + " tick-millis=500", EnumSet.of(Defect.TRANSFERS_NOT_SHARED)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

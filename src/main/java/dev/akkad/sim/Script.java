@@ -64,7 +64,11 @@ enum Script {
     LAGGING_GUARDS(StartupScripts::callAMemberThatLags),
     LOST_OVERFLOW(Script::loseTheOverflowFile),
     CUT_OVERS(CutOvers::moveBackAndForth),
-    IDLE_STANDBY(CutOvers::standByIdly);
+    IDLE_STANDBY(CutOvers::standByIdly),
+    FILLED_QUOTA(SpaceScripts::fillTheQuota),
+    FILLED_DISK(SpaceScripts::fillADisk),
+    PREFERRED_LEADER(PriorityScripts::moveAndHandOver),
+    FLAPPING_LEADER(PriorityScripts::crashWheneverLeading);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);

@@ -2,6 +2,7 @@ package dev.akkad.sim;
 
 import akka.actor.typed.ActorSystem;
 import dev.akkad.base.Bytes;
+import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
@@ -82,6 +83,7 @@ final class SimMember {
     private long lastTermLed;
     private boolean gone;
     private @Nullable ExitReason expectedExit;
+    private AutopilotSettings autopilot = AutopilotSettings.OFF;
 
     /** @param founder whether it belongs to the initial cluster; other members learn the membership when they join */
     SimMember(World world, long id, String name, boolean founder) {
@@ -285,6 +287,13 @@ final class SimMember {
         world.started(this);
     }
 
+    /** Lets a script change these flags. */
+    void restartWith(AutopilotSettings flags) {
+        autopilot = flags;
+        crash();
+        start();
+    }
+
     /** Lets a script slow down the next opening of the store, once. */
     void nextOpeningTakes(Duration time) {
         nextOpeningNanos = time.toNanos();
@@ -358,7 +367,8 @@ final class SimMember {
                         0,
                         Duration.ofMillis(options.of(Setting.CHECKPOINT_MILLIS))),
                 AuthSettings.DEFAULT,
-                new MemberSettings.Reconfiguration(options.of(Setting.STRICT) != 0, LEARNERS_MAX, isForcedAlone));
+                new MemberSettings.Reconfiguration(
+                        options.of(Setting.STRICT) != 0, LEARNERS_MAX, isForcedAlone, false, autopilot));
     }
 
     private MemberPorts ports(Process started) {

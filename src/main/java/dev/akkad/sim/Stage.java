@@ -6,6 +6,7 @@ import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.KeyRange;
@@ -63,6 +64,14 @@ final class Stage {
         } catch (Abort e) {
             world.tell("abort", "", world::states);
         }
+    }
+
+    /** Restarts a member with other flags, and waits until the cluster has settled. */
+    void restart(SimMember member, AutopilotSettings flags) {
+        member.restartWith(flags);
+        await("a restarted member is ready", () -> member.node().whenReady().isDone());
+        await("a member leads", () -> world.members().stream().anyMatch(SimMember::leads));
+        pass(Duration.ofSeconds(2));
     }
 
     SimMember leader() {

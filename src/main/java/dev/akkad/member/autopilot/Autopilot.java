@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.machine.Machine;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.state.MemberPorts;
 import java.time.Duration;
 import java.util.List;
 
@@ -26,9 +27,13 @@ public final class Autopilot {
     private Autopilot() {}
 
     public static Behavior<Check> create(
-            RuleContext context, ActorRef<GuardianCommand> guardian, ActorRef<CheckCommand> checks) {
+            RuleContext context,
+            ActorRef<GuardianCommand> guardian,
+            ActorRef<CheckCommand> checks,
+            MemberPorts.Upkeep disk) {
         return Behaviors.withTimers(timers -> {
-            List<Rule> rules = List.of(new Promotion(context), new Repair(context, guardian, checks));
+            List<Rule> rules =
+                    List.of(new Promotion(context), new Space(context, disk), new Repair(context, guardian, checks));
             timers.startTimerWithFixedDelay(Check.INSTANCE, INTERVAL);
             return Behaviors.receiveMessage(check -> {
                 Machine machine = context.machine();

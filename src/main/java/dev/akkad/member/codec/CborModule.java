@@ -83,6 +83,7 @@ final class CborModule extends SimpleModule {
         for (Class<?> plain : Arrays.asList(
                 HardState.class,
                 Membership.class,
+                Candidacy.class,
                 EventCodec.Envelope.class,
                 AuthChange.TokenIssued.class,
                 MemberReport.class)) {
@@ -94,6 +95,7 @@ final class CborModule extends SimpleModule {
         addDeserializer(Entry.class, new ValueCodecs.EntryReader());
         addSerializer(Principal.class, new ValueCodecs.PrincipalWriter());
         addDeserializer(Principal.class, new ValueCodecs.PrincipalReader());
+        addSerializer(Candidacy.class, new ValueCodecs.CandidacyWriter());
         addSerializer(Entry.Kind.class, new ValueCodecs.KindWriter());
         addDeserializer(Entry.Kind.class, new ValueCodecs.KindReader());
     }

@@ -53,6 +53,7 @@ final class DirectPeerMessages {
             out.kind("roundTrip").number(m.sentNanos()).bool(m.echo());
             out.number(m.protocol()).number(m.source()).number(m.wallMillis());
             out.number(m.entryBytesMax()).bool(m.stalled());
+            writeCandidacy(out, m.candidacy());
         } else if (message instanceof KeepAliveRequest m) {
             out.kind("keepAlive").number(m.correlation()).number(m.leaseId());
             writeCaller(out, m.caller());
@@ -116,7 +117,8 @@ final class DirectPeerMessages {
                         in.hasField() ? in.number() : 0,
                         in.hasField() ? in.number() : 0,
                         in.hasField() ? in.smallNumber() : 0,
-                        in.hasField() && in.bool());
+                        in.hasField() && in.bool(),
+                        readCandidacy(in));
             case "keepAlive" -> new KeepAliveRequest(in.number(), in.number(), readCaller(in));
             case "keptAlive" -> new KeepAliveResponse(in.number(), in.number());
             case "timeToLive" -> new TimeToLiveRequest(in.number(), in.number(), in.bool(), readCaller(in));
@@ -154,6 +156,21 @@ final class DirectPeerMessages {
         }
         in.expect(CborWriter.LIST | 2);
         return new Principal(in.bytes().utf8(), in.number());
+    }
+
+    private static void writeCandidacy(CborWriter out, Candidacy c) {
+        if (!c.equals(Candidacy.NONE)) {
+            out.size(5).number(c.priority()).number(c.appliedIndex());
+            out.number(c.transfers()).number(c.transferAgeMillis()).number(c.waitMillis());
+        }
+    }
+
+    private static Candidacy readCandidacy(CborReader in) {
+        if (!in.hasField()) {
+            return Candidacy.NONE;
+        }
+        in.expect(CborWriter.LIST | 5);
+        return new Candidacy(in.smallNumber(), in.number(), in.number(), in.number(), in.number());
     }
 
     /** Jackson skips later fields only in a record that has fields. */

@@ -58,9 +58,13 @@ final class LaterFields extends InjectableValues {
         if (type == Principal.class) {
             return Principal.SELF; // the sender has authorized its client itself
         }
+        if (type == Candidacy.class) {
+            return Candidacy.NONE;
+        }
         if (type == List.class) {
             return List.of();
         }
-        throw new IllegalArgumentException(type + " (expected: int, long, boolean, String, Bytes, Principal or List)");
+        throw new IllegalArgumentException(
+                type + " (expected: int, long, boolean, String, Bytes, Principal, Candidacy or List)");
     }
 }

@@ -175,7 +175,8 @@ public sealed interface PeerMessage {
             @LaterField long source,
             @LaterField long wallMillis,
             @LaterField int entryBytesMax,
-            @LaterField boolean stalled)
+            @LaterField boolean stalled,
+            @LaterField Candidacy candidacy)
             implements PeerMessage {}
 
     /** Asks for a report now: somebody looks at the sender's page, or one is overdue. Needs the fourth protocol. */

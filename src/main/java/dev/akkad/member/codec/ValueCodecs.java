@@ -124,6 +124,23 @@ final class ValueCodecs {
         }
     }
 
+    /** For a last field, which is left out for {@link Candidacy#NONE}. */
+    static final class CandidacyWriter extends StdSerializer<Candidacy> {
+        private static final long serialVersionUID = 1L;
+
+        CandidacyWriter() {
+            super(Candidacy.class);
+        }
+
+        @Override
+        public void serialize(Candidacy c, JsonGenerator out, SerializerProvider provider) throws IOException {
+            if (!c.equals(Candidacy.NONE)) {
+                long[] fields = {c.priority(), c.appliedIndex(), c.transfers(), c.transferAgeMillis(), c.waitMillis()};
+                out.writeArray(fields, 0, fields.length);
+            }
+        }
+    }
+
     static final class KindWriter extends StdSerializer<Entry.Kind> {
         private static final long serialVersionUID = 1L;
 

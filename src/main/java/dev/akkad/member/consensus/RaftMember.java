@@ -38,6 +38,7 @@ import dev.akkad.member.protocol.RaftCommand.SnapshotOpened;
 import dev.akkad.member.protocol.RaftCommand.SnapshotReceived;
 import dev.akkad.member.protocol.RaftCommand.StoreDurable;
 import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.LeaderPriorities;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MutableRaftState;
@@ -48,6 +49,7 @@ import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.RaftLog;
 import dev.akkad.raft.Step;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,6 +125,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final LeadershipLog leadership;
     private final ElectionLog elections;
     private final MemberChanges changes;
+    private final LeaderPriorities priorities;
     private final Transfers transfers = new Transfers();
 
     private final LostProposals lost;
@@ -194,6 +197,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.changes = new MemberChanges(env, machineState, shared.peerState(), guardian);
         this.lost = new LostProposals(inFlight);
         this.logLoss = new LogLossDetector(guardian, env.settings().autopilot());
+        this.priorities = shared.peerState().priorities;
         this.firstElection = new FirstElection(env, shared.peerState().connections);
         this.fencing = new Fencing(env, machineState);
         this.ticker = new TickCounter(
@@ -379,7 +383,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private Behavior<RaftCommand> onHandOver(HandOver request) {
         tick(ticker.passed());
-        transfers.await(raft::heir, leader -> raft.heir() == 0, () -> true, request.done()); // a non-leader has no heir
+        LongSupplier heir = () -> raft.heir(priorities::rank);
+        transfers.await(heir, leader -> raft.heir() == 0, () -> true, request.done()); // a non-leader has no heir
         return settle();
     }
 

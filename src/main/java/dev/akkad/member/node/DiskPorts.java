@@ -73,6 +73,11 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
     }
 
     @Override
+    public boolean hasAmpleSpace() {
+        return directory.space().isAmple();
+    }
+
+    @Override
     public boolean reclaim() throws IOException {
         TableStore store = opened;
         return store != null && store.reclaim(member.env().settings().limits().quotaBytes());

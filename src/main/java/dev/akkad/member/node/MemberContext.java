@@ -4,6 +4,7 @@ import dev.akkad.member.Clock;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
+import dev.akkad.member.autopilot.PreferredLeader;
 import dev.akkad.member.autopilot.RuleContext;
 import dev.akkad.member.consensus.RaftMember;
 import dev.akkad.member.keyspace.CorruptionChecks;
@@ -55,7 +56,9 @@ public record MemberContext(
                 raftState,
                 machineState,
                 inFlight,
-                new PeerState(),
+                new PeerState(
+                        settings.autopilot().leaderPriority(),
+                        () -> PreferredLeader.fitIndex(settings.memberId(), machineState, inFlight)),
                 new Identities(settings.auth(), clock::monotonicMillis, wallSeconds),
                 new StartupGate(env, raftState, machineState, inFlight),
                 new MaintenanceQueues(),

@@ -14,6 +14,7 @@ import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.autopilot.Autopilot;
+import dev.akkad.member.autopilot.PreferredLeader;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.consensus.MembershipChangeForwarder;
@@ -201,7 +202,11 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.snapshotStreams = new SnapshotStreams(context, env, machineState, supervision, BLOCKING);
         spawnPeriodicActors(context, node);
         if (env.settings().autopilot().enabled()) {
-            supervision.spawn(context, "autopilot", Autopilot.create(member.forAutopilot(node), self, checks), DEFAULT);
+            supervision.spawn(
+                    context,
+                    "autopilot",
+                    Autopilot.create(member.forAutopilot(node), self, checks, ports.upkeep()),
+                    DEFAULT);
         }
         this.forwarder = supervision.spawn(
                 context,
@@ -211,8 +216,12 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         node.connect(raft, readers);
         node.admissions().connect(checks);
         node.membership().connect(forwarder, raft);
+        PreferredLeader preferred = new PreferredLeader(member.forAutopilot(node));
         ActorRef<PeerProbe.Command> probe = supervision.spawn(
-                context, "peer-probe", PeerProbe.create(env, raftState, machineState, peerState, reports), DEFAULT);
+                context,
+                "peer-probe",
+                PeerProbe.create(env, raftState, machineState, peerState, reports, preferred),
+                DEFAULT);
         this.router = new PeerRouter(env, raftState, peerState, raft, context.getSelf(), probe);
         peerState.transport().receiver(router);
         resolvePeers(env.settings().founding());

@@ -1,6 +1,7 @@
 package dev.akkad.member.node;
 
 import akka.actor.typed.ActorRef;
+import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
@@ -9,9 +10,11 @@ import dev.akkad.machine.Principal;
 import dev.akkad.machine.Response;
 import dev.akkad.member.MemberIds;
 import dev.akkad.member.Reply;
+import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.consensus.HealthyPeers;
 import dev.akkad.member.protocol.ForwarderCommand;
 import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.remote.PeerUrls;
 import dev.akkad.member.state.ChangeRequests;
 import dev.akkad.member.state.InFlight;
@@ -119,7 +122,17 @@ final class MembershipCalls {
         } else if (to == env.settings().memberId()) {
             reply.complete(new Outcome.Done(new Response.Done(machine.revision())));
         } else {
+            announceTransfer(to);
             transfer(target, to, reply);
+        }
+    }
+
+    /** Pings the next leader at once: an operator may stop this member right after the transfer. */
+    private void announceTransfer(long to) {
+        if (peerState.priorities.areInUse()) {
+            peerState.priorities.transferBegins(to, env.clock().monotonicMillis());
+            Bytes ping = PeerCodec.encode(PeerProbe.roundTrip(env, raftState, peerState, 0, false));
+            peerState.transport().send(to, PeerTransport.Lane.RAFT, ping);
         }
     }
 

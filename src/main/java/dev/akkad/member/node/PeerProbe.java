@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.machine.Protocol;
 import dev.akkad.member.Durations;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.autopilot.PreferredLeader;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.remote.PeerTransport;
@@ -61,14 +62,18 @@ final class PeerProbe {
             RaftState raftState,
             MachineState machineState,
             PeerState peerState,
-            ReportExchange reports) {
+            ReportExchange reports,
+            PreferredLeader preferred) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             PeerProbe probe = new PeerProbe(env, raftState, machineState, peerState);
             timers.startTimerWithFixedDelay(Probe.NOW, INTERVAL);
             MemberSettings.Timing timing = env.settings().timing();
             timers.startTimerWithFixedDelay(Probe.GREET, Durations.times(timing.tick(), timing.heartbeatTicks()));
             return Behaviors.receive(Command.class)
-                    .onMessageEquals(Probe.NOW, () -> probe.onProbe(reports))
+                    .onMessageEquals(Probe.NOW, () -> {
+                        preferred.check();
+                        return probe.onProbe(reports);
+                    })
                     .onMessageEquals(Probe.GREET, () -> probe.onGreet(timers))
                     .onMessage(Echoed.class, probe::onEchoed)
                     .build();
@@ -88,6 +93,7 @@ final class PeerProbe {
         peerState.connections.keepOnly(peers.keySet());
         peerState.protocols.keepOnly(peers.keySet());
         peerState.sizes.keepOnly(peers.keySet());
+        peerState.priorities.keepOnly(peers.keySet());
         peers.keySet().forEach(this::probe);
         reports.round(peers.keySet()); // on this timer, so that an idle member wakes no more often
         return Behaviors.same();
@@ -117,7 +123,8 @@ final class PeerProbe {
                 peerState.source(),
                 env.clock().wallMillis(),
                 env.settings().limits().sizes().entryBytesMax(),
-                raftState.stall().isOwn(env.clock().monotonicMillis()));
+                raftState.stall().isOwn(env.clock().monotonicMillis()),
+                peerState.candidacy(env.clock().monotonicMillis()));
     }
 
     private SortedMap<Long, String> peers() {

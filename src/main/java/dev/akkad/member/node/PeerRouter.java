@@ -130,6 +130,7 @@ final class PeerRouter implements PeerTransport.Receiver {
         peerState.protocols.told(from, trip.protocol());
         peerState.sizes.told(from, trip.entryBytesMax());
         raftState.stall().told(from, trip.stalled());
+        peerState.priorities.told(from, trip.candidacy(), env.clock().monotonicMillis());
         Long before = sources.put(from, trip.source());
         if (differs(trip.source()) && !Objects.equals(before, trip.source())) {
             LOG.error(

@@ -65,6 +65,11 @@ public record MemberPorts(
         /** Measures the free disk space; also called while nothing is written. */
         default void measure() throws IOException {}
 
+        /** Whether twice the space at which puts stop was free at the last measurement. Does not block. */
+        default boolean hasAmpleSpace() {
+            return true;
+        }
+
         /** Frees some space of compacted revisions, if they take too much. Returns whether there may be more. */
         default boolean reclaim() throws IOException {
             return false;

@@ -1,7 +1,9 @@
 package dev.akkad.member.state;
 
+import dev.akkad.member.codec.Candidacy;
 import dev.akkad.member.remote.PeerTransport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The transport to the other members, and what is known of them. Thread-safe; outlives every actor. */
@@ -13,10 +15,24 @@ public final class PeerState {
     public final PeerProtocols protocols = new PeerProtocols();
 
     public final PeerSizes sizes = new PeerSizes();
+    public final LeaderPriorities priorities;
+
+    private final LongSupplier fitIndex;
 
     private volatile BooleanSupplier holdsPayloads = () -> false;
     private volatile long source;
     private volatile @Nullable PeerTransport transport;
+
+    /** @param fitIndex this member's applied index, or 0 while it is unfit to lead */
+    public PeerState(int leaderPriority, LongSupplier fitIndex) {
+        this.priorities = new LeaderPriorities(leaderPriority);
+        this.fitIndex = fitIndex;
+    }
+
+    /** What this member announces for {@code --leader-priority}. */
+    public Candidacy candidacy(long nowMillis) {
+        return priorities.candidacy(fitIndex.getAsLong(), nowMillis);
+    }
 
     /** Hash of the snapshot that the data directory was restored from, 0 = none. */
     public long source() {

@@ -52,6 +52,7 @@ public final class SpaceGuard {
     private long wantedBytes;
 
     private volatile boolean low;
+    private volatile boolean isAmple;
 
     public SpaceGuard(LongSupplier usableBytes, Marks marks, Path reserve) {
         this.usableBytes = usableBytes;
@@ -137,6 +138,11 @@ public final class SpaceGuard {
         return low;
     }
 
+    /** Whether twice the low mark was usable at the last reading. */
+    public boolean isAmple() {
+        return isAmple;
+    }
+
     /** Reads the usable space again and returns whether it is low. Recreates the reserve file if there is room. */
     public synchronized boolean refresh() throws IOException {
         read();
@@ -158,6 +164,7 @@ public final class SpaceGuard {
             deleteReserve();
         }
         low = nowLow;
+        isAmple = lastBytes >= 2 * lowBytes();
     }
 
     /** A missing directory also reports zero usable space. */

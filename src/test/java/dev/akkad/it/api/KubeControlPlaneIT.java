@@ -80,7 +80,7 @@ final class KubeControlPlaneIT {
     }
 
     /** Returns the URLs with TLS. The fixture's own clients keep theirs without. */
-    private static List<String> startWithTls(TestCluster cluster, Pki pki) {
+    static List<String> startWithTls(TestCluster cluster, Pki pki) {
         List<String> urls = new ArrayList<>();
         for (ClusterMember member : cluster.members()) {
             String url = "https://127.0.0.1:" + Ports.free(1).get(0);

@@ -17,7 +17,7 @@ final class EntryCheckTest {
     private static final long LEARNER = 4;
     private static final List<MemberRecord> MEMBERS = List.of(member(1), member(2), member(3), member(LEARNER));
 
-    private final PeerState peers = new PeerState();
+    private final PeerState peers = new PeerState(0, () -> 0);
     private final EntryCheck check = new EntryCheck(1, LIMIT, peers, MemberContexts.STANDING);
 
     private static MemberRecord member(long id) {

@@ -32,6 +32,17 @@ final class SpaceGuardTest {
     }
 
     @Test
+    void spaceIsAmpleFromTwiceTheLowMark() throws IOException {
+        usableBytes = 128 * MIB;
+        SpaceGuard guard = guard();
+        assertThat(guard.isAmple()).isTrue();
+
+        usableBytes--;
+        assertThat(guard.refresh()).isFalse();
+        assertThat(guard.isAmple()).isFalse();
+    }
+
+    @Test
     void spaceTakenByOthersIsNoticedBeforeTheNextWrite() throws IOException {
         SpaceGuard guard = guard();
         guard.check(100);
