@@ -16,6 +16,7 @@ import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.ctl.client.Rpcs.StandbyCalls;
 import dev.akkad.ctl.daemon.Source;
 import dev.akkad.ctl.print.Prefixes;
+import dev.akkad.machine.EtcdError;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleListRequest;
@@ -24,6 +25,8 @@ import dev.akkad.wire.pb.etcdserverpb.MemberListRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
+import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import dev.akkad.wire.pb.standbypb.StandbyChange;
 import dev.akkad.wire.pb.standbypb.StandbyMode;
 import dev.akkad.wire.pb.standbypb.StandbyStatus;
@@ -39,6 +42,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** The source or the target, through any of its endpoints. Each thread needs its own {@link #copy}. */
 final class Cluster implements Party, AutoCloseable {
@@ -46,6 +55,9 @@ final class Cluster implements Party, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
+    /** etcd runs each call on its own goroutine, and seldom keeps the order of those that arrive together. */
+    private static final Duration PIPELINE_GAP = Duration.ofNanos(100_000);
+
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(Prefixes.ALL).setCountOnly(true).build();
 
@@ -117,6 +129,39 @@ final class Cluster implements Party, AutoCloseable {
     <A extends MessageLite> A callOnce(Rpc<A> rpc, MessageLite.Builder request)
             throws RpcException, InterruptedException {
         return client.call(rpc, request.build(), limit.within(TIMEOUT));
+    }
+
+    /** Has all transactions in flight at once. Returns their responses in order, without those that read the future. */
+    List<TxnResponse> pipeline(List<TxnRequest> requests) throws RpcException, InterruptedException {
+        Deadline deadline = limit.within(TIMEOUT);
+        SortedMap<Integer, TxnResponse> responses = new ConcurrentSkipListMap<>();
+        BlockingQueue<Optional<RpcException>> ends = new LinkedBlockingQueue<>();
+        for (int i = 0; i < requests.size(); i++) {
+            int index = i;
+            client.open(
+                    KvCalls.TXN,
+                    requests.get(i),
+                    true,
+                    List.of(),
+                    Runnable::run,
+                    response -> responses.put(index, response),
+                    failure -> ends.add(Optional.ofNullable(failure)),
+                    deadline);
+            LockSupport.parkNanos(PIPELINE_GAP.toNanos());
+        }
+        RpcException failure = null;
+        for (int i = 0; i < requests.size(); i++) {
+            Optional<RpcException> end = ends.poll(deadline.atMost(Long.MAX_VALUE), TimeUnit.MILLISECONDS);
+            if (end == null) {
+                throw RpcException.timedOut("");
+            }
+            failure = end.filter(e -> !e.text().equals(EtcdError.FUTURE_REVISION.text()))
+                    .orElse(failure);
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        return List.copyOf(responses.values());
     }
 
     @Override

@@ -21,17 +21,22 @@ import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
+import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A newly restored etcd, written through its ordinary calls, one revision at a time. */
+/** A newly restored etcd, written through its ordinary calls, one for each revision. */
 final class EtcdTarget implements Target {
+    private static final int WINDOW_MAX = 128;
+
     private final Cluster cluster;
     private final EtcdLeases keeper;
     private final Workspace workspace;
@@ -41,6 +46,7 @@ final class EtcdTarget implements Target {
     /** Leases that the source has granted again with a longer TTL. etcd cannot change that while they have keys. */
     private final Set<Long> tooShort = new HashSet<>();
 
+    private int window = 1;
     private long lock;
     private volatile @Nullable Accounts accounts;
 
@@ -76,21 +82,58 @@ final class EtcdTarget implements Target {
         for (Map.Entry<Long, Long> lease : leases.entrySet()) {
             copyLease(lease.getKey(), lease.getValue());
         }
-        for (Step step : steps) {
-            if (step.revision() != revision + 1) {
-                throw new BusyException(); // somebody else has written; the next start checks what
-            }
-            revision = replay(step);
-            if (revision != step.revision()) {
-                throw Target.diverged("revision " + step.revision() + " was replayed as " + revision);
-            }
+        if (!steps.isEmpty() && steps.get(0).revision() != revision + 1) {
+            throw new BusyException(); // somebody else has written; the next start checks what
+        }
+        int done = 0;
+        while (done < steps.size()) {
+            done += replaySome(steps.subList(done, steps.size()));
         }
         for (long lease : endedLeases) {
             if (describe(lease).getKeysCount() == 0) {
                 revoke(lease);
             }
         }
-        return revision;
+        return revision + done;
+    }
+
+    /**
+     * Sends a window of revisions without waiting. etcd may reorder calls; then the rest of the window has no effect.
+     *
+     * @return how many took effect, at least one
+     */
+    @SuppressWarnings("try") // the permit only has to be held
+    private int replaySome(List<Step> steps) throws RpcException, BusyException, Failure, InterruptedException {
+        List<TxnRequest> requests = steps.stream()
+                .limit(window)
+                .map(EtcdTransactions::inOrder)
+                .takeWhile(Optional::isPresent)
+                .map(Optional::get)
+                .toList();
+        int done = 0;
+        if (requests.size() > 1) {
+            try (EtcdLeases.Permit unused = keeper.enter()) {
+                for (TxnResponse response : cluster.pipeline(requests)) {
+                    if (response.getSucceeded()) {
+                        requireRevision(steps.get(done++), response.getHeader().getRevision());
+                    }
+                }
+            } catch (RpcException e) {
+                copied.clear();
+                throw e;
+            }
+        }
+        if (done == 0) {
+            requireRevision(steps.get(done++), replay(steps.get(0)));
+        }
+        window = Math.min(WINDOW_MAX, done < requests.size() ? window / 2 + done : window + done);
+        return done;
+    }
+
+    private static void requireRevision(Step step, long revision) throws Failure {
+        if (revision != step.revision()) {
+            throw Target.diverged("revision " + step.revision() + " was replayed as " + revision);
+        }
     }
 
     private long replay(Step step) throws RpcException, BusyException, InterruptedException {

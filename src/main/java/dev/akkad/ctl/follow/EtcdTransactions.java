@@ -1,12 +1,15 @@
 package dev.akkad.ctl.follow;
 
+import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
+import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import dev.akkad.wire.pb.mvccpb.Event;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Fits the operations of a revision into a transaction that etcd accepts, and applies only once. */
 final class EtcdTransactions {
@@ -24,6 +27,19 @@ final class EtcdTransactions {
         }
         groups(ops, OPS_MAX / 2).forEach(group -> txn.addSuccessBuilder().setRequestTxn(group));
         return txn;
+    }
+
+    /** The same with a read that fails until the revision before exists; empty if there may be no room for that. */
+    static Optional<TxnRequest> inOrder(Target.Step step) {
+        if (step.request().getRevokedLease() != 0 || step.request().getOpsCount() >= OPS_MAX / 2) {
+            return Optional.empty();
+        }
+        RangeRequest.Builder guard = RangeRequest.newBuilder()
+                .setKey(Prefixes.ALL)
+                .setCountOnly(true)
+                .setRevision(step.revision() - 1);
+        return Optional.of(of(step).addSuccess(0, RequestOp.newBuilder().setRequestRange(guard))
+                .build());
     }
 
     /** A key may be put and then deleted only by sibling transactions. */

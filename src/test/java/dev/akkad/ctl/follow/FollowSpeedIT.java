@@ -57,6 +57,20 @@ final class FollowSpeedIT {
     }
 
     @Test
+    void replayingIntoThreeMembersOfEtcd() {
+        Move move = new Move(Program.AKKAD, Program.ETCD, 3).seeded();
+        long backlog = load(move);
+        long began = System.nanoTime();
+        try (Etcdctl.Running follower =
+                akkadctl(move).start("follow", move.target.cluster().endpoints())) {
+            awaitCaughtUp(move, follower);
+            System.out.printf(
+                    "%d revisions were replayed into etcd at %.0f/s%n", backlog, backlog / secondsSince(began));
+            assertThat(move.target.hash()).isEqualTo(move.source.hash());
+        }
+    }
+
+    @Test
     void replayingOneDeleteOfManyKeys() {
         Move move = withDefaultHeaps(1);
         try (Etcdctl.Running follower =
@@ -84,7 +98,7 @@ final class FollowSpeedIT {
     /** @return the revisions written */
     private static long load(Move move) {
         long before = move.source.revision();
-        TestCluster etcd = move.source.cluster();
+        TestCluster source = move.source.cluster();
         Shell.run(
                         LIMIT,
                         Map.of(),
@@ -92,7 +106,7 @@ final class FollowSpeedIT {
                                 "bin/akkad",
                                 "bench",
                                 "put",
-                                "--endpoints=" + etcd.member(etcd.leader()).endpoint(),
+                                "--endpoints=" + source.member(source.leader()).endpoint(),
                                 "--clients=500",
                                 "--seconds=" + SECONDS,
                                 "--warmup-seconds=0",
