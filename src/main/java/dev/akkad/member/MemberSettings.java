@@ -3,11 +3,13 @@ package dev.akkad.member;
 import static dev.akkad.base.Checks.require;
 
 import dev.akkad.base.SizeLimits;
+import dev.akkad.machine.Machine;
 import dev.akkad.member.auth.AuthSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member's configuration; validated when the flags are parsed, and checked again here.
@@ -195,6 +197,14 @@ public record MemberSettings(
         public Reconfiguration(boolean strict, int learnersMax, boolean alone) {
             this(strict, learnersMax, alone, false, AutopilotSettings.OFF);
         }
+    }
+
+    /** Whether this member is a replica. The flag counts until {@code machine} lists the member as a voter. */
+    public boolean isReplica(@Nullable Machine machine) {
+        return reconfiguration.replica()
+                && (machine == null
+                        || machine.members().stream()
+                                .noneMatch(member -> member.id() == memberId && !member.learner()));
     }
 
     public AutopilotSettings autopilot() {

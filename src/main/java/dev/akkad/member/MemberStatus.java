@@ -23,9 +23,18 @@ public record MemberStatus(
         Store store,
         Version version,
         List<Response.AlarmMember> alarms,
-        StandbyState.Mode mode) {
+        StandbyState.Mode mode,
+        Replica replica) {
     public BriefStatus brief() {
-        return new BriefStatus(clusterId, memberId, raft.term(), leaderId, learner);
+        return new BriefStatus(clusterId, memberId, raft.term(), leaderId, learner && replica == Replica.NO);
+    }
+
+    /** Whether the member is a replica, and if so whether it has space. */
+    public enum Replica {
+        NO,
+        HAS_SPACE,
+        AT_QUOTA,
+        DISK_FULL
     }
 
     /**

@@ -181,7 +181,9 @@ final class Recovery {
     }
 
     private boolean hasNewMembers() {
-        return Fault.OF_MEMBERSHIP.stream().anyMatch(fault -> world.options().perMinute(fault) > 0);
+        return world.options().of(Setting.REPLICAS) > 0
+                || Fault.OF_MEMBERSHIP.stream()
+                        .anyMatch(fault -> world.options().perMinute(fault) > 0);
     }
 
     /** Lets membership changes in flight commit or fail: choosing a majority needs the final membership. */

@@ -14,6 +14,7 @@ final class Recruiter {
     private static final int MEMBERS_MAX = 7;
     private static final int START_MILLIS_MAX = 2000;
     private static final long TIMEOUT_MILLIS = 3000;
+    private static final long REPLICA_MILLIS = 300;
     private static final long NO_MEMBER = 0;
 
     private final World world;
@@ -33,9 +34,20 @@ final class Recruiter {
 
     /** @param kind ADD or ADD_LEARNER */
     void add(MemberChange.Kind kind) {
-        if (membership().all().size() < MEMBERS_MAX) {
+        if (membership().all().size() < MEMBERS_MAX + world.options().count(Setting.REPLICAS)) {
             urls++;
             ask(kind, NO_MEMBER, List.of("http://peer" + urls + ":2380"));
+        }
+    }
+
+    /** Adds learners whenever there are fewer than {@link Setting#REPLICAS}. */
+    void keepReplicas() {
+        int wanted = world.options().count(Setting.REPLICAS);
+        if (wanted > 0 && !stopped) {
+            if (membership().learners().size() < wanted) {
+                add(MemberChange.Kind.ADD_LEARNER);
+            }
+            world.laterMillis(REPLICA_MILLIS, this::keepReplicas);
         }
     }
 

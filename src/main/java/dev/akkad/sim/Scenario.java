@@ -174,6 +174,11 @@ public enum Scenario {
     DEAD_HELPERS(
             "kill-store-writer=6 kill-snapshot-sender=20 queues=1 isolate-one=12 minority=4 read-percent=20",
             EnumSet.of(Defect.WRITER_FORGETS, Defect.SENDER_UNWATCHED)),
+    /** Two replicas serve clients while members crash, are cut off, run out of space and need snapshots. */
+    REPLICAS(
+            "replicas=2 strict=0 watchers=4 leases=2 crash=20 isolate-one=20 isolate-leader=10 disk-full=10"
+                    + " compare-millis=1000 compact-millis=1000 snapshot-entries=50 catch-up-entries=5",
+            EnumSet.noneOf(Defect.class)),
     /** Unauthenticated clients call starting members while authentication is on. */
     STRANGERS("users=1 crash=30 opening-millis=1000 disk-micros=3000", EnumSet.of(Defect.UNGUARDED_AT_START)),
     /** Members crash with writes and changes of users that their stores lack, and are called as they start. */

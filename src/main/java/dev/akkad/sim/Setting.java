@@ -87,6 +87,8 @@ public enum Setting {
     DEAD_URLS(random -> pick(random, 0, 0, 0, 1)),
     /** The bandwidth of each direction between two members, in kilobits per second; 0 = no limit. */
     LINK_KILOBITS(random -> pick(random, 0, 100_000, 1_000_000)),
+    /** So many learners are kept in the cluster; if any, each member that joins has {@code --replica}. */
+    REPLICAS(random -> 0),
     /** Which {@link Script} is played in place of clients and faults, from 1; 0 = none. */
     SCRIPT(random -> 0);
 

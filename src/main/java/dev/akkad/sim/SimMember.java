@@ -368,7 +368,11 @@ final class SimMember {
                         Duration.ofMillis(options.of(Setting.CHECKPOINT_MILLIS))),
                 AuthSettings.DEFAULT,
                 new MemberSettings.Reconfiguration(
-                        options.of(Setting.STRICT) != 0, LEARNERS_MAX, isForcedAlone, false, autopilot));
+                        options.of(Setting.STRICT) != 0,
+                        LEARNERS_MAX + options.count(Setting.REPLICAS),
+                        isForcedAlone,
+                        !founder && options.of(Setting.REPLICAS) > 0,
+                        autopilot));
     }
 
     private MemberPorts ports(Process started) {

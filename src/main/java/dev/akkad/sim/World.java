@@ -137,6 +137,7 @@ final class World implements AutoCloseable {
         }
         clientNetwork.start();
         operator.start();
+        recruiter.keepReplicas();
         new Administrator(this).start();
         new LocalReader(this).start();
         nemesis.start();

@@ -48,7 +48,8 @@ public final class FakeMember implements Member, AutoCloseable {
             new MemberStatus.Store(REVISION, -1, 20_480, 16_384, 2_147_483_648L),
             new MemberStatus.Version("3.7.0", null),
             List.of(),
-            StandbyState.Mode.SERVING);
+            StandbyState.Mode.SERVING,
+            MemberStatus.Replica.NO);
 
     public final Queue<Request> submitted = new ConcurrentLinkedQueue<>();
     public final BlockingQueue<FakeWatch> watches = new LinkedBlockingQueue<>();
@@ -71,7 +72,7 @@ public final class FakeMember implements Member, AutoCloseable {
     public volatile @Nullable Member forCallers;
 
     /** While set, requests are kept instead of answered. */
-    volatile boolean silent;
+    public volatile boolean silent;
 
     private final MemberMeters meters = new MemberMeters();
     private final AnswerMemory answers = new AnswerMemory();
@@ -99,7 +100,8 @@ public final class FakeMember implements Member, AutoCloseable {
                 LEADING.store(),
                 LEADING.version(),
                 List.copyOf(alarms),
-                StandbyState.Mode.SERVING);
+                StandbyState.Mode.SERVING,
+                MemberStatus.Replica.NO);
     }
 
     public static MemberStatus with(MemberStatus.Version version) {
@@ -112,7 +114,8 @@ public final class FakeMember implements Member, AutoCloseable {
                 LEADING.store(),
                 version,
                 List.of(),
-                StandbyState.Mode.SERVING);
+                StandbyState.Mode.SERVING,
+                MemberStatus.Replica.NO);
     }
 
     @Override

@@ -54,6 +54,17 @@ final class DifferentialIT {
         }
     }
 
+    @Test
+    @Tier.Judges
+    void aReplicaAnswersAsEtcdDoes() {
+        Sweep replica = new Sweep(Sweep.akkadReplica());
+        replica.run(SEED, REQUESTS / 5);
+
+        assertThat(replica.coverage().succeeded())
+                .as("share of requests that etcd answers")
+                .isGreaterThan(0.9);
+    }
+
     /** Only this tier builds akkad-embed. */
     @Test
     @Tier.Packaging

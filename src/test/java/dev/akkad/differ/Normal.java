@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Normalizes responses: ids, ports, sizes and log indexes become 1 where they have the expected value, and are kept
- * otherwise. Lists with unspecified order are sorted.
+ * otherwise. Lists with unspecified order are sorted. A replica and its voter count as one member.
  */
 final class Normal {
     private Normal() {}
@@ -51,13 +51,15 @@ final class Normal {
         List<String> errors = status.getErrorsList().stream()
                 .map(error -> error.replace("  ", " ").stripTrailing())
                 .toList();
+        long voter = side.member().voter();
         return status.toBuilder()
                 .clearErrors()
                 .addAllErrors(errors)
                 .setVersion(status.getVersion().isEmpty() ? "" : "version")
                 .setDbSize(positive(status.getDbSize()))
                 .setDbSizeInUse(positive(status.getDbSizeInUse()))
-                .setLeader(known(status.getLeader(), side.memberId()))
+                .setLeader(known(status.getLeader(), voter == 0 ? side.memberId() : voter))
+                .setIsLearner(status.getIsLearner() != (voter != 0))
                 .setRaftIndex(positive(status.getRaftIndex()))
                 .setRaftAppliedIndex(positive(status.getRaftAppliedIndex()))
                 .setRaftTerm(positive(status.getRaftTerm()))
@@ -65,8 +67,15 @@ final class Normal {
     }
 
     private static MemberListResponse members(Side side, MemberListResponse members) {
-        MemberListResponse.Builder builder = members.toBuilder();
+        MemberListResponse.Builder builder = members.toBuilder().clearMembers();
+        long voter = side.member().voter();
+        members.getMembersList().stream()
+                .filter(member -> member.getID() != voter)
+                .forEach(builder::addMembers);
         for (Member.Builder member : builder.getMembersBuilderList()) {
+            if (voter != 0) {
+                member.setName(member.getName().replace("m2", "m1")).setIsLearner(!member.getIsLearner());
+            }
             member.setID(known(member.getID(), side.memberId()));
             replace(member, side.member().peerUrl(), side.member().clientUrl());
         }

@@ -52,6 +52,16 @@ final class Sweep {
                 .started());
     }
 
+    static Supplier<ServerHandle> akkadReplica() {
+        return () -> ServerHandle.replicaOf(
+                TestCluster.create(Program.AKKAD, 1, Judge.NO_FSYNC)
+                        .in(Form.THIS_JVM)
+                        .started(),
+                "--replica",
+                NOTIFY_FLAG,
+                Judge.NO_FSYNC);
+    }
+
     Coverage coverage() {
         return coverage;
     }

@@ -28,9 +28,9 @@ final class Admission {
         return null;
     }
 
-    /** Whether this member is a learner and the method is for voters only. */
+    /** Whether this member is a learner but no replica, and the method is for voters only. */
     static boolean needsVoter(Loop loop, GrpcMethod method) {
-        return !isForLearners(method) && loop.member().briefStatus().learner();
+        return !isForLearners(method) && loop.member().briefStatus().restricted();
     }
 
     static boolean requiresLeader(Transport request) {

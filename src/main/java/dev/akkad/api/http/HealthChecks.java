@@ -12,7 +12,9 @@ import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Startup;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.mvcc.KeyRange;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** The checks behind /health, /livez and /readyz. Results come on the loop that asked. */
@@ -22,10 +24,21 @@ final class HealthChecks {
             1, Request.SortOrder.NONE, Request.SortTarget.KEY, true, false, Request.RevisionFilter.NONE);
     private static final KeyRange ANY_KEY = new KeyRange(Bytes.of(0), KeyRange.OPEN_END);
 
+    private static final long REPLICA_LAG_SECONDS_MAX = 5;
+
     private final Loop loop;
 
     HealthChecks(Loop loop) {
         this.loop = loop;
+    }
+
+    /** The names of the checks behind /readyz. */
+    List<String> readyz() {
+        return isReplica() ? HealthCheckNames.REPLICA_READYZ : HealthCheckNames.READYZ;
+    }
+
+    private boolean isReplica() {
+        return loop.member().status().replica() != MemberStatus.Replica.NO;
     }
 
     /** Runs one named check; the consumer gets an empty text, or why it failed. */
@@ -38,12 +51,21 @@ final class HealthChecks {
             case HealthCheckNames.LINEARIZABLE_READ -> {
                 if (member.status().raft().stalled()) {
                     onResult.accept("the leader commits no entries");
+                } else if (isReplica()) {
+                    readWithinLag(onResult);
                 } else {
                     read(false, onResult);
                 }
             }
             case HealthCheckNames.NON_LEARNER ->
                 onResult.accept(member.status().learner() ? EtcdError.LEARNER_RPC_NOT_SUPPORTED.text() : "");
+            case HealthCheckNames.REPLICA_SPACE ->
+                onResult.accept(
+                        switch (member.status().replica()) {
+                            case NO, HAS_SPACE -> "";
+                            case AT_QUOTA -> "the data exceed this replica's --quota-backend-bytes";
+                            case DISK_FULL -> "this replica's disk is full";
+                        });
             default -> throw new AssertionError("no check " + name);
         }
     }
@@ -66,6 +88,18 @@ final class HealthChecks {
             return;
         }
         read(serializable, failure -> onResult.accept(failure.isEmpty() ? "" : "RANGE ERROR:" + failure));
+    }
+
+    /** A linearizable read takes as long as this member needs to reach the leader's commit index. */
+    private void readWithinLag(Consumer<String> onResult) {
+        long timer = loop.after(
+                TimeUnit.SECONDS.toMillis(REPLICA_LAG_SECONDS_MAX),
+                () -> onResult.accept("more than " + REPLICA_LAG_SECONDS_MAX + " s behind the leader"));
+        read(false, failure -> {
+            if (loop.cancel(timer)) {
+                onResult.accept(failure);
+            }
+        });
     }
 
     private void read(boolean serializable, Consumer<String> onResult) {

@@ -103,7 +103,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
         } else if (path.equals("/metrics")) {
             metrics.serve(request); // whatever the method, as in etcd
         } else if (!routeChecks(request, path, "/livez", HealthCheckNames.LIVEZ)
-                && !routeChecks(request, path, "/readyz", HealthCheckNames.READYZ)) {
+                && !routeChecks(request, path, "/readyz", checks.readyz())) {
             notFound(request);
         }
     }

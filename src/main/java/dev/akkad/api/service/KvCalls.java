@@ -23,7 +23,7 @@ public final class KvCalls {
         if (refusal != null) {
             call.refuse(refusal);
         } else if (!range.getSerializable()
-                && call.loop().member().briefStatus().learner()) {
+                && call.loop().member().briefStatus().restricted()) {
             call.ifPromoted(() -> read(call, range));
         } else {
             read(call, range);

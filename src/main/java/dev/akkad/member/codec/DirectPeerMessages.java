@@ -52,7 +52,7 @@ final class DirectPeerMessages {
         } else if (message instanceof RoundTrip m) {
             out.kind("roundTrip").number(m.sentNanos()).bool(m.echo());
             out.number(m.protocol()).number(m.source()).number(m.wallMillis());
-            out.number(m.entryBytesMax()).bool(m.stalled());
+            out.number(m.entryBytesMax()).bool(m.stalled()).bool(m.replica());
             writeCandidacy(out, m.candidacy());
         } else if (message instanceof KeepAliveRequest m) {
             out.kind("keepAlive").number(m.correlation()).number(m.leaseId());
@@ -117,6 +117,7 @@ final class DirectPeerMessages {
                         in.hasField() ? in.number() : 0,
                         in.hasField() ? in.number() : 0,
                         in.hasField() ? in.smallNumber() : 0,
+                        in.hasField() && in.bool(),
                         in.hasField() && in.bool(),
                         readCandidacy(in));
             case "keepAlive" -> new KeepAliveRequest(in.number(), in.number(), readCaller(in));

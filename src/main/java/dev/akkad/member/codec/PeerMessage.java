@@ -167,6 +167,7 @@ public sealed interface PeerMessage {
      * @param wallMillis the sender's wall clock; 0 = not sent
      * @param entryBytesMax the largest entry that the sender takes; 0 = not sent
      * @param stalled whether the sender is a leader that commits nothing
+     * @param replica whether the sender runs with {@code --replica}
      */
     record RoundTrip(
             long sentNanos,
@@ -176,6 +177,7 @@ public sealed interface PeerMessage {
             @LaterField long wallMillis,
             @LaterField int entryBytesMax,
             @LaterField boolean stalled,
+            @LaterField boolean replica,
             @LaterField Candidacy candidacy)
             implements PeerMessage {}
 

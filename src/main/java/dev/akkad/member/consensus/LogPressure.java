@@ -17,6 +17,9 @@ import java.util.List;
  * <p>Above {@link #HIGH} times {@code logBytesMax}, this member's own clients are throttled. Above
  * {@link QueueLimits#LOG_FULL} times, entries from peers are dropped as if the network had lost them: a leader resends
  * its appends, and a forwarded write times out, as in etcd. A leader whose store is stalled transfers leadership.
+ *
+ * <p>A replica with a full disk ignores the leader, heartbeats included. The leader then sends it nothing large, and
+ * its clients see that it has no leader.
  */
 public final class LogPressure {
     /** Throttling starts at this multiple of the size at which the log is compacted. */
@@ -69,11 +72,27 @@ public final class LogPressure {
      * accepts them anyway: the rest of its log may only commit through an entry of the new term.
      */
     boolean drops(Message message, Raft raft) {
+        if (isFullReplica(raft) && replicates(message)) {
+            env.dropped(Drops.Reason.REPLICA_FULL, message.from());
+            return true;
+        }
         boolean isDropped = lacksRoom(message, raft);
         if (isDropped) {
             env.dropped(Drops.Reason.LOG_FULL, message.from());
         }
         return isDropped;
+    }
+
+    /** The quota is no reason to stop: only a later entry, a compaction, can bring the store below it again. */
+    private boolean isFullReplica(Raft raft) {
+        return env.settings().reconfiguration().replica()
+                && machineState.spaceLow()
+                && raft.membership().learners().contains(raft.id());
+    }
+
+    /** InstallSnapshot passes, because adopting a snapshot that has arrived frees the old store. */
+    private static boolean replicates(Message message) {
+        return message instanceof Message.AppendRequest || message instanceof Message.Heartbeat;
     }
 
     private boolean lacksRoom(Message message, Raft raft) {

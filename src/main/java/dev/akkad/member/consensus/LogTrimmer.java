@@ -4,6 +4,7 @@ import dev.akkad.member.Durations;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Milestones;
 import dev.akkad.raft.Raft;
+import java.util.function.LongPredicate;
 
 /**
  * Decides when and how far the log is compacted. Never past the store's durable index, so that journal and store
@@ -12,7 +13,8 @@ import dev.akkad.raft.Raft;
  *
  * <p>A log with too many entries keeps {@code catchUpEntries} of them. One with too many bytes keeps as many of those
  * as fit into half of its limit, and until memory runs short also what a recently heard follower lacks.
- * A member without peers keeps no bytes for them: whoever joins starts from a snapshot.
+ * A member without peers keeps no bytes for them: whoever joins starts from a snapshot. Nothing is held back for a
+ * replica, because a log that is short of memory slows all writes.
  */
 final class LogTrimmer {
     /** Each compaction is a journal record, so one that a follower holds back waits for this fraction of the log. */
@@ -23,13 +25,16 @@ final class LogTrimmer {
 
     private final MemberSettings.Limits limits;
     private final long absenceTicks;
+    private final LongPredicate isReplica;
     private long applied;
     private long durable;
     private long asked;
     private long awaited;
     private long undeliverable;
+    private long undeliverableToAny;
 
-    LogTrimmer(MemberSettings.Limits limits, MemberSettings.Timing timing) {
+    LogTrimmer(MemberSettings.Limits limits, MemberSettings.Timing timing, LongPredicate isReplica) {
+        this.isReplica = isReplica;
         this.limits = limits;
         this.absenceTicks = Durations.ratio(TransferTiming.of(timing).absence(), timing.tick());
     }
@@ -46,6 +51,11 @@ final class LogTrimmer {
     /** A follower cannot take the entry at {@code index}. Once that is compacted, it is sent a snapshot instead. */
     void undeliverable(long index) {
         undeliverable = index;
+    }
+
+    /** The same with replicas included. They wait for their snapshot until no other follower needs the entry. */
+    void undeliverableToAny(long index) {
+        undeliverableToAny = index;
     }
 
     /**
@@ -95,6 +105,10 @@ final class LogTrimmer {
                 upTo = Math.max(upTo, Math.min(allowed, beforeReserve(raft)));
             }
         }
+        if (undeliverableToAny > base
+                && undeliverableToAny <= Math.min(applied, Math.min(neededAfter, slowestMatch(raft)))) {
+            upTo = Math.max(upTo, undeliverableToAny);
+        }
         return undeliverable <= applied ? Math.max(upTo, undeliverable) : upTo;
     }
 
@@ -110,7 +124,10 @@ final class LogTrimmer {
         long slowest = Long.MAX_VALUE;
         for (long id : raft.progress().keySet()) {
             long match = raft.matchIndex(id);
-            if (match > 0 && match >= raft.firstIndex() - 1 && raft.silentTicks(id) < absenceTicks) {
+            if (match > 0
+                    && match >= raft.firstIndex() - 1
+                    && raft.silentTicks(id) < absenceTicks
+                    && !isReplica.test(id)) {
                 slowest = Math.min(slowest, match);
             }
         }

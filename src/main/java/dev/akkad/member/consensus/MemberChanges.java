@@ -105,7 +105,7 @@ final class MemberChanges {
         return machine.forwardedBy(request.from(), request.asked().caller());
     }
 
-    private static @Nullable EtcdError refusal(Raft raft, Machine machine, PeerMessage.ChangeAsked asked) {
+    private @Nullable EtcdError refusal(Raft raft, Machine machine, PeerMessage.ChangeAsked asked) {
         if (mayUndoLaterUpdate(raft, machine, asked)) {
             return EtcdError.TIMEOUT; // "outcome unknown"; a member that applies the first entry answers from that
         }
@@ -144,7 +144,10 @@ final class MemberChanges {
                         && MemberChange.requestId(change.context()) == asked.id());
     }
 
-    private static boolean isInSync(Raft raft, long learner) {
+    private boolean isInSync(Raft raft, long learner) {
+        if (peerState.replicas.contains(learner) && !raft.recentlyActive(learner)) {
+            return false; // with a full disk it would not learn of its promotion
+        }
         return raft.matchIndex(learner) >= READY_SHARE * raft.matchIndex(raft.id());
     }
 

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -192,6 +193,17 @@ final class Outbox {
     /** The highest such index of all peers. */
     long undeliverable() {
         return undeliverable;
+    }
+
+    /** The highest such index of the peers that are not {@code excluded}. */
+    long undeliverableExcept(LongPredicate excluded) {
+        return undeliverable == 0
+                ? 0
+                : peers.keySet().stream()
+                        .filter(id -> !excluded.test(id))
+                        .mapToLong(this::undeliverable)
+                        .max()
+                        .orElse(0);
     }
 
     /** A message that is larger than {@link #PAYLOAD_ENTRY_BYTES} goes alone. */

@@ -118,6 +118,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final Outbox outbox;
     private final Proposer proposer;
     private final KeyspaceLink keyspace;
+    private final Replicas replicas;
     private final LogTrimmer trimmer;
     private final LogPressure pressure;
     private final SnapshotSenders senders;
@@ -189,7 +190,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.writes = new WriteQueue(settings.limits().queues().journalWriteBytes());
         this.pressure = new LogPressure(env, machineState);
         this.proposer = new Proposer(shared, pressure, context.getSelf(), raft, this::stepIfAny);
-        this.trimmer = new LogTrimmer(settings.limits(), settings.timing());
+        this.replicas = new Replicas(raft, shared.peerState().replicas);
+        this.trimmer = new LogTrimmer(settings.limits(), settings.timing(), replicas::contains);
         this.senders = new SnapshotSenders(context, shared, supervision, raft, this::stepIfAny, outbox);
         this.leadership = new LeadershipLog(env, raftState.stall());
         this.view = new RaftViewPublisher(shared, guardian, leadership);
@@ -463,8 +465,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private void compactLog() {
         senders.review();
-        trimmer.undeliverable(outbox.undeliverable());
-        long neededAfter = senders.neededAfter();
+        trimmer.undeliverable(outbox.undeliverableExcept(replicas::contains));
+        trimmer.undeliverableToAny(outbox.undeliverable());
+        long neededAfter = senders.neededInMemoryAfter();
         long upTo = trimmer.compactTo(raft, neededAfter);
         if (upTo > 0) {
             senders.dropping(upTo);

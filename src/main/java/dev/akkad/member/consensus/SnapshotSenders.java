@@ -13,9 +13,12 @@ import dev.akkad.member.supervision.Supervision;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.Message;
+import dev.akkad.raft.PeerProgress;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.Step;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -28,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A transfer lasts until the follower has loaded the store and caught up. It outlives a time without a leader,
  * because the same member may be elected again.
+ *
+ * <p>Replicas take turns, and begin only while no other snapshot is being sent. No other member ever waits.
  */
 final class SnapshotSenders {
     private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("akkad.blocking-dispatcher");
@@ -37,6 +42,9 @@ final class SnapshotSenders {
 
     /** A follower of a former release does not say that it has lost a snapshot; it only never installs it. */
     private static final int INSTALLS_MAX = 5;
+
+    /** Nobody waits for a receiver that has been silent for this many election timeouts. */
+    private static final int TURN_ELECTIONS = 3;
 
     private static final class Transfer {
         private final long to;
@@ -81,6 +89,10 @@ final class SnapshotSenders {
     private final TransferTiming timing;
     private final LogOverflows overflows;
     private final SortedMap<Long, Transfer> byPeer = new TreeMap<>();
+    private final Replicas replicas;
+    /** The replicas that wait for their turn, in order. */
+    private final Set<Long> waiting = new LinkedHashSet<>();
+
     private long overflowAfter = NOTHING;
 
     /** @param step passes an input to {@code raft} and carries out the result */
@@ -98,6 +110,7 @@ final class SnapshotSenders {
         this.raft = raft;
         this.step = step;
         this.outbox = outbox;
+        this.replicas = new Replicas(raft, shared.peerState().replicas);
         this.timing = TransferTiming.of(env.settings().timing());
         this.overflows = new LogOverflows(
                 () -> supervision.spawnOnce(
@@ -118,6 +131,39 @@ final class SnapshotSenders {
         if (known != null && known.awaitsInstall()) {
             install(known);
             return;
+        }
+        if (replicas.mayContain(to) && (isSending() || !waiting.isEmpty())) {
+            byPeer.remove(to);
+            waiting.add(to);
+        } else {
+            send(to);
+        }
+    }
+
+    private boolean isSending() {
+        return byPeer.values().stream().anyMatch(transfer -> transfer.sender != null && !isSilent(transfer.to));
+    }
+
+    private boolean isSilent(long peer) {
+        return raft.silentTicks(peer)
+                > (long) TURN_ELECTIONS * env.settings().timing().electionTicks();
+    }
+
+    private void reviewWaiting(long to) {
+        PeerProgress progress = raft.progress().get(to);
+        if (progress == null || progress.state() != PeerProgress.State.SNAPSHOT) {
+            waiting.remove(to);
+        } else if (!replicas.mayContain(to) || !isSending() && !isSilent(to)) {
+            send(to);
+        }
+    }
+
+    private void send(long to) {
+        waiting.remove(to);
+        for (Transfer other : List.copyOf(byPeer.values())) {
+            if (other.sender != null && replicas.contains(other.to) && isSilent(other.to)) {
+                giveUp(other, "it is silent, and another member needs a snapshot");
+            }
         }
         SnapshotSender.Order order = new SnapshotSender.Order(to, env.nextId(), context.getSelf());
         ActorRef<SnapshotSender.Command> sender = supervision.spawnOnce(
@@ -229,9 +275,20 @@ final class SnapshotSenders {
 
     /** Index after which entries are still needed, {@link Long#MAX_VALUE} = none is. */
     long neededAfter() {
+        return neededAfter(true);
+    }
+
+    /** The same without replicas, whose entries go to disk whenever the log is trimmed. */
+    long neededInMemoryAfter() {
+        return neededAfter(false);
+    }
+
+    private long neededAfter(boolean withReplicas) {
         long needed = NOTHING;
         for (Transfer transfer : byPeer.values()) {
-            needed = Math.min(needed, Math.max(transfer.index, transfer.match));
+            if (withReplicas || !replicas.contains(transfer.to)) {
+                needed = Math.min(needed, Math.max(transfer.index, transfer.match));
+            }
         }
         return needed;
     }
@@ -249,6 +306,9 @@ final class SnapshotSenders {
         }
         if (byPeer.isEmpty() && overflowAfter != NOTHING) {
             overflows.stop();
+        }
+        if (!waiting.isEmpty()) {
+            List.copyOf(waiting).forEach(this::reviewWaiting);
         }
         announceOverflow();
     }

@@ -37,8 +37,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,9 @@ import org.slf4j.LoggerFactory;
  * differ from the majority. The same request carries a log index, at which leases, users, alarms and members are
  * compared; a peer whose release does not know that field is left out of that comparison. Raft keeps running during the
  * initial check.
+ *
+ * <p>A replica gives nobody its hash, so it can neither be blamed nor outvote a voter. It compares itself with the
+ * voters, on its own timers or else whenever the leader asks, and exits if it differs.
  *
  * <p>Only one comparison runs at a time.
  */
@@ -97,6 +102,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         private @Nullable HashRound round;
         private Runnable ifAgreed = () -> {};
         private boolean isRepeated;
+        private boolean isByReplica;
 
         Comparison(
                 Kind kind,
@@ -209,7 +215,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
     private Behavior<CheckCommand> onCompare() {
         Machine machine = machineState.machine();
-        if (machine != null && raftState.leads() && isIdleOrRetry(Timer.COMPARE)) {
+        if (machine != null && comparesPeriodically(machine) && isIdleOrRetry(Timer.COMPARE)) {
             begin(new Comparison(Kind.PERIODIC, machine, null, List.of()));
         }
         return this;
@@ -227,7 +233,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
     private Behavior<CheckCommand> onCompareCompactions() {
         Machine machine = machineState.machine();
-        if (machine == null || !raftState.leads() || !isIdleOrRetry(Timer.COMPARE_COMPACTIONS)) {
+        if (machine == null || !comparesPeriodically(machine) || !isIdleOrRetry(Timer.COMPARE_COMPACTIONS)) {
             return this;
         }
         List<KeyspaceHash> unchecked = machine.compactionHashes().stream()
@@ -238,6 +244,10 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             nextCompaction(comparison);
         }
         return this;
+    }
+
+    private boolean comparesPeriodically(Machine machine) {
+        return raftState.leads() || env.settings().isReplica(machine);
     }
 
     /** If a comparison is running, retries shortly. Otherwise one of two timers with equal intervals would starve. */
@@ -299,14 +309,19 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     }
 
     private void ask(Comparison of, KeyspaceHash own) {
+        of.isByReplica = env.settings().isReplica(of.machine);
         List<Long> others = new ArrayList<>();
+        Set<Long> optional = new TreeSet<>();
         for (MemberRecord record : of.machine.members()) {
-            if (record.id() != self) {
+            if (record.id() != self && !(of.isByReplica && record.learner())) {
                 others.add(record.id());
+                if (record.learner() && peerState.replicas.mayContain(record.id())) {
+                    optional.add(record.id());
+                }
             }
         }
         long now = env.clock().monotonicMillis();
-        of.round = new HashRound(env.nextId(), own, of.machine.stateHash(), others, timeouts(of.kind), now);
+        of.round = new HashRound(env.nextId(), own, of.machine.stateHash(), others, optional, timeouts(of.kind), now);
         timers.startTimerWithFixedDelay(Timer.REPEAT, REPEAT_INTERVAL);
         onRepeat();
     }
@@ -389,15 +404,25 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         comparison = null;
         HashVerdict verdict = verdict(of, round);
         if (verdict.isSuspect(self)) {
-            guardian.tell(new GuardianCommand.Fatal(
-                    verdict.blamed().contains(self)
-                            ? env.settings().autopilot().onDamage(ExitReason.REFUSED)
-                            : ExitReason.REFUSED,
-                    Long.toHexString(self) + " found data inconsistency with peers",
-                    null));
+            exit(verdict.blamed().contains(self));
             return;
         }
         passed(of, verdict.compared());
+    }
+
+    private void exit(boolean isBlamed) {
+        guardian.tell(new GuardianCommand.Fatal(
+                isBlamed ? env.settings().autopilot().onDamage(ExitReason.REFUSED) : ExitReason.REFUSED,
+                Long.toHexString(self) + " found data inconsistency with peers",
+                null));
+    }
+
+    private void blame(Comparison of, long member) {
+        if (of.isByReplica) {
+            exit(true); // its verdicts name nobody else
+        } else {
+            raiseCorrupt.accept(member);
+        }
     }
 
     private void passed(Comparison of, int compared) {
@@ -418,11 +443,16 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
                 && before.compactRevision() == after.compactRevision()
                 && before.hash() != after.hash()) {
             LOG.warn("found hash mismatch: two local hashes of revision {} differ", before.revision());
-            raiseCorrupt.accept(self);
+            blame(of, self);
+            return;
+        }
+        if (of.isByReplica && 2 * countAhead(round, after) > round.members() - 1) {
+            LOG.error("this replica lacks revisions: local hash {}, voters {}", after, round.answers());
+            exit(true);
             return;
         }
         for (var answer : round.answers().entrySet()) {
-            if (isAhead(answer.getValue(), after)) {
+            if (!of.isByReplica && isAhead(answer.getValue(), after)) {
                 LOG.warn(
                         "member {} is ahead of a quorum: {} at {}",
                         Long.toHexString(answer.getKey()),
@@ -436,7 +466,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             }
         }
         HashVerdict verdict = verdict(of, round);
-        verdict.blamed().forEach(raiseCorrupt::accept);
+        verdict.blamed().forEach(member -> blame(of, member));
         if (verdict.blamed().isEmpty() && 2 * (verdict.compared() + 1) > round.members()) {
             of.ifAgreed.run();
         }
@@ -448,12 +478,16 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         long hashed = round.answers().values().stream()
                 .filter(answer -> answer.state() == HashState.HASHED)
                 .count();
-        long ahead = round.answers().values().stream()
-                .filter(answer -> isAhead(answer, after))
-                .count();
+        long ahead = countAhead(round, after);
         return 2 * ahead > round.members()
                 ? self
                 : 2 * (hashed - ahead + 1) > round.members() ? suspect : HashVerdict.WHOLE_CLUSTER;
+    }
+
+    private static long countAhead(HashRound round, KeyspaceHash after) {
+        return round.answers().values().stream()
+                .filter(answer -> isAhead(answer, after))
+                .count();
     }
 
     private static boolean isAhead(HashAnswer answer, KeyspaceHash after) {
@@ -463,7 +497,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
     private void judgeCompaction(Comparison of, HashRound round) {
         HashVerdict verdict = verdict(of, round);
-        verdict.blamed().forEach(raiseCorrupt::accept);
+        verdict.blamed().forEach(member -> blame(of, member));
         if (verdict.isComplete(round.members())) {
             compactionChecked = Math.max(compactionChecked, round.revision());
         }
@@ -477,6 +511,14 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     }
 
     private HashVerdict verdict(Comparison of, HashRound round) {
+        HashVerdict verdict = verdictOfAll(of, round);
+        return of.isByReplica
+                ? new HashVerdict(
+                        verdict.compared(), new TreeSet<>(HashVerdict.outvotesReplica(round) ? Set.of(self) : Set.of()))
+                : verdict;
+    }
+
+    private HashVerdict verdictOfAll(Comparison of, HashRound round) {
         KeyspaceHash own = of.own;
         if (own == null) {
             throw new AssertionError("no local hash for revision " + round.revision());
@@ -500,6 +542,12 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
     private Behavior<CheckCommand> onAsked(Asked asked) {
         HashQuestion question = asked.question();
+        if (env.settings().isReplica(machineState.opened())) {
+            send(asked.from(), answer(question.correlation(), HashState.UNAVAILABLE));
+            return asked.from() == raftState.view().leader() && comparison == null
+                    ? compareAsLeaderDoes(question)
+                    : this;
+        }
         Question known = questions.get(asked.from());
         if (known != null && known.isAnswered(question)) {
             respond(asked.from(), known);
@@ -519,6 +567,15 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         // One hash at a time per peer. The peer repeats a newer request until the previous one is done.
         send(asked.from(), answer(question.correlation(), HashState.UNDER_WAY));
         return this;
+    }
+
+    /** So that the voters' flags cover a replica, as they cover any other member. */
+    private Behavior<CheckCommand> compareAsLeaderDoes(HashQuestion question) {
+        MemberSettings.Maintenance upkeep = env.settings().upkeep();
+        if (question.compactRevision() < machineState.compactRevision()) {
+            return upkeep.compareCompactionsEvery().isZero() ? onCompareCompactions() : this;
+        }
+        return upkeep.compareEvery().isZero() ? onCompare() : this;
     }
 
     private Behavior<CheckCommand> onHashedForPeer(HashedForPeer hashed) {

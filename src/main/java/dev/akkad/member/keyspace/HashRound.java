@@ -7,6 +7,7 @@ import dev.akkad.member.codec.PeerMessage.HashState;
 import dev.akkad.mvcc.KeyspaceHash;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -29,7 +30,8 @@ final class HashRound {
     private final StateHash ownState;
     private final Timeouts timeouts;
     private final long startedMillis;
-    private final int members;
+    private final int others;
+    private final Set<Long> optional;
     private final SortedSet<Long> unanswered;
     /** When each outstanding peer last reported that it is still hashing. */
     private final SortedMap<Long, Long> working = new TreeMap<>();
@@ -37,12 +39,16 @@ final class HashRound {
     private final SortedMap<Long, HashAnswer> answers = new TreeMap<>();
     private long majorityMillis = Long.MAX_VALUE;
 
-    /** @param own the local hash */
+    /**
+     * @param own the local hash
+     * @param optional those of {@code others} that may be replicas; they count only if they take part
+     */
     HashRound(
             long correlation,
             KeyspaceHash own,
             StateHash ownState,
             Collection<Long> others,
+            Set<Long> optional,
             Timeouts timeouts,
             long nowMillis) {
         this.correlation = correlation;
@@ -50,7 +56,8 @@ final class HashRound {
         this.ownState = ownState;
         this.timeouts = timeouts;
         this.startedMillis = nowMillis;
-        this.members = others.size() + 1;
+        this.others = others.size();
+        this.optional = new TreeSet<>(optional);
         this.unanswered = new TreeSet<>(others);
         noteMajority(nowMillis);
     }
@@ -74,7 +81,10 @@ final class HashRound {
         }
         unanswered.remove(from);
         working.remove(from);
-        answers.put(from, answer);
+        if (answer.state() != HashState.UNAVAILABLE || !optional.contains(from)) {
+            optional.remove(from);
+            answers.put(from, answer);
+        }
         noteMajority(nowMillis);
     }
 
@@ -86,7 +96,7 @@ final class HashRound {
     }
 
     private void noteMajority(long nowMillis) {
-        if (answers.size() + 1 > members / 2) {
+        if (answers.size() + 1 > members() / 2) {
             majorityMillis = Math.min(majorityMillis, nowMillis);
         }
     }
@@ -104,6 +114,7 @@ final class HashRound {
 
     /** Whether hashes differ without a majority, while some peer, lagging or silent, gave none to compare. */
     boolean isTieWithMissingHash(long self) {
+        int members = members();
         return Stream.of(
                         HashVerdict.of(self, own, answers, members),
                         HashVerdict.ofStates(self, ownState, answers, members))
@@ -124,7 +135,7 @@ final class HashRound {
     }
 
     int members() {
-        return members;
+        return others + 1 - optional.size();
     }
 
     SortedMap<Long, HashAnswer> answers() {

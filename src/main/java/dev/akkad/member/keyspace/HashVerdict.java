@@ -4,12 +4,14 @@ import dev.akkad.machine.StateHash;
 import dev.akkad.member.codec.PeerMessage.HashAnswer;
 import dev.akkad.member.codec.PeerMessage.HashState;
 import dev.akkad.mvcc.KeyspaceHash;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Decides from the hashes at one revision which members diverge. Only hashes computed with the same compact revision
@@ -70,6 +72,26 @@ record HashVerdict(int compared, SortedSet<Long> blamed) {
             }
         }
         return isAnyMajority ? blamed : new TreeSet<>(List.of(WHOLE_CLUSTER));
+    }
+
+    /** Whether a majority of the voters agree on other keys, or on another state, than the replica that asked them. */
+    static boolean outvotesReplica(HashRound round) {
+        KeyspaceHash own = round.own();
+        StateHash state = round.ownState();
+        Stream<Long> keys = round.answers().values().stream()
+                .filter(answer ->
+                        answer.state() == HashState.HASHED && answer.compactRevision() == own.compactRevision())
+                .map(answer -> (long) answer.hash());
+        Stream<Long> states = round.answers().values().stream()
+                .filter(answer -> state.index() != 0 && answer.stateIndex() == state.index())
+                .map(HashAnswer::stateHash);
+        int voters = round.members() - 1;
+        return agreeOnOther(keys, own.hash(), voters) || agreeOnOther(states, state.hash(), voters);
+    }
+
+    private static boolean agreeOnOther(Stream<Long> hashes, long own, int voters) {
+        List<Long> others = hashes.filter(hash -> hash != own).toList();
+        return others.stream().anyMatch(hash -> 2 * Collections.frequency(others, hash) > voters);
     }
 
     /** Whether {@code member} may be corrupt. */

@@ -26,6 +26,7 @@ public final class Drops {
         MALFORMED(Level.WARN, "it cannot be decoded or handled"),
         OTHER_SNAPSHOT(Level.INFO, "the peer is not known to be restored from the same snapshot"),
         LOG_FULL(Level.WARN, "the log in memory is full, because the store is behind"),
+        REPLICA_FULL(Level.WARN, "this replica's disk is full; it catches up when there is space"),
         LEADER_TRANSFER(Level.WARN, "too many proposals wait for the end of a leadership transfer");
 
         private final Level level;

@@ -40,7 +40,7 @@ final class Admission {
         this.entries = new EntryCheck(
                 env.settings().memberId(), env.settings().limits().requestBytesMax(), member.peerState(), env.clock());
         this.wakeRaft = wakeRaft;
-        this.alarms = new Alarms(env.settings().memberId(), machineState, this::proposeUnchecked);
+        this.alarms = new Alarms(env.settings(), machineState, this::proposeUnchecked);
     }
 
     void propose(Machine machine, Principal principal, Request asked, Reply<Outcome> reply) {
@@ -54,7 +54,8 @@ final class Admission {
             refuse(reply, EtcdError.NO_SPACE); // do not wait for the alarm, which a full disk may delay
             return;
         }
-        if (machine.overQuota(request)) {
+        // A replica leaves the quota to the voters, which check it when they apply the write.
+        if (machine.overQuota(request) && !env.settings().isReplica(machine)) {
             // As in etcd, the alarm is already listed when the client gets the error.
             alarms.raiseNoSpace(() -> refuse(reply, EtcdError.NO_SPACE));
             return;

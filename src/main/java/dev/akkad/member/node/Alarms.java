@@ -4,6 +4,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
 import dev.akkad.member.state.MachineState;
 import java.util.ArrayList;
@@ -18,11 +19,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Raises alarms through the log, so that all members act alike. An alarm that is active or already proposed is not
- * proposed again: concurrent refused writes share one proposal. Thread-safe.
+ * proposed again: concurrent refused writes share one proposal. A replica raises none, because an alarm stops the
+ * whole cluster. Thread-safe.
  */
 final class Alarms {
     private static final Logger LOG = LoggerFactory.getLogger(Alarms.class);
 
+    private final MemberSettings settings;
     private final long self;
     private final MachineState machineState;
     private final BiConsumer<Request, Reply<Outcome>> propose;
@@ -30,8 +33,9 @@ final class Alarms {
     /** The alarms that are proposed and not answered yet, with what waits for each. */
     private final Map<Response.AlarmMember, List<Runnable>> waiting = new HashMap<>();
 
-    Alarms(long self, MachineState machineState, BiConsumer<Request, Reply<Outcome>> propose) {
-        this.self = self;
+    Alarms(MemberSettings settings, MachineState machineState, BiConsumer<Request, Reply<Outcome>> propose) {
+        this.settings = settings;
+        this.self = settings.memberId();
         this.machineState = machineState;
         this.propose = propose;
     }
@@ -55,7 +59,7 @@ final class Alarms {
             return;
         }
         Machine machine = machineState.machine();
-        if (machine == null || machine.alarms().contains(alarm)) {
+        if (machine == null || settings.isReplica(machine) || machine.alarms().contains(alarm)) {
             answered(alarm);
             return;
         }

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * later writes.
  *
  * <p>Every member that has announced its limit must take the entry. One that has not been heard may be of a former
- * release, so a majority must remain without it; if need be it gets a snapshot in place of the entry. Thread-safe.
+ * release, so a majority must remain without it; if need be it gets a snapshot in place of the entry, as a replica
+ * does. Thread-safe.
  */
 final class EntryCheck {
     private static final Logger LOG = LoggerFactory.getLogger(EntryCheck.class);
@@ -100,6 +101,9 @@ final class EntryCheck {
         int voters = 0;
         int takers = 0;
         for (MemberRecord member : members) {
+            if (member.learner() && peers.replicas.contains(member.id())) {
+                continue;
+            }
             Optional<SizeLimits> told = peers.sizes.of(member.id());
             int bytesMax = member.id() == self
                     ? entryBytes

@@ -94,6 +94,7 @@ final class PeerProbe {
         peerState.protocols.keepOnly(peers.keySet());
         peerState.sizes.keepOnly(peers.keySet());
         peerState.priorities.keepOnly(peers.keySet());
+        peerState.replicas.keepOnly(peers.keySet());
         peers.keySet().forEach(this::probe);
         reports.round(peers.keySet()); // on this timer, so that an idle member wakes no more often
         return Behaviors.same();
@@ -124,6 +125,7 @@ final class PeerProbe {
                 env.clock().wallMillis(),
                 env.settings().limits().sizes().entryBytesMax(),
                 raftState.stall().isOwn(env.clock().monotonicMillis()),
+                env.settings().reconfiguration().replica(),
                 peerState.candidacy(env.clock().monotonicMillis()));
     }
 

@@ -128,6 +128,7 @@ final class PeerRouter implements PeerTransport.Receiver {
     /** Echoes on the transport's thread, so that the round trip measures the network and not an actor's mailbox. */
     private void onRoundTrip(long from, PeerMessage.RoundTrip trip) {
         peerState.protocols.told(from, trip.protocol());
+        peerState.replicas.told(from, trip.replica()); // first, or its size limit would count for a moment
         peerState.sizes.told(from, trip.entryBytesMax());
         raftState.stall().told(from, trip.stalled());
         peerState.priorities.told(from, trip.candidacy(), env.clock().monotonicMillis());

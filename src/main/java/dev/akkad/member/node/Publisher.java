@@ -156,6 +156,9 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
         logVersionChange(machine);
         if (!published && isPublished(machine) && node.startup().isWhole() && hasCaughtUp(machine)) {
             published = true;
+            if (env.settings().reconfiguration().replica() && !env.settings().isReplica(machine)) {
+                LOG.warn("--replica has no effect on a voter; a replica is added with member add --learner");
+            }
             node.ready();
         }
         if (published && !settled && !machine.clusterVersion().isEmpty()) {

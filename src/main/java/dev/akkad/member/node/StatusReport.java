@@ -16,7 +16,12 @@ final class StatusReport {
     static BriefStatus brief(MemberContext member) {
         MemberSettings settings = member.env().settings();
         RaftView view = member.raftState().view();
-        return new BriefStatus(settings.clusterId(), settings.memberId(), view.term(), view.leader(), view.learner());
+        return new BriefStatus(
+                settings.clusterId(),
+                settings.memberId(),
+                view.term(),
+                view.leader(),
+                view.learner() && !settings.reconfiguration().replica());
     }
 
     static MemberStatus of(MemberContext member) {
@@ -52,6 +57,18 @@ final class StatusReport {
                         ? MemberStatus.Version.UNKNOWN
                         : new MemberStatus.Version(machine.clusterVersion(), machine.downgrade()),
                 machine == null ? List.of() : machine.alarms(),
-                machineState.standby().mode());
+                machineState.standby().mode(),
+                replica(settings, machineState));
+    }
+
+    private static MemberStatus.Replica replica(MemberSettings settings, MachineState machineState) {
+        Machine machine = machineState.machine();
+        if (!settings.isReplica(machine)) {
+            return MemberStatus.Replica.NO;
+        }
+        if (machineState.spaceLow()) {
+            return MemberStatus.Replica.DISK_FULL;
+        }
+        return machine != null && machine.isAtQuota() ? MemberStatus.Replica.AT_QUOTA : MemberStatus.Replica.HAS_SPACE;
     }
 }

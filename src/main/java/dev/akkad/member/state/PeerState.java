@@ -15,6 +15,7 @@ public final class PeerState {
     public final PeerProtocols protocols = new PeerProtocols();
 
     public final PeerSizes sizes = new PeerSizes();
+    public final PeerReplicas replicas = new PeerReplicas();
     public final LeaderPriorities priorities;
 
     private final LongSupplier fitIndex;

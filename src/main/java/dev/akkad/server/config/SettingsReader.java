@@ -97,8 +97,10 @@ public final class SettingsReader {
         }
         PeerSettings peer =
                 new PeerReader(values, dataDir(name), service, warnings).read(name, listenPeer, advertisePeer);
-        Map<FeatureGate, Boolean> gates = FeatureGate.parse(
-                (values.bool("autopilot") ? "CompactHashCheck=true," : "") + values.gateAssignments());
+        Map<FeatureGate, Boolean> gates = FeatureGate.parse((values.bool("autopilot") ? "CompactHashCheck=true," : "")
+                // No alarm remembers that a replica is corrupt, so a restart must not let it serve.
+                + (values.bool("replica") ? "InitialCorruptCheck=true," : "")
+                + values.gateAssignments());
         gates.forEach(this::warnOfGate);
         TransportSecurity security = new SecurityReader(values, dataDir(name), warnings).read();
         return new ServerSettings(

@@ -3,6 +3,7 @@ package dev.akkad.api.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.RawHttp;
+import dev.akkad.Tier;
 import dev.akkad.api.FakeMember;
 import dev.akkad.api.PortFixture;
 import dev.akkad.api.call.ApiSettings;
@@ -114,7 +115,16 @@ final class HttpPagesTest {
         MemberStatus well = FakeMember.LEADING;
         MemberStatus.Raft stalled = new MemberStatus.Raft(1, 11, 11, 1, 2, 0, true);
         fixture.member.status = new MemberStatus(
-                1, 2, 2, false, stalled, well.store(), well.version(), List.of(), StandbyState.Mode.SERVING);
+                1,
+                2,
+                2,
+                false,
+                stalled,
+                well.store(),
+                well.version(),
+                List.of(),
+                StandbyState.Mode.SERVING,
+                MemberStatus.Replica.NO);
 
         assertThat(fixture.get("/health").text()).isEqualTo("{\"health\":\"false\",\"reason\":\"RAFT NO COMMIT\"}");
         assertThat(fixture.get("/readyz").text())
@@ -143,6 +153,27 @@ final class HttpPagesTest {
                         "[+]linearizable_read ok",
                         "[+]non_learner ok",
                         "ok");
+    }
+
+    @Test
+    @Tier.Faults
+    void aReplicaIsReadyUntilItLags() {
+        MemberStatus well = FakeMember.LEADING;
+        fixture.member.status = new MemberStatus(
+                1,
+                2,
+                3,
+                true,
+                well.raft(),
+                well.store(),
+                well.version(),
+                List.of(),
+                well.mode(),
+                MemberStatus.Replica.HAS_SPACE);
+        assertThat(fixture.get("/readyz").text()).isEqualTo("ok\n");
+
+        fixture.member.silent = true;
+        assertThat(fixture.get("/readyz/linearizable_read").text()).contains("failed: more than 5 s behind the leader");
     }
 
     @Test

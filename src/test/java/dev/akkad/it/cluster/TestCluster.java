@@ -131,6 +131,16 @@ public final class TestCluster implements Members, AutoCloseable {
         return define().flags(flagsOfJoiners).flags("--initial-cluster-state=existing");
     }
 
+    /** Adds a learner through the first member, starts it and waits until it is ready. */
+    public ClusterMember addLearner(String... flags) {
+        ClusterMember learner = enlarge().flags(flags);
+        etcdctl(0)
+                .run("member", "add", learner.name(), "--learner", "--peer-urls=" + learner.peerUrl())
+                .ok();
+        start(size() - 1);
+        return learner;
+    }
+
     private ClusterMember define() {
         List<Integer> ports = Ports.free(2);
         ClusterMember member =

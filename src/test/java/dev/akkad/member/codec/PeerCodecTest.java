@@ -95,11 +95,11 @@ class PeerCodecTest {
                 FOURTH_REPORT + "61760df50e0f10ffffff");
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");
         GOLDEN.put(
-                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, Candidacy.NONE),
-                "9f69726f756e64547269709f07f402050608f5ffff");
+                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, Candidacy.NONE),
+                "9f69726f756e64547269709f07f402050608f5f5ffff");
         GOLDEN.put(
-                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, new Candidacy(-1, 2, 3, 4, 5)),
-                "9f69726f756e64547269709f07f402050608f5852002030405ffff");
+                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, new Candidacy(-1, 2, 3, 4, 5)),
+                "9f69726f756e64547269709f07f402050608f5f5852002030405ffff");
         GOLDEN.put(new PeerMessage.YouAreKnown(true), "9f6b796f754172654b6e6f776e9ff5ffff");
     }
 
@@ -228,9 +228,9 @@ class PeerCodecTest {
         assertThat(PeerCodec.decode(bytes("9f686368756e6b41636b9f185001f4ffff")))
                 .isEqualTo(new PeerMessage.SnapshotAck(80, 1, false, 0, 0));
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4ffff")))
-                .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0, 0, 0, false, Candidacy.NONE));
+                .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0, 0, 0, false, false, Candidacy.NONE));
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4020506ffff")))
-                .isEqualTo(new PeerMessage.RoundTrip(7, false, 2, 5, 6, 0, false, Candidacy.NONE));
+                .isEqualTo(new PeerMessage.RoundTrip(7, false, 2, 5, 6, 0, false, false, Candidacy.NONE));
         assertThat(PeerCodec.decode(bytes("9f666368616e67659f076341444409816a687474703a2f2f683a31f5ffff")))
                 .isEqualTo(new PeerMessage.ChangeAsked(
                         7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 0, Principal.SELF));

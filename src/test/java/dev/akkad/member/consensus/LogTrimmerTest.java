@@ -23,7 +23,8 @@ final class LogTrimmerTest {
     private final Raft raft = MemberContexts.loneRaft(member);
     private final LogTrimmer trimmer = new LogTrimmer(
             new MemberSettings.Limits(0, 1 << 20, 128, 10_000, 5_000, 256 << 20),
-            member.env().settings().timing());
+            member.env().settings().timing(),
+            id -> false);
 
     @BeforeEach
     void lead() {
@@ -46,6 +47,15 @@ final class LogTrimmerTest {
         carryOut(new Input.ProposeChange(new ConfigChange(ConfigChange.Type.ADD_LEARNER, 2, Bytes.EMPTY)));
 
         assertThat(trimmedAfter(2 * LogTrimmer.ALONE_BYTES_MAX)).isZero();
+    }
+
+    @Test
+    void anEntryThatIsTooLargeForAReplicaIsKeptWhileAFollowerNeedsIt() {
+        trimmedAfter(ENTRIES);
+        trimmer.undeliverableToAny(STORED);
+
+        assertThat(trimmer.compactTo(raft, STORED - 1)).isZero();
+        assertThat(trimmer.compactTo(raft, STORED)).isEqualTo(STORED);
     }
 
     private long trimmedAfter(long bytes) {

@@ -7,6 +7,7 @@ import dev.akkad.member.codec.PeerMessage.HashAnswer;
 import dev.akkad.member.codec.PeerMessage.HashState;
 import dev.akkad.mvcc.KeyspaceHash;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class HashRoundTest {
@@ -14,7 +15,7 @@ final class HashRoundTest {
 
     private static final KeyspaceHash OWN = new KeyspaceHash(1, -1, 9);
 
-    private final HashRound round = new HashRound(42, OWN, new StateHash(5, 7), List.of(2L, 3L), TIMEOUTS, 0);
+    private final HashRound round = new HashRound(42, OWN, new StateHash(5, 7), List.of(2L, 3L), Set.of(), TIMEOUTS, 0);
 
     private static HashAnswer answer(long correlation, HashState state) {
         return HashAnswer.ofKeys(correlation, state, 9, 1, -1);
@@ -67,7 +68,7 @@ final class HashRoundTest {
 
     @Test
     void aLoneMemberDoesNotWait() {
-        assertThat(new HashRound(1, OWN, new StateHash(5, 7), List.of(), TIMEOUTS, 0).isOver(0))
+        assertThat(new HashRound(1, OWN, new StateHash(5, 7), List.of(), Set.of(), TIMEOUTS, 0).isOver(0))
                 .isTrue();
     }
 

@@ -49,6 +49,17 @@ final class EntryCheckTest {
     }
 
     @Test
+    void aReplicaWithASmallHeapDoesNotCountUntilItVotes() {
+        peers.replicas.told(LEARNER, true);
+        peers.sizes.told(LEARNER, 8 << 20);
+        assertThat(refusal((8 << 20) + 1)).isEmpty();
+
+        peers.replicas.told(2, true);
+        peers.sizes.told(2, 8 << 20);
+        assertThat(refusal((8 << 20) + 1)).contains(EtcdError.REQUEST_TOO_LARGE);
+    }
+
+    @Test
     void whatAFormerReleaseCannotTakeNeedsAMajorityThatIsKnownToTakeIt() {
         peers.sizes.told(LEARNER, LIMIT);
         assertThat(refusal(FORMER)).isEmpty();
