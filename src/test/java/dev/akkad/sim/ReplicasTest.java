@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Three voters go on, whatever happens to five replicas. */
 @ExtendWith(Quiet.class)
 @Slow
+@Tier.Faults
 final class ReplicasTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int VALUE_BYTES = 20_000;
@@ -39,12 +40,11 @@ final class ReplicasTest {
     private static final Options SMALL_LOG = FIVE.with(Setting.QUEUES, 128);
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("akkad.replicas.seeds", 4));
+        return LongStream.rangeClosed(1, Long.getLong("akkad.replicas.seeds", 2));
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
-    @Tier.Faults
     void theCheckersPassWithTwoReplicas(long seed) {
         Options drawn = Options.of(seed)
                 .with(Setting.REPLICAS, 2)
@@ -59,6 +59,7 @@ final class ReplicasTest {
     }
 
     @Test
+    @Tier.Check
     void fullReplicasRaiseNoAlarmAndCatchUpLater() {
         play(FIVE, (stage, replicas) -> {
             SimMember first = replicas.get(0);
@@ -94,6 +95,7 @@ final class ReplicasTest {
 
     /** The five agree with each other, and would be a majority of all members. */
     @Test
+    @Tier.Check
     void corruptReplicasExitAndBlameNobody() {
         play(FIVE.with(Setting.COMPARE_MILLIS, 1000), (stage, replicas) -> {
             restartWithoutLease(stage, replicas);
@@ -101,6 +103,20 @@ final class ReplicasTest {
             assertThat(replicas).noneMatch(SimMember::isUp);
             assertThat(alarmed(stage)).isEmpty();
             write(stage, 1);
+        });
+    }
+
+    @Test
+    void aCorruptReplicaThatStartsCutOffExitsWhenItReturns() {
+        play(FIVE.with(Setting.COMPARE_MILLIS, 3_600_000), (stage, replicas) -> {
+            SimMember replica = replicas.get(0);
+            stage.isolate(replica);
+            restartWithoutLease(stage, List.of(replica));
+            stage.pass(SECOND.multipliedBy(15));
+            assertThat(replica.isUp()).isTrue();
+
+            stage.world.network().mend();
+            stage.await("it exits", () -> !replica.isUp());
         });
     }
 

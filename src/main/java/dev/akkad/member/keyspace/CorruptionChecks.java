@@ -11,7 +11,6 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
-import dev.akkad.machine.StateHash;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
@@ -38,8 +37,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -67,6 +64,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     enum Timer implements CheckCommand.Internal {
         COMPARE,
         COMPARE_COMPACTIONS,
+        COMPARE_LATE,
         REPEAT
     }
 
@@ -74,17 +72,12 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
 
     private record Confirmed(Comparison comparison, Outcome outcome) implements CheckCommand.Internal {}
 
-    private record HashedForPeer(long peer, HashQuestion question, Outcome outcome) implements CheckCommand.Internal {}
-
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecks.class);
 
     private static final Duration REPEAT_INTERVAL = Duration.ofMillis(200);
 
     /** Enough time to hash a few gigabytes. */
     private static final Duration WORKING_MAX = Duration.ofMinutes(1);
-
-    /** Bounds the map of peers' last requests; no real cluster is that large. */
-    private static final int PEERS_MAX = 64;
 
     private enum Kind {
         FIRST,
@@ -116,13 +109,6 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         }
     }
 
-    /** A peer's last request and, once computed at {@code answeredMillis}, the response. */
-    private record Question(HashQuestion asked, @Nullable HashAnswer answer, long answeredMillis) {
-        boolean isAnswered(HashQuestion again) {
-            return answer != null && asked.correlation() == again.correlation();
-        }
-    }
-
     /** State shared with other actors; survives restarts. */
     public record Shared(MemberEnvironment env, RaftState raftState, MachineState machineState, PeerState peerState) {}
 
@@ -136,7 +122,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     private final LongConsumer raiseCorrupt;
     private final TimerScheduler<CheckCommand> timers;
     private final long self;
-    private final SortedMap<Long, Question> questions = new TreeMap<>();
+    private final HashResponder responder;
     private @Nullable Comparison comparison;
     private long compactionChecked;
 
@@ -168,6 +154,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         this.readBarrier = readBarrier;
         this.raiseCorrupt = raiseCorrupt;
         this.timers = timers;
+        this.responder = new HashResponder(shared, readers, context.getSelf(), this::send);
         this.self = env.settings().memberId();
         MemberSettings.Maintenance upkeep = env.settings().upkeep();
         repeat(Timer.COMPARE, upkeep.compareEvery());
@@ -187,12 +174,13 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
                 .onMessage(CheckCommand.CompareNow.class, this::onCompareNow)
                 .onMessageEquals(Timer.COMPARE, this::onCompare)
                 .onMessageEquals(Timer.COMPARE_COMPACTIONS, this::onCompareCompactions)
+                .onMessageEquals(Timer.COMPARE_LATE, this::onCompareLate)
                 .onMessageEquals(Timer.REPEAT, this::onRepeat)
                 .onMessage(OwnHash.class, this::onOwnHash)
                 .onMessage(Confirmed.class, this::onConfirmed)
                 .onMessage(Answered.class, this::onAnswered)
                 .onMessage(Asked.class, this::onAsked)
-                .onMessage(HashedForPeer.class, this::onHashedForPeer)
+                .onMessage(HashResponder.HashedForPeer.class, this::onHashedForPeer)
                 .build();
     }
 
@@ -219,6 +207,15 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             begin(new Comparison(Kind.PERIODIC, machine, null, List.of()));
         }
         return this;
+    }
+
+    /** A replica whose initial check reached no majority repeats it once it has a leader. */
+    private Behavior<CheckCommand> onCompareLate() {
+        if (raftState.view().leader() == 0 || machineState.machine() == null) {
+            return this;
+        }
+        timers.cancel(Timer.COMPARE_LATE);
+        return onCompare();
     }
 
     private Behavior<CheckCommand> onCompareNow(CheckCommand.CompareNow asked) {
@@ -407,6 +404,9 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             exit(verdict.blamed().contains(self));
             return;
         }
+        if (of.isByReplica && 2 * verdict.compared() < round.members()) {
+            timers.startTimerWithFixedDelay(Timer.COMPARE_LATE, REPEAT_INTERVAL);
+        }
         passed(of, verdict.compared());
     }
 
@@ -541,31 +541,13 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     // Responding to peers.
 
     private Behavior<CheckCommand> onAsked(Asked asked) {
-        HashQuestion question = asked.question();
         if (env.settings().isReplica(machineState.opened())) {
-            send(asked.from(), answer(question.correlation(), HashState.UNAVAILABLE));
+            responder.decline(asked);
             return asked.from() == raftState.view().leader() && comparison == null
-                    ? compareAsLeaderDoes(question)
+                    ? compareAsLeaderDoes(asked.question())
                     : this;
         }
-        Question known = questions.get(asked.from());
-        if (known != null && known.isAnswered(question)) {
-            respond(asked.from(), known);
-            return this;
-        }
-        if (known == null || known.answer() != null) {
-            if (questions.size() >= PEERS_MAX) {
-                questions.clear();
-            }
-            questions.put(asked.from(), new Question(question, null, 0));
-            ActorRef<CheckCommand> me = getContext().getSelf();
-            readers.hash(new ReadWork.HashToCompare(
-                    question.revision(),
-                    question.compactRevision(),
-                    outcome -> me.tell(new HashedForPeer(asked.from(), question, outcome))));
-        }
-        // One hash at a time per peer. The peer repeats a newer request until the previous one is done.
-        send(asked.from(), answer(question.correlation(), HashState.UNDER_WAY));
+        responder.asked(asked);
         return this;
     }
 
@@ -578,52 +560,9 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         return upkeep.compareEvery().isZero() ? onCompare() : this;
     }
 
-    private Behavior<CheckCommand> onHashedForPeer(HashedForPeer hashed) {
-        HashAnswer answer = answer(hashed.question().correlation(), hashed.outcome());
-        Question question = new Question(hashed.question(), answer, env.clock().monotonicMillis());
-        questions.put(hashed.peer(), question);
-        respond(hashed.peer(), question);
+    private Behavior<CheckCommand> onHashedForPeer(HashResponder.HashedForPeer hashed) {
+        responder.hashed(hashed);
         return this;
-    }
-
-    /**
-     * Sends the response. The peer may have applied more of the log than this member, which gets one election timeout
-     * to catch up and then responds with the key hash only, because a peer that is starting cannot serve until then.
-     */
-    private void respond(long peer, Question question) {
-        HashAnswer answer = question.answer();
-        Machine machine = machineState.opened();
-        long index = question.asked().stateIndex();
-        if (answer == null || machine == null || index == 0 || answer.state() != HashState.HASHED) {
-            send(peer, answer == null ? answer(question.asked().correlation(), HashState.UNDER_WAY) : answer);
-            return;
-        }
-        StateHash state = machine.stateHashAt(index);
-        boolean isAhead = state == null && index > machine.appliedIndex();
-        long waitedMillis = env.clock().monotonicMillis() - question.answeredMillis();
-        if (isAhead && waitedMillis < env.settings().timing().electionTimeout().toMillis()) {
-            send(peer, answer(answer.correlation(), HashState.UNDER_WAY));
-        } else {
-            send(peer, answer.with(state == null ? StateHash.NONE : state));
-        }
-    }
-
-    private HashAnswer answer(long correlation, Outcome outcome) {
-        if (outcome instanceof Outcome.Done done && done.response() instanceof Response.HashKv kv) {
-            return HashAnswer.ofKeys(correlation, HashState.HASHED, kv.revision(), kv.hash(), kv.compactRevision());
-        }
-        if (outcome instanceof Outcome.Refused refused) {
-            return switch (refused.error()) {
-                case COMPACTED -> answer(correlation, HashState.COMPACTED);
-                case FUTURE_REVISION -> answer(correlation, HashState.FUTURE);
-                default -> answer(correlation, HashState.UNAVAILABLE);
-            };
-        }
-        throw new AssertionError("unexpected outcome of hashing: " + outcome);
-    }
-
-    private HashAnswer answer(long correlation, HashState state) {
-        return HashAnswer.ofKeys(correlation, state, machineState.revision(), 0, 0);
     }
 
     private void send(long peer, PeerMessage message) {

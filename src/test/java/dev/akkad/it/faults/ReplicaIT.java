@@ -126,7 +126,8 @@ final class ReplicaIT {
                 "its files are set aside",
                 LIMIT,
                 () -> Files.exists(replica.dataDirectory().resolve("member.damaged")));
-        replica.awaitReady();
+        Eventually.holds(
+                "it serves", LIMIT, () -> cluster.etcdctl(1).run("get", "k").exit() == 0);
 
         assertThat(cluster.etcdctl(1).run("get", "k").lines()).containsExactly("k", "right");
         assertThat(cluster.etcdctl(0).run("member", "list").ok())
