@@ -2,6 +2,7 @@ package dev.akkad.ctl;
 
 import dev.akkad.ctl.bench.LoadCommands;
 import dev.akkad.ctl.bench.compare.CompareCommand;
+import dev.akkad.ctl.bench.compare.ReplicasCommand;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Invocation;
 import java.io.PrintWriter;
@@ -18,7 +19,7 @@ public final class BenchProgram {
     static final Command<Invocation> COMMAND = Command.group(
             "bench",
             "Benchmarks for any etcd v3 endpoint; see docs/BENCHMARKS.md",
-            Stream.concat(LoadCommands.ALL.stream(), Stream.of(CompareCommand.COMMAND))
+            Stream.concat(LoadCommands.ALL.stream(), Stream.of(ReplicasCommand.COMMAND, CompareCommand.COMMAND))
                     .toList());
 
     private BenchProgram() {}

@@ -60,6 +60,25 @@ class BenchCompareIT {
     }
 
     @Test
+    void theLeaderIsMeasuredWithAndWithoutWatchersOnAReplica() {
+        Ran ran = Ran.bench(List.of(
+                "replicas",
+                "--members=1",
+                "--replicas=1",
+                "--watchers=20",
+                "--rounds=1",
+                "--seconds=1",
+                "--warmup-seconds=0",
+                "--dir=" + directory));
+
+        assertThat(ran.err()).isEmpty();
+        assertThat(ran.out())
+                .containsPattern("20 watchers .* " + POSITIVE + " events/s")
+                .containsPattern("with watchers is " + POSITIVE + " times");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
     void theOverviewPrintsTheRowsAskedForAndLeavesNothingBehind() {
         Ran ran = Ran.bench(List.of(
                 "compare",

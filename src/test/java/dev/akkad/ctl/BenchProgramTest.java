@@ -16,6 +16,8 @@ class BenchProgramTest {
                 "'' | no command given",
                 "putt | unknown command \"putt\" for \"akkad bench\"",
                 "put --nope | unknown flag: --nope",
+                "replicas --replicas 0 | --replicas: 0 (expected: at least 1)",
+                "replicas --watchers 0 | --watchers: 0 (expected: at least 1)",
                 "put more | unexpected argument \"more\"",
                 "put --clients many | invalid argument \"many\" for"
                         + " \"--clients\" flag: strconv.ParseInt: parsing \"many\": invalid syntax",

@@ -138,6 +138,23 @@ final class Cluster {
         }
     }
 
+    /** Adds a replica to a cluster without TLS, and waits until it serves. */
+    Target addReplica() throws IOException, InterruptedException {
+        int replica = processes.size();
+        List<Integer> ports = FreePorts.find(2);
+        Members.addLearner(Members.leader(endpoints()), url(ports.get(1)));
+        clientPorts.add(ports.get(0));
+        peerPorts.add(ports.get(1));
+        List<String> command = command(replica);
+        command.addAll(List.of("--initial-cluster-state=existing", "--replica"));
+        startNanos = System.nanoTime();
+        launch(command);
+        try (Loops loops = new Loops(1)) {
+            awaitReady(loops, replica);
+        }
+        return endpoints().get(replica);
+    }
+
     private void awaitReady(Loops loops, int member) throws IOException, InterruptedException {
         while (!Members.serves(loops, endpoints().get(member), 5)) {
             boolean late = System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(READY_SECONDS_MAX);

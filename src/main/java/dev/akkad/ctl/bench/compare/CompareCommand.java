@@ -211,7 +211,7 @@ public final class CompareCommand {
         KeySpace space = new KeySpace(keys, keySize);
         List<Product> products = products();
         LoadGenerator generator = reportingErrors(generator(space));
-        Path own = ownDirectory();
+        Path own = ownDirectory(directory);
         Comparison comparison = new Comparison(
                 generator, own.toAbsolutePath(), space, valueSize, warmupSeconds, seconds, spread, h2load);
         KeptMeasurements kept = KeptMeasurements.open(
@@ -278,7 +278,7 @@ public final class CompareCommand {
         OverviewOptions options = OverviewOptions.of(call.flags());
         List<Product> products = products();
         LoadGenerator generator = generator(options.space());
-        Path own = ownDirectory().toAbsolutePath();
+        Path own = ownDirectory(directory).toAbsolutePath();
         List<Series> clientRows = clientRows(topics, options, own);
         OverviewTable table = new OverviewTable();
         try {
@@ -327,7 +327,7 @@ public final class CompareCommand {
         boolean compares = !Collections.disjoint(options.rows(), StorageRow.STORAGE);
         List<Product> products = compares ? products() : List.of();
         Product large = Collections.disjoint(options.rows(), StorageRow.LARGE) ? null : product("akkad");
-        Path own = Cleanup.createDirectories(ownDirectory().toAbsolutePath());
+        Path own = Cleanup.createDirectories(ownDirectory(directory).toAbsolutePath());
         try {
             Disk.requireFree(
                     own,
@@ -360,7 +360,7 @@ public final class CompareCommand {
         return products;
     }
 
-    private Path ownDirectory() throws IOException {
+    static Path ownDirectory(@Nullable Path directory) throws IOException {
         Path base = directory == null ? home().resolve("target/bench") : directory;
         return Cleanup.deleteAtExit(Files.createDirectories(base)
                 .resolve("run-" + ProcessHandle.current().pid()));
@@ -455,8 +455,7 @@ public final class CompareCommand {
         };
     }
 
-    private static Path executable(@Nullable Path option, @Nullable String variable, String usual)
-            throws BenchException {
+    static Path executable(@Nullable Path option, @Nullable String variable, String usual) throws BenchException {
         Path path = option != null ? option : variable != null ? Path.of(variable) : home().resolve(usual);
         if (!Files.isExecutable(path)) {
             throw new BenchException("no program at " + path + " (etcd is fetched by bin/check --tools)");
