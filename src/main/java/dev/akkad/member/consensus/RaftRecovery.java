@@ -48,8 +48,12 @@ final class RaftRecovery {
             Function<RaftLog, Behavior<RaftCommand>> becoming) {
         Function<RaftLog, Behavior<RaftCommand>> running = log -> {
             raftState.journalRecovered();
-            bootstrapIfFounding(env.settings(), log, persist);
-            return becoming.apply(log);
+            boolean founds = bootstrapIfFounding(env.settings(), log, persist);
+            // Under autopilot a founder without a journal cannot start once another is in a term. So its pre-vote must
+            // not put another into one yet, or a crash could leave too few founders for any election.
+            return founds && env.settings().autopilot().enabled()
+                    ? persisting(guardian, () -> becoming.apply(log))
+                    : becoming.apply(log);
         };
         return Behaviors.receive(RaftCommand.class)
                 .onMessage(RaftMember.FromJournal.class, message -> {
@@ -82,15 +86,18 @@ final class RaftRecovery {
                 .build();
     }
 
-    /** A founder's empty log begins with the founders as its voters. */
-    private static void bootstrapIfFounding(MemberSettings settings, RaftLog log, Consumer<List<RaftEvent>> persist) {
+    /** A founder's empty log begins with the founders as its voters. Returns whether it was empty. */
+    private static boolean bootstrapIfFounding(
+            MemberSettings settings, RaftLog log, Consumer<List<RaftEvent>> persist) {
         boolean isEmpty = log.lastIndex() == 0 && log.membership().voters().isEmpty();
         if (isEmpty && !settings.founding().isEmpty()) {
             RaftEvent founded = new RaftEvent.Bootstrapped(Membership.ofVoters(
                     settings.founding().stream().map(MemberInfo::id).toList()));
             log.apply(founded);
             persist.accept(List.of(founded));
+            return true;
         }
+        return false;
     }
 
     private static List<RaftEvent> alone(MemberEnvironment env, MutableRaftState raftState, RaftLog log) {
@@ -102,7 +109,7 @@ final class RaftRecovery {
         return events;
     }
 
-    /** Waits until the force-new-cluster events are durable, because everything else builds on them. */
+    /** Waits until the first events are durable, because everything else builds on them. */
     private static Behavior<RaftCommand> persisting(
             ActorRef<GuardianCommand> guardian, Supplier<Behavior<RaftCommand>> next) {
         return Behaviors.receive(RaftCommand.class)
