@@ -68,7 +68,7 @@ public interface Member {
      * Changes the membership: {@code Response.Members} once the change is applied here. Works on any member. As in
      * etcd, only the client's own deadline applies.
      *
-     * @param memberId the affected member; a new member is assigned an ID
+     * @param memberId the affected member; a new member is assigned an ID if this is 0
      * @param peerUrls of a new member, or the new URLs for UPDATE
      */
     void changeMembers(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply);

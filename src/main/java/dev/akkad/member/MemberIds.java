@@ -25,6 +25,22 @@ public final class MemberIds {
         return founder(peerUrls, Long.toString(unixSeconds));
     }
 
+    /** The ID of a learner that autopilot adds. Its low half is a hash of its high half, for any leader to see. */
+    public static long addedByAutopilot(Collection<String> peerUrls, long unixMillis) {
+        return withCheck(added(peerUrls, unixMillis));
+    }
+
+    public static boolean isAddedByAutopilot(long id) {
+        return withCheck(id) == id;
+    }
+
+    private static long withCheck(long id) {
+        long high = id >>> Integer.SIZE;
+        long hash =
+                firstEightBytes(ByteBuffer.allocate(Long.BYTES).putLong(high).array());
+        return (high << Integer.SIZE) | (hash >>> Integer.SIZE);
+    }
+
     /** The cluster ID, derived from the IDs of all founding members. */
     public static long cluster(Collection<Long> memberIds) {
         ByteBuffer bytes = ByteBuffer.allocate(memberIds.size() * Long.BYTES);

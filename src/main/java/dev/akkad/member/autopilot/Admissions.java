@@ -5,6 +5,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Outcome;
+import dev.akkad.member.MemberIds;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.join.JoinAnswer;
 import dev.akkad.member.join.JoinAnswer.Kind;
@@ -123,7 +124,8 @@ public final class Admissions implements JoinHandler, JoinRules.Contact {
 
     private JoinAnswer take(JoinRules.Step step, JoinRequest request) {
         if (step instanceof JoinRules.Admit admit) {
-            return JoinAnswer.of(Kind.ADMITTED, settings.clusterId(), admit.memberId());
+            Kind kind = MemberIds.isAddedByAutopilot(admit.memberId()) ? Kind.ADDED : Kind.ADMITTED;
+            return JoinAnswer.of(kind, settings.clusterId(), admit.memberId());
         } else if (step instanceof JoinRules.Wait wait) {
             steps.waiting(request.name() + " asks to join: " + wait.reason());
             return JoinAnswer.running(wait.lostId(), List.of(), wait.reason());
@@ -131,12 +133,15 @@ public final class Admissions implements JoinHandler, JoinRules.Contact {
             String action = "remove member %x, whose data %s has lost".formatted(remove.memberId(), request.name());
             return change(action, MemberChange.Kind.REMOVE, remove.memberId(), List.of());
         }
-        return change("add " + request.name() + " as a learner", MemberChange.Kind.ADD_LEARNER, 0, request.peerUrls());
+        long id = MemberIds.addedByAutopilot(
+                request.peerUrls(), context.env().clock().wallMillis());
+        return change("add " + request.name() + " as a learner", MemberChange.Kind.ADD_LEARNER, id, request.peerUrls());
     }
 
     private JoinAnswer change(String action, MemberChange.Kind kind, long memberId, List<String> peerUrls) {
         steps.take(action, reply -> context.member().changeMembers(kind, memberId, peerUrls, reply));
-        return JoinAnswer.running(0, List.of(), "it is about to " + action);
+        Kind told = kind == MemberChange.Kind.REMOVE ? Kind.RUNNING : Kind.ADDING;
+        return new JoinAnswer(told, 0, 0, List.of(), "it is about to " + action);
     }
 
     @Override

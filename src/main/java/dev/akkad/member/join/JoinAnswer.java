@@ -20,7 +20,11 @@ public record JoinAnswer(Kind kind, long clusterId, long id, List<String> leader
         UNDECIDED,
         /** The cluster has run. The id is that of the member whose data the asker has lost, as the leader knows it. */
         RUNNING,
-        /** The asker is the member with this id. */
+        /** No member has the asker's name or URLs, and the leader is about to add one. */
+        ADDING,
+        /** Autopilot has added the learner with this id: for the asker, or for an earlier disk of its host. */
+        ADDED,
+        /** The asker is the member with this id, which an operator has added. */
         ADMITTED
     }
 

@@ -45,6 +45,9 @@ public final class Joiner implements JoinHandler {
     private final Set<String> unconfirmed;
     private JoinRequest request;
     private boolean isNoted;
+    /** If so, its learner is younger than this process, and no earlier disk can have run under that id. */
+    private boolean hasSeenAdding;
+
     private int lateRounds;
 
     /**
@@ -84,13 +87,15 @@ public final class Joiner implements JoinHandler {
         long lostId = request.lostId();
         for (Map.Entry<String, JoinAnswer> each : answers.entrySet()) {
             JoinAnswer answer = each.getValue();
-            if (answer.kind() == Kind.ADMITTED && isNoted) {
+            hasSeenAdding |= answer.kind() == Kind.ADDING;
+            boolean isAdmitted = answer.kind() == Kind.ADMITTED || answer.kind() == Kind.ADDED && hasSeenAdding;
+            if (isAdmitted && isNoted) {
                 return new Join(answer.clusterId(), answer.id());
             } else if (answer.kind() == Kind.NEW || answer.kind() == Kind.WAS_NEW) {
                 confirm(each.getKey(), answer);
             } else if (answer.kind() != Kind.UNDECIDED) {
                 hasRun = true;
-                lostId = answer.kind() == Kind.RUNNING && answer.id() != 0 ? answer.id() : lostId;
+                lostId = !isAdmitted && answer.id() != 0 ? answer.id() : lostId;
                 follow(answer.leaderUrls());
             }
         }

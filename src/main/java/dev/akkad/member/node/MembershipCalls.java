@@ -68,7 +68,7 @@ final class MembershipCalls {
         } else {
             boolean adds = kind == MemberChange.Kind.ADD || kind == MemberChange.Kind.ADD_LEARNER;
             long now = env.clock().wallMillis() / MILLIS_PER_SECOND;
-            long id = adds ? MemberIds.added(peerUrls, now) : memberId;
+            long id = adds && memberId == 0 ? MemberIds.added(peerUrls, now) : memberId;
             forward(machine, target, caller, new MemberChange(kind, id, hasUrls ? peerUrls : List.of()), reply);
         }
     }
