@@ -2,8 +2,10 @@ package dev.akkad.store.memory;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MachineStore;
+import dev.akkad.mvcc.Revision;
 import dev.akkad.store.journal.JournalDamagedException;
 import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.table.Row;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +74,15 @@ public final class Disk {
     /** Writes a record straight into the store, as the restore of a snapshot does. */
     public synchronized void restore(MachineStore.Bucket bucket, Bytes key, Bytes value) {
         store.put(bucket, key, value);
+    }
+
+    /** The same for a revision. */
+    public synchronized void restore(Row row) {
+        store.put(row);
+    }
+
+    public synchronized @Nullable Row row(Revision revision) {
+        return store.revisions().get(revision);
     }
 
     /** Silently replaces the payload of every journal record; the checksums still match. */
