@@ -142,6 +142,22 @@ final class ConsensusWatch {
         journal(id).wiped = true;
     }
 
+    void returned(long id) {
+        journal(id).wiped = false;
+    }
+
+    boolean isWiped(long id) {
+        return members.containsKey(id) && journal(id).wiped;
+    }
+
+    /** Whether the member holds an entry, or has voted for another. */
+    boolean hasTakenPart(long id) {
+        return journal(id).log.lastIndex() > 0
+                || votes.entrySet().stream()
+                        .anyMatch(given -> given.getKey().candidate() != id
+                                && given.getValue().contains(id));
+    }
+
     /** These records are durable on a member. */
     void journaled(long id, List<JournalLog.Record> records) {
         JournalState journal = journal(id);

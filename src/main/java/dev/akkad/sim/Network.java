@@ -135,6 +135,9 @@ final class Network {
 
     private final PeerLinks.Timing timing;
     private final Map<Long, Endpoint> endpoints = new HashMap<>();
+    /** For members that replaced another, the first id of their host. */
+    private final Map<Long, Long> hosts = new HashMap<>();
+
     private final Map<Link, Bandwidth> bandwidths = new HashMap<>();
     private final Traffic traffic = new Traffic();
     private final Map<Track, Long> lastAt = new HashMap<>();
@@ -168,6 +171,19 @@ final class Network {
         observer = next;
     }
 
+    /** Faults belong to hosts, so a new id does not escape a partition. */
+    void sameHost(long id, long firstId) {
+        hosts.put(id, firstId);
+    }
+
+    private Link ofHosts(Link link) {
+        return hosts.isEmpty() ? link : ofHosts(link.from(), link.to());
+    }
+
+    private Link ofHosts(long from, long to) {
+        return new Link(hosts.getOrDefault(from, from), hosts.getOrDefault(to, to));
+    }
+
     /** The transport of a new process. */
     PeerTransport transport(long self, Host host) {
         Endpoint started = new Endpoint(self, host, chance.nextInt(PERCENT) < options.of(Setting.FORMER_PERCENT));
@@ -193,7 +209,7 @@ final class Network {
      * connections may not have been noticed yet.
      */
     void signal(Link link, Runnable arrival) {
-        loop.later(wire, delay(chance), () -> pass(link, arrival));
+        loop.later(wire, delay(chance), () -> pass(ofHosts(link), arrival));
     }
 
     private void pass(Link link, Runnable arrival) {
@@ -212,10 +228,10 @@ final class Network {
 
     /** How often a link has frozen all its connections. */
     int freezes(Link link) {
-        return freezes.getOrDefault(link, 0);
+        return freezes.getOrDefault(ofHosts(link), 0);
     }
 
-    private boolean happens(Setting setting) {
+    boolean happens(Setting setting) {
         return !isCalm && random.nextInt(PERMILLE) < options.of(setting);
     }
 
@@ -240,7 +256,7 @@ final class Network {
                 .send(
                         lane,
                         payload.length(),
-                        () -> cut.containsKey(link) || !isOpen.getAsBoolean(),
+                        () -> cut.containsKey(ofHosts(link)) || !isOpen.getAsBoolean(),
                         nanos -> depart(packet, nanos));
     }
 
@@ -319,11 +335,11 @@ final class Network {
 
     private void arrive(Packet packet) {
         Link link = packet.track().link();
-        if (cut.containsKey(link)) {
+        if (cut.containsKey(ofHosts(link))) {
             tally.count("packets cut off");
             return;
         }
-        List<Runnable> held = clogged.get(link);
+        List<Runnable> held = clogged.get(ofHosts(link));
         if (held != null) {
             tally.count("packets clogged");
             held.add(() -> arrive(packet));
@@ -351,7 +367,7 @@ final class Network {
 
     /** Some cuts are a firewall's that forgets the connections: they stay silent after the link is mended. */
     void cut(long from, long to) {
-        Link link = new Link(from, to);
+        Link link = ofHosts(from, to);
         if (cut.putIfAbsent(link, new ArrayList<>()) == null) {
             observer.changed(link, true);
         }
@@ -362,7 +378,7 @@ final class Network {
     }
 
     void mend(long from, long to) {
-        Link link = new Link(from, to);
+        Link link = ofHosts(from, to);
         List<Runnable> held = cut.remove(link);
         if (held == null) {
             return;
@@ -394,11 +410,11 @@ final class Network {
     }
 
     void clog(long from, long to) {
-        clogged.putIfAbsent(new Link(from, to), new ArrayList<>());
+        clogged.putIfAbsent(ofHosts(from, to), new ArrayList<>());
     }
 
     void unclog(long from, long to) {
-        List<Runnable> held = clogged.remove(new Link(from, to));
+        List<Runnable> held = clogged.remove(ofHosts(from, to));
         if (held != null) {
             held.forEach(Runnable::run);
         }

@@ -21,9 +21,10 @@ final class Operator {
         this.random = world.options().stream("operator");
     }
 
-    /** Compacts when the quota is exceeded. Any CORRUPT alarm is a finding: no fault here makes members diverge. */
+    /** Compacts when the quota is exceeded. A CORRUPT alarm is a finding unless a value was changed. */
     void start() {
-        if (alarms().anyMatch(alarm -> alarm.type() == Request.AlarmType.CORRUPT)) {
+        if (world.tally().of(ChangedValues.COUNTER) == 0
+                && alarms().anyMatch(alarm -> alarm.type() == Request.AlarmType.CORRUPT)) {
             world.findings().add(Findings.Kind.SAFETY, "a CORRUPT alarm was raised: " + world.states());
         } else if (world.options().of(Setting.QUOTA_BYTES) > 0 && world.isWorking() && isAlarmed()) {
             world.compactor().compactTo(world.revisions().last());

@@ -59,6 +59,11 @@ final class Recovery {
         if (!(minority == Minority.DEAD ? servesWithout() : servesBeside(minority))) {
             return;
         }
+        converge();
+    }
+
+    /** All members must serve, and reach the same state. */
+    void converge() {
         world.network().traffic().reset();
         world.members().forEach(SimMember::start);
         if (!catchUp() || !serves(survivors(), "all members", timeoutNanos()) || !removedLeave()) {
@@ -168,7 +173,7 @@ final class Recovery {
         return members.stream().map(SimMember::name).toList();
     }
 
-    private void liveness(String text) {
+    void liveness(String text) {
         if (world.findings().isEmpty()) {
             world.findings().add(Findings.Kind.LIVENESS, text);
         }
@@ -264,7 +269,7 @@ final class Recovery {
         return await(condition, timeoutNanos());
     }
 
-    private boolean await(BooleanSupplier condition, long nanos) {
+    boolean await(BooleanSupplier condition, long nanos) {
         long limit = world.loop().nowNanos() + nanos;
         while (world.findings().isEmpty() && world.loop().nowNanos() < limit) {
             if (condition.getAsBoolean()) {

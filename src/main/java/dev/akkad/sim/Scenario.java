@@ -1,6 +1,7 @@
 package dev.akkad.sim;
 
 import dev.akkad.base.Keys;
+import dev.akkad.sim.loop.Chance;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -295,6 +296,14 @@ public enum Scenario {
     /** The leader changes after a part of a lease's TTL has passed. */
     INHERITED_LEASE(
             Script.INHERITED_LEASE.setting() + " checkpoint-millis=1000", EnumSet.of(Defect.CHECKPOINT_GATE_IGNORED)),
+    /** Members with autopilot lose data in any way. */
+    AUTOPILOT(DataLoss.anyOf(DataLoss.values()), EnumSet.noneOf(Defect.class)),
+    AUTOPILOT_FOUNDING(
+            DataLoss.anyOf(DataLoss.IN_FOUNDING, DataLoss.FIRST_WRITES), EnumSet.of(Defect.FOUNDS_UNWRITTEN)),
+    AUTOPILOT_MAJORITY(DataLoss.anyOf(DataLoss.MAJORITY), EnumSet.of(Defect.FOUNDS_WITH_MAJORITY)),
+    AUTOPILOT_LEARNER(DataLoss.anyOf(DataLoss.LEARNER), EnumSet.of(Defect.LOST_ID_REUSED, Defect.LOST_LEARNER_REUSED)),
+    AUTOPILOT_REPAIR(
+            DataLoss.anyOf(DataLoss.ONE_VALUE, DataLoss.ALL_VALUES), EnumSet.of(Defect.REPAIRS_WITHOUT_MAJORITY)),
     /** A member returns with a committed entry of another term than the leader's. */
     DIVERGED_COMMIT(Script.DIVERGED_COMMIT.setting(), EnumSet.of(Defect.DIVERGENCE_UNNOTICED)),
     /** KeyspaceActor restarts during a list, and its successor compacts what the list still needs. */
@@ -360,6 +369,7 @@ public enum Scenario {
     private final String overrides;
     private final Set<Defect> defects;
 
+    /** @param overrides {@code name=1}, or {@code name=1|2} for the seed to choose */
     Scenario(String overrides, Set<Defect> defects) {
         this.overrides = overrides;
         this.defects = defects;
@@ -392,7 +402,12 @@ public enum Scenario {
         }
         for (String part : (COMMON + " " + overrides).split(" ", -1)) {
             int at = part.indexOf('=');
-            given.put(part.substring(0, at), Long.parseLong(part.substring(at + 1)));
+            String key = part.substring(0, at);
+            String[] choices = part.substring(at + 1).split("\\|", -1);
+            given.put(
+                    key,
+                    Long.parseLong(
+                            choices[Chance.stream(seed, "choice of " + key).nextInt(choices.length)]));
         }
         return Options.of(seed, given);
     }

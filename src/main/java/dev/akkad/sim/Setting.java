@@ -89,6 +89,8 @@ public enum Setting {
     LINK_KILOBITS(random -> pick(random, 0, 100_000, 1_000_000)),
     /** So many learners are kept in the cluster; if any, each member that joins has {@code --replica}. */
     REPLICAS(random -> 0),
+    /** Which {@link DataLoss} members with autopilot suffer, from 1; 0 = no autopilot. Set by scenarios. */
+    AUTOPILOT(random -> 0),
     /** Which {@link Script} is played in place of clients and faults, from 1; 0 = none. */
     SCRIPT(random -> 0);
 

@@ -28,13 +28,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** One member's host: its disk and clock persist, its processes crash and restart. */
 final class SimMember {
-    private static final long CLUSTER_ID = 0xC1;
+    static final long CLUSTER_ID = 0xC1;
     private static final int LEARNERS_MAX = 2;
     private static final String KEYSPACE_DISPATCHER = "akkad.keyspace-dispatcher";
     /** Opening a store costs between one and this many disk accesses. */
@@ -57,13 +58,14 @@ final class SimMember {
     }
 
     private final World world;
-    private final long id;
     private final String name;
-    private final boolean founder;
-    private final Disk disk;
     private final DiskTrouble trouble;
     private final SimClock clock;
     private final SplittableRandom random;
+    private final @Nullable Pilot pilot;
+    private long id;
+    private boolean founder;
+    private Disk disk;
     private @Nullable Process process;
 
     /** When the store of the last adopted snapshot is open. */
@@ -93,12 +95,37 @@ final class SimMember {
         this.founder = founder;
         this.random = world.options().stream(name);
         this.trouble = new DiskTrouble(world, this);
-        this.disk = new Disk(new DiskObserver());
-        disk.faults(trouble);
+        this.disk = newDisk();
         long drift = world.options().of(Setting.DRIFT_PERMILLE);
         double rate = 1 + (random.nextDouble() * 2 - 1) * drift / 1000;
         this.clock = new SimClock(world.loop(), rate);
         world.consensus().join(id, name);
+        this.pilot = world.hasAutopilot() ? new Pilot(world, this) : null;
+    }
+
+    Disk newDisk() {
+        Disk empty = new Disk(new DiskObserver());
+        empty.faults(trouble);
+        return empty;
+    }
+
+    /** Throws in a world without autopilot. */
+    Pilot pilot() {
+        return Objects.requireNonNull(pilot);
+    }
+
+    /** The next process of this host is another member. */
+    void mount(Disk next, long nextId, boolean isFounder) {
+        disk = next;
+        id = nextId;
+        founder = isFounder;
+        starts++; // so that no request for the former member reaches it
+        appliedIndex = 0;
+        storedIndex = 0;
+        startedFromIndex = 0;
+        appliedRevision = 0;
+        lowestRevision = 0;
+        publishedIndex = Long.MAX_VALUE;
     }
 
     long id() {
@@ -263,6 +290,14 @@ final class SimMember {
         if (process != null || gone) {
             return;
         }
+        if (pilot == null) {
+            startProcess();
+        } else {
+            pilot.start();
+        }
+    }
+
+    void startProcess() {
         starts++;
         startedFromIndex =
                 Math.max(startedFromIndex, starts == 1 ? world.consensus().committed() : appliedIndex);
@@ -342,6 +377,7 @@ final class SimMember {
         Duration compareEvery = Duration.ofMillis(options.of(Setting.COMPARE_MILLIS));
         List<MemberInfo> founding = founder ? world.founding() : List.of();
         boolean isForcedAlone = options.of(Setting.FORCED_ALONE) != 0 && founding.size() == 1 && starts == 1;
+        boolean isStrict = options.of(Setting.STRICT) != 0;
         return new MemberSettings(
                 name,
                 Path.of("simulated"),
@@ -359,7 +395,7 @@ final class SimMember {
                 new MemberSettings.AutoCompaction(
                         MemberSettings.AutoCompaction.Mode.PERIODIC, options.of(Setting.KEPT_MILLIS)),
                 new MemberSettings.Maintenance(
-                        compareEvery.toMillis() > 0,
+                        compareEvery.toMillis() > 0 && (pilot == null || DataLoss.checksAtStart(options)),
                         compareEvery,
                         compareEvery,
                         options.count(Setting.COMPACTION_BATCH),
@@ -367,12 +403,14 @@ final class SimMember {
                         0,
                         Duration.ofMillis(options.of(Setting.CHECKPOINT_MILLIS))),
                 AuthSettings.DEFAULT,
-                new MemberSettings.Reconfiguration(
-                        options.of(Setting.STRICT) != 0,
-                        LEARNERS_MAX + options.count(Setting.REPLICAS),
-                        isForcedAlone,
-                        !founder && options.of(Setting.REPLICAS) > 0,
-                        autopilot));
+                pilot == null
+                        ? new MemberSettings.Reconfiguration(
+                                isStrict,
+                                LEARNERS_MAX + options.count(Setting.REPLICAS),
+                                isForcedAlone,
+                                !founder && options.of(Setting.REPLICAS) > 0,
+                                autopilot)
+                        : new MemberSettings.Reconfiguration(isStrict, 1, false, false, pilot.settings()));
     }
 
     private MemberPorts ports(Process started) {
@@ -446,7 +484,9 @@ final class SimMember {
             world.findings().add(Findings.Kind.SAFETY, name + " exited unexpectedly, " + why + ": " + reason);
         }
         crash();
-        if (disk.isRotten() || disk.isWiped() || why == ExitReason.REMOVED) {
+        if (pilot != null) {
+            pilot.ended(why);
+        } else if (disk.isRotten() || disk.isWiped() || why == ExitReason.REMOVED) {
             gone = true;
             world.disturbances().membershipChanged();
         } else {
@@ -462,6 +502,7 @@ final class SimMember {
     private boolean isJustified(ExitReason why) {
         return switch (why) {
             case DISK -> trouble.justifiesExit() || why == expectedExit;
+            case DAMAGED -> pilot != null; // AutopilotRun judges it
             case INVARIANT -> broken == starts;
             case FORGOTTEN -> disk.isWiped();
             case REMOVED -> !world.consensus().membership().contains(id);
@@ -471,6 +512,9 @@ final class SimMember {
 
     /** Crashes the process. From inside the process's own work use {@link #dieHere}, which also aborts that work. */
     void crash() {
+        if (pilot != null) {
+            pilot.stopEnrolling();
+        }
         Process current = process;
         if (current == null) {
             return;
@@ -499,6 +543,9 @@ final class SimMember {
                 .checkHub(name, world.loop().nowNanos(), current.node().meters().watches());
         if (current.node().whenReady().isDone()) {
             publishedIndex = Math.min(publishedIndex, world.consensus().committed());
+            if (pilot != null) {
+                pilot.serves();
+            }
         }
         if (current.hosted().leader() == id && current.hosted().term() != lastTermLed) {
             lastTermLed = current.hosted().term();
@@ -514,6 +561,9 @@ final class SimMember {
             records.forEach(record -> world.loop().digest().add(record.payload().unsafeArray()));
             world.tally().count("journal writes");
             world.consensus().journaled(id, records);
+            if (pilot != null) {
+                pilot.journaled();
+            }
         }
 
         @Override

@@ -32,7 +32,9 @@ public final class Simulation {
     private Report run() {
         Chance.seedThisThread(options.seed());
         try (World world = new World(options, trace)) {
-            if (options.of(Setting.SCRIPT) == 0) {
+            if (world.hasAutopilot()) {
+                new AutopilotRun(world).run();
+            } else if (options.of(Setting.SCRIPT) == 0) {
                 runWithFaults(world);
             } else {
                 Script.play(world);

@@ -142,7 +142,13 @@ final class World implements AutoCloseable {
         new LocalReader(this).start();
         nemesis.start();
         disturbances.start();
-        new FaultPause(this).start();
+        if (!hasAutopilot()) { // its runs stop writes on purpose
+            new FaultPause(this).start();
+        }
+    }
+
+    boolean hasAutopilot() {
+        return options.of(Setting.AUTOPILOT) != 0;
     }
 
     /** Clients send no new requests. */

@@ -13,8 +13,14 @@ import java.util.stream.Stream;
 /** The options of a user's world: those of {@code akkad sim}, without its clients and with more faults. */
 final class WorldOptions {
     /** What would put keys or users of ours beside the program's. */
-    private static final List<Setting> NEVER =
-            List.of(Setting.CLIENTS, Setting.WATCHERS, Setting.LEASES, Setting.USERS, Setting.OUTAGES, Setting.SCRIPT);
+    private static final List<Setting> NEVER = List.of(
+            Setting.CLIENTS,
+            Setting.WATCHERS,
+            Setting.LEASES,
+            Setting.USERS,
+            Setting.OUTAGES,
+            Setting.AUTOPILOT,
+            Setting.SCRIPT);
 
     /** Off unless asked for: a program would have to cope with a full store and with tiny queues. */
     private static final List<String> ON_REQUEST =
