@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Epoll where it is available, else NIO, with a {@link ConnectionLimiter} on every listener, and a {@link Front} on some.
- * The transport is the only place where Vert.x lets us see a connection before its TLS handshake.
+ * Epoll where it is available, else NIO, with a {@link ConnectionLimiter} on every listener, and a {@link Front} on
+ * some. The transport is the only place where Vert.x lets us see a connection before its TLS handshake.
  */
 public final class GuardedTransport implements io.vertx.core.transport.Transport {
     private final boolean isEpoll = EPOLL != null && EPOLL.available();

@@ -98,7 +98,8 @@ public final class Admissions implements JoinHandler, JoinRules.Contact {
                 : JoinAnswer.running(
                         0,
                         List.of(),
-                        "it has no leader (if the majority's data are lost for good, restart it once with --force-new-cluster)");
+                        "it has no leader (if the majority's data are lost for good,"
+                                + " restart it once with --force-new-cluster)");
     }
 
     /** A learner gets the leader's data. If those were corrupt, the two would then outvote a sound member. */

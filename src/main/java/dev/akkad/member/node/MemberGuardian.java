@@ -160,16 +160,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 .onDamage(damage -> self.tell(
                         new Fatal(exitReason(ExitReason.DISK, damage), String.valueOf(damage.getMessage()), null)));
         this.readers = Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision);
-        WatchSettings watchSettings = WatchSettings.of(
-                env.settings().timing().watchProgress(), env.settings().limits().requestBytesMax());
-        context.watch(WatchSessions.spawn(
-                context,
-                member.watches(),
-                new MachineHistory(machineState, readers),
-                watchSettings,
-                env.random()::nextDouble,
-                env.meters().watches(),
-                supervision));
+        spawnWatchSessions(context);
         this.raft = supervision.spawn(
                 context,
                 ActorKind.RAFT_MEMBER,
@@ -201,13 +192,6 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 BLOCKING);
         this.snapshotStreams = new SnapshotStreams(context, env, machineState, supervision, BLOCKING);
         spawnPeriodicActors(context, node);
-        if (env.settings().autopilot().enabled()) {
-            supervision.spawn(
-                    context,
-                    "autopilot",
-                    Autopilot.create(member.forAutopilot(node), self, checks, ports.upkeep()),
-                    DEFAULT);
-        }
         this.forwarder = supervision.spawn(
                 context,
                 "membership",
@@ -227,6 +211,19 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         resolvePeers(env.settings().founding());
     }
 
+    private void spawnWatchSessions(ActorContext<GuardianCommand> context) {
+        WatchSettings watchSettings = WatchSettings.of(
+                env.settings().timing().watchProgress(), env.settings().limits().requestBytesMax());
+        context.watch(WatchSessions.spawn(
+                context,
+                member.watches(),
+                new MachineHistory(machineState, readers),
+                watchSettings,
+                env.random()::nextDouble,
+                env.meters().watches(),
+                supervision));
+    }
+
     /** The actors that are driven by their own timers and need no messages from the guardian. */
     private void spawnPeriodicActors(ActorContext<GuardianCommand> context, MemberNode node) {
         if (env.settings().autoCompaction().retention() > 0) {
@@ -243,6 +240,13 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             supervision.spawn(context, "scrubber", Scrubber.create(env, ports.upkeep()), UPKEEP);
         }
         supervision.spawn(context, "space", SpaceMonitor.create(machineState, ports.upkeep(), noSpace), BLOCKING);
+        if (env.settings().autopilot().enabled()) {
+            supervision.spawn(
+                    context,
+                    "autopilot",
+                    Autopilot.create(member.forAutopilot(node), context.getSelf(), checks, ports.upkeep()),
+                    DEFAULT);
+        }
     }
 
     private ActorRef<KeyspaceCommand> spawnKeyspace() {

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
-/** Clients that stay on the fronts: a writer, and through etcd's Go client a watcher, a lock's holder and its waiter. */
+/** Clients of the fronts: a writer, and through etcdctl a watcher, a lock's holder and its waiter. */
 final class Clients implements AutoCloseable {
     static final int TTL_SECONDS = 5;
 

@@ -30,7 +30,12 @@ class FlagTableTest {
     /** Our own flags, and forms of etcd's that the table leaves out. */
     private static final Set<String> BESIDES = Set.of(
             "config-file",
+            "autopilot",
+            "front",
             "keep-log",
+            "leader-priority",
+            "nospace-compaction-retention",
+            "replica",
             "version",
             "client-cert-allowed-cn",
             "lab",
