@@ -47,7 +47,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /** The source or the target, through any of its endpoints. Each thread needs its own {@link #copy}. */
 final class Cluster implements Party, AutoCloseable {
@@ -55,8 +54,6 @@ final class Cluster implements Party, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
-    /** etcd runs each call on its own goroutine, and seldom keeps the order of those that arrive together. */
-    private static final Duration PIPELINE_GAP = Duration.ofNanos(100_000);
 
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(Prefixes.ALL).setCountOnly(true).build();
@@ -147,7 +144,6 @@ final class Cluster implements Party, AutoCloseable {
                     response -> responses.put(index, response),
                     failure -> ends.add(Optional.ofNullable(failure)),
                     deadline);
-            LockSupport.parkNanos(PIPELINE_GAP.toNanos());
         }
         RpcException failure = null;
         for (int i = 0; i < requests.size(); i++) {
