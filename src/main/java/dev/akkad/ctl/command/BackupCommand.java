@@ -52,6 +52,7 @@ final class BackupCommand {
 
     private BackupCommand() {}
 
+    @SuppressWarnings("DoNotCallSuggester") // an action that OfflineAkkadctl replaces
     static void withoutLauncher(Session session) throws Failure {
         throw new Failure(Failure.ERROR, session.line().title() + " needs the akkadctl script");
     }

@@ -58,7 +58,9 @@ final class HandoverTest {
             Model target = new Model(2, isTargetAkkad, isTargetAkkad ? STANDBY : SERVING);
             target.reachedThrough = isTargetAkkad ? null : source;
             run(seed, List.of(source, target), () -> new Command(source, target));
-            delayed.forEach(Supplier::get);
+            while (!delayed.isEmpty()) {
+                deliverDelayed();
+            }
 
             Handover handover =
                     new Handover(source.party(Supplier::get), target.party(Supplier::get), random::nextLong);
@@ -82,7 +84,7 @@ final class HandoverTest {
                 commands.add(newCommand.get());
             }
             if (!delayed.isEmpty() && random.nextInt(4) == 0) {
-                var unused = delayed.remove(random.nextInt(delayed.size())).get();
+                deliverDelayed();
             }
             Command command = pick(commands);
             for (int calls = 1 + random.nextInt(10); calls > 0 && commands.contains(command); calls--) {
@@ -90,6 +92,10 @@ final class HandoverTest {
                 write(seed, clusters);
             }
         }
+    }
+
+    private void deliverDelayed() {
+        var unused = delayed.remove(random.nextInt(delayed.size())).get();
     }
 
     private void write(int seed, List<Model> clusters) {
