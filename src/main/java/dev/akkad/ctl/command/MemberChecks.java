@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
 
@@ -62,13 +63,16 @@ final class MemberChecks {
         }
     }
 
-    /** @param excluded the members that do not count even if they answer */
-    void requireMajority(List<Member> members, Set<Long> excluded) throws Failure, InterruptedException {
+    /** The voters that answer. @param excluded the members that do not count even if they answer */
+    List<Member> requireMajority(List<Member> members, Set<Long> excluded) throws Failure, InterruptedException {
         List<Member> voters = voters(members);
+        List<Member> sound = new ArrayList<>();
         List<String> missing = new ArrayList<>();
         for (Member voter : voters) {
             if (excluded.contains(voter.getID()) || !answers(voter)) {
                 missing.add(voter.getName().isEmpty() ? GoText.hex(voter.getID()) : voter.getName());
+            } else {
+                sound.add(voter);
             }
         }
         if (2 * missing.size() >= voters.size()) {
@@ -76,6 +80,46 @@ final class MemberChecks {
                     Failure.ERROR,
                     "the other members are no majority; unreachable or corrupt: " + String.join(", ", missing));
         }
+        return sound;
+    }
+
+    /**
+     * Compares at the latest revision that all have, so writes may go on.
+     *
+     * @return false if a compaction or a restart came between
+     * @throws Failure if they differ
+     */
+    boolean confirmEqualHashes(List<Member> members, Deadline deadline)
+            throws RpcException, Failure, InterruptedException {
+        List<HashKVResponse> hashes = hashes(members, 0, deadline);
+        LongSummaryStatistics revisions = hashes.stream()
+                .mapToLong(hash -> hash.getHeader().getRevision())
+                .summaryStatistics();
+        if (revisions.getMin() < revisions.getMax()) {
+            hashes = hashes(members, revisions.getMin(), deadline);
+        }
+        if (hashes.size() < members.size()
+                || hashes.stream()
+                                .map(HashKVResponse::getCompactRevision)
+                                .distinct()
+                                .count()
+                        > 1) {
+            return false;
+        }
+        if (hashes.stream().map(HashKVResponse::getHash).distinct().count() > 1) {
+            throw new Failure(Failure.ERROR, "the other members' hashes differ, so a new one could copy corrupt data")
+                    .withHint("akkadctl: see docs/operations/corruption.md");
+        }
+        return true;
+    }
+
+    private List<HashKVResponse> hashes(List<Member> members, long revision, Deadline deadline)
+            throws RpcException, Failure, InterruptedException {
+        List<HashKVResponse> hashes = new ArrayList<>();
+        for (Member member : members) {
+            hash(member, revision, deadline).ifPresent(hashes::add);
+        }
+        return hashes;
     }
 
     boolean answers(Member member) throws Failure, InterruptedException {
@@ -91,7 +135,7 @@ final class MemberChecks {
             throws RpcException, Failure, InterruptedException {
         Set<List<Long>> hashes = new HashSet<>();
         for (Member voter : voters(members)) {
-            Optional<HashKVResponse> hash = hash(voter, deadline);
+            Optional<HashKVResponse> hash = hash(voter, 0, deadline);
             if (hash.isEmpty()) {
                 return Optional.of("member " + GoText.hex(voter.getID()) + " cannot be asked for its hash");
             }
@@ -101,13 +145,15 @@ final class MemberChecks {
         return hashes.size() == 1 ? Optional.empty() : Optional.of("the members' hashes differ");
     }
 
-    private Optional<HashKVResponse> hash(Member member, Deadline deadline)
+    private Optional<HashKVResponse> hash(Member member, long revision, Deadline deadline)
             throws RpcException, Failure, InterruptedException {
         for (String url : member.getClientURLsList()) {
             if (answers(member.toBuilder().clearClientURLs().addClientURLs(url).build())) {
                 try (Client client = at(url)) {
-                    return Optional.of(
-                            client.call(MaintenanceCalls.HASH_KV, HashKVRequest.getDefaultInstance(), deadline));
+                    return Optional.of(client.call(
+                            MaintenanceCalls.HASH_KV,
+                            HashKVRequest.newBuilder().setRevision(revision).build(),
+                            deadline));
                 }
             }
         }

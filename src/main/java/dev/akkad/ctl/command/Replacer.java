@@ -35,7 +35,8 @@ final class Replacer {
 
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final int IN_SYNC_ROUNDS = 3;
-    private static final Set<String> LEARNER_ERRORS = Set.of(
+    private static final Set<String> PASSING_ERRORS = Set.of(
+            "etcdserver: mvcc: required revision has been compacted",
             "etcdserver: rpc not supported for learner",
             "etcdserver: can only promote a learner member which is in sync with leader");
 
@@ -44,6 +45,7 @@ final class Replacer {
     private final Path file;
     private final Deadline deadline;
     private final MemberChecks checks;
+    private boolean hasCompared;
     private boolean hasExplained;
     private boolean hasTriedAlarms;
     private long previousCommit = Long.MAX_VALUE;
@@ -60,7 +62,7 @@ final class Replacer {
 
     /** Whether the call may succeed later, or at another endpoint. */
     static boolean mayPass(RpcException e) {
-        return e.isTransient() || LEARNER_ERRORS.contains(e.text());
+        return e.isTransient() || PASSING_ERRORS.contains(e.text());
     }
 
     void run() throws Failure, InterruptedException {
@@ -89,14 +91,15 @@ final class Replacer {
         Optional<Member> successor = state.successor(members);
         if (old.isPresent()) {
             remove(old.get(), members);
+        } else if (!hasTriedAlarms) {
+            clearAlarms(members).ifPresent(session::warn); // early, so that writes need not wait for the new member
+            hasTriedAlarms = true;
         } else if (successor.isEmpty()) {
-            add();
+            add(members);
         } else if (!hasExplained && successor.get().getName().isEmpty()) {
             hasExplained = true;
             MemberCommands.explain(session, state.name(), successor.get(), members);
-        } else if (!hasTriedAlarms) {
-            hasTriedAlarms = true; // early, so that writes need not wait for the new member
-            clearAlarms(members).ifPresent(session::warn);
+
         } else if (successor.get().getIsLearner() && inSyncRounds < IN_SYNC_ROUNDS) {
             observe(successor.get());
         } else if (successor.get().getIsLearner() && state.isVoter()) {
@@ -114,11 +117,9 @@ final class Replacer {
 
     private void remove(Member old, List<Member> members) throws RpcException, Failure, InterruptedException {
         checks.requireStopped(old);
-        Set<Long> excluded = new HashSet<>(Set.of(old.getID()));
-        alarms().stream()
-                .filter(alarm -> alarm.getAlarm() == AlarmType.CORRUPT)
-                .forEach(alarm -> excluded.add(alarm.getMemberID()));
-        checks.requireMajority(members, excluded);
+        if (!isFitToCopy(members)) {
+            return;
+        }
         state.write(file);
         var removed = call(
                 ClusterCalls.REMOVE,
@@ -126,7 +127,30 @@ final class Replacer {
         MemberCommands.print(session, old.getID(), "removed from", removed.getHeader(), removed);
     }
 
-    private void add() throws RpcException, Failure, InterruptedException {
+    /** The new member gets the leader's data. If those were corrupt, the two would then outvote a sound member. */
+    private boolean isFitToCopy(List<Member> members) throws RpcException, Failure, InterruptedException {
+        Set<Long> excluded = new HashSet<>(Set.of(state.oldId()));
+        alarms().stream()
+                .filter(alarm -> alarm.getAlarm() == AlarmType.CORRUPT)
+                .forEach(alarm -> excluded.add(alarm.getMemberID()));
+        List<Member> sound = checks.requireMajority(members, excluded);
+        long leader = call(MaintenanceCalls.STATUS, StatusRequest.getDefaultInstance())
+                .getLeader();
+        if (sound.stream().noneMatch(member -> member.getID() == leader)) {
+            await("a leader that answers and has no CORRUPT alarm");
+            return false;
+        }
+        hasCompared = hasCompared || checks.confirmEqualHashes(sound, deadline);
+        if (!hasCompared) {
+            await("hashes that can be compared");
+        }
+        return hasCompared;
+    }
+
+    private void add(List<Member> members) throws RpcException, Failure, InterruptedException {
+        if (!isFitToCopy(members)) {
+            return;
+        }
         state.write(file); // a resumed run may have other URLs
         var added = call(
                 ClusterCalls.ADD,

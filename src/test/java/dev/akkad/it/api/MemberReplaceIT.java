@@ -67,12 +67,13 @@ final class MemberReplaceIT {
 
         killAt(cluster, replace, "removed from");
         assertThat(run(cluster, 1, replace("m2 " + ROOT))).contains("belongs to another replacement");
+        killAt(cluster, replace, "cleared the");
         killAt(cluster, replace, "added as learner");
         killAt(
                 cluster,
                 replace,
                 "ETCD_INITIAL_ADVERTISE_PEER_URLS=\"" + cluster.member(2).peerUrl());
-        killAt(cluster, replace, "cleared the");
+
         killAt(cluster, replace, "waiting for m3 to start");
         assertThat(run(cluster, 1, replace + " --timeout=1ms")).contains("timed out waiting");
         FileTree.delete(cluster.member(2).dataDirectory());
@@ -93,19 +94,24 @@ final class MemberReplaceIT {
 
     @Test
     @Tier.Faults
-    void movesTheMemberButKeepsItsCorruptAlarmWhileTheOthersDiffer() {
+    void movesTheMemberButNeitherAddsNorClearsItsAlarmWhileTheOthersDiffer() {
         TestCluster cluster = TestCluster.of(3);
         cluster.etcdctl(1).patient().run("put", "k", "right").ok();
-        cluster.member(1).terminate(Duration.ofMinutes(1));
-        Tampering.changeValue(cluster.member(1).dataDirectory(), "k", "wrong");
-        cluster.start(1);
-        raise(cluster, cluster.client(2).status().getHeader().getMemberId(), "CORRUPT");
+        tamperWithTheSecond(cluster, "wrong");
+        long oldId = cluster.client(2).status().getHeader().getMemberId();
         ClusterMember moved = cluster.member(2);
         moved.terminate(Duration.ofMinutes(1));
         FileTree.delete(moved.dataDirectory());
         moved.moveTo(Ports.free(1).get(0));
 
+        assertThat(run(cluster, 1, replace("m3")))
+                .contains("could copy corrupt data")
+                .doesNotContain("removed");
+
+        tamperWithTheSecond(cluster, "right");
         killAt(cluster, replace("m3 --peer-urls=" + moved.peerUrl()), "waiting for m3 to start");
+        tamperWithTheSecond(cluster, "wrong");
+        raise(cluster, oldId, "CORRUPT");
         moved.flags("--initial-cluster-state=existing");
         cluster.launch(2);
 
@@ -134,6 +140,12 @@ final class MemberReplaceIT {
         Files.writeString(directory.resolve("state"), "other");
         assertThat(run(cluster, 1, replace("m3"))).contains("is not a state file");
         assertThat(run(cluster, 0, "member list --consistency=s")).hasLineCount(3);
+    }
+
+    private static void tamperWithTheSecond(TestCluster cluster, String value) {
+        cluster.member(1).terminate(Duration.ofMinutes(1));
+        Tampering.changeValue(cluster.member(1).dataDirectory(), "k", value);
+        cluster.start(1);
     }
 
     private String replace(String arguments) {
