@@ -61,6 +61,9 @@ public final class Shrinker {
     private Options shrink() {
         dropFaults();
         for (Least least : LEAST) {
+            if (least.setting() == Setting.MEMBERS && smallest.of(Setting.SCRIPT) != 0) {
+                continue; // a script names its members
+            }
             if (smallest.of(least.setting()) > least.value() || least.setting() == Setting.POLICY) {
                 attempt(smallest.with(least.setting(), least.value()));
             }
