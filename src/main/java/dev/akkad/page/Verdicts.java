@@ -198,7 +198,9 @@ final class Verdicts {
                 (full.isEmpty()
                                 ? "The data have reached their quota"
                                 : "The disk of " + namesOf(full) + " is nearly full")
-                        + ". Puts are refused; reads and deletes work.",
+                        + (alarmed.isEmpty() && seen.own().replica()
+                                ? ". This replica has stopped following."
+                                : ". Puts are refused; reads and deletes work."),
                 0,
                 because,
                 full.isEmpty() ? MAKE_ROOM + "." : "Free space on that disk, or stop that member.",

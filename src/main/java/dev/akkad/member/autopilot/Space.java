@@ -71,7 +71,7 @@ final class Space implements Autopilot.Rule {
                     "clear the NOSPACE alarm of member " + Long.toHexString(clear.memberId()),
                     reply -> context.member().submit(request, reply));
         } else {
-            defragmentations.take("defragment", context.member()::defragment);
+            defragmentations.take("start a defragmentation", context.member()::defragment);
         }
     }
 }

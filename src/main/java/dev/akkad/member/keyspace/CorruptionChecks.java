@@ -75,6 +75,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionChecks.class);
 
     private static final Duration REPEAT_INTERVAL = Duration.ofMillis(200);
+    private static final Duration LATE_INTERVAL = Duration.ofSeconds(10);
 
     /** Enough time to hash a few gigabytes. */
     private static final Duration WORKING_MAX = Duration.ofMinutes(1);
@@ -93,7 +94,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         private final Iterator<KeyspaceHash> compactions;
         private @Nullable KeyspaceHash own;
         private @Nullable HashRound round;
-        private Runnable ifAgreed = () -> {};
+        private final List<Runnable> ifAgreed = new ArrayList<>();
         private boolean isRepeated;
         private boolean isByReplica;
 
@@ -209,21 +210,23 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         return this;
     }
 
-    /** A replica whose initial check reached no majority repeats it once it has a leader. */
+    /** A replica whose initial check reached no majority repeats it, while it has a leader, until it does. */
     private Behavior<CheckCommand> onCompareLate() {
         if (raftState.view().leader() == 0 || machineState.machine() == null) {
             return this;
         }
-        timers.cancel(Timer.COMPARE_LATE);
+        timers.startTimerWithFixedDelay(Timer.COMPARE_LATE, LATE_INTERVAL);
         return onCompare();
     }
 
     private Behavior<CheckCommand> onCompareNow(CheckCommand.CompareNow asked) {
         Machine machine = machineState.machine();
-        if (machine != null && comparison == null) {
-            Comparison begun = new Comparison(Kind.PERIODIC, machine, null, List.of());
-            begun.ifAgreed = asked.ifAgreed();
-            begin(begun);
+        // With a voter down, comparisons of compactions can follow each other without a pause.
+        if (machine != null && (comparison == null || comparison.kind == Kind.COMPACTIONS)) {
+            begin(new Comparison(Kind.PERIODIC, machine, null, List.of()));
+        }
+        if (comparison != null && comparison.kind == Kind.PERIODIC) {
+            comparison.ifAgreed.add(asked.ifAgreed());
         }
         return this;
     }
@@ -295,7 +298,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         if (!of.machine.isAnyKeyAt(own.revision())) {
             comparison = null;
             passed(of, 0);
-            of.ifAgreed.run();
+            of.ifAgreed.forEach(Runnable::run);
         } else if (of.own == null) {
             of.own = own;
             ask(of, own);
@@ -404,10 +407,14 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             exit(verdict.blamed().contains(self));
             return;
         }
-        if (of.isByReplica && 2 * verdict.compared() < round.members()) {
+        if (isUnconfirmedReplica(of, verdict, round)) {
             timers.startTimerWithFixedDelay(Timer.COMPARE_LATE, REPEAT_INTERVAL);
         }
         passed(of, verdict.compared());
+    }
+
+    private static boolean isUnconfirmedReplica(Comparison of, HashVerdict verdict, HashRound round) {
+        return of.isByReplica && 2 * verdict.compared() < round.members();
     }
 
     private void exit(boolean isBlamed) {
@@ -468,7 +475,10 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         HashVerdict verdict = verdict(of, round);
         verdict.blamed().forEach(member -> blame(of, member));
         if (verdict.blamed().isEmpty() && 2 * (verdict.compared() + 1) > round.members()) {
-            of.ifAgreed.run();
+            of.ifAgreed.forEach(Runnable::run);
+        }
+        if (!isUnconfirmedReplica(of, verdict, round)) {
+            timers.cancel(Timer.COMPARE_LATE);
         }
         LOG.info("finished peer corruption check at {}: {} peers checked", before.revision(), verdict.compared());
     }

@@ -157,7 +157,8 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
         if (!published && isPublished(machine) && node.startup().isWhole() && hasCaughtUp(machine)) {
             published = true;
             if (env.settings().reconfiguration().replica() && !env.settings().isReplica(machine)) {
-                LOG.warn("--replica has no effect on a voter; a replica is added with member add --learner");
+                LOG.warn(
+                        "--replica has no effect on a voter; remove it, or this member is never promoted after a rejoin");
             }
             node.ready();
         }

@@ -77,6 +77,17 @@ final class CorruptionChecksTest {
                         Request.Alarm.Action.ACTIVATE, HashVerdict.WHOLE_CLUSTER, Request.AlarmType.CORRUPT));
     }
 
+    @Test
+    void aRequestDuringAComparisonGetsItsResult() {
+        List<String> agreed = new ArrayList<>();
+        compareWith(machineAfter(5));
+        checks.run(new CheckCommand.CompareNow(() -> agreed.add("repair")));
+        checks.run(new CheckCommand.CompareNow(() -> agreed.add("admission")));
+
+        assertThat(verdict()).isEmpty();
+        assertThat(agreed).containsExactly("repair", "admission");
+    }
+
     private static Machine machineAfter(int puts) {
         return machine(puts, "", List.of(SELF, PEER));
     }
