@@ -57,6 +57,20 @@ final class AutopilotIT {
     }
 
     @Test
+    void thePreferredMemberLeadsOnceItHasStoppedFlapping() {
+        TestCluster cluster = TestCluster.of(3);
+        int preferred = cluster.follower();
+        cluster.member(preferred).flags("--leader-priority=1");
+        for (int restarts = 0; restarts < 3; restarts++) {
+            cluster.member(preferred).kill();
+            cluster.start(preferred);
+            assertThat(cluster.leader()).isNotEqualTo(preferred);
+        }
+
+        Eventually.holds("it leads", LIMIT, () -> cluster.leader() == preferred);
+    }
+
+    @Test
     void twoEmptiedMembersWaitUntilTheThirdIsForcedAlone() {
         TestCluster cluster = TestCluster.of(3, "--autopilot");
         cluster.etcdctl(2).patient().run("put", "k", "kept").ok();

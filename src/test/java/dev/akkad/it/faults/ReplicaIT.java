@@ -14,13 +14,14 @@ import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.store.Tampering;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One voter and its replica, as clients and operators see them. */
+/** One voter and its replicas, as clients and operators see them. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Faults
@@ -134,6 +135,34 @@ final class ReplicaIT {
                 .doesNotContain(Long.toHexString(before))
                 .contains(replica.clientUrl() + ", true");
         assertThat(cluster.member(0).log()).doesNotContain("raising alarm");
+    }
+
+    @Test
+    @AsProcesses
+    void writesGoOnWithFiveReplicasStoppedFilledOrCorrupted() {
+        TestCluster cluster = TestCluster.of(Program.AKKAD, 1, "--max-learners=5", "--corrupt-check-time=1s");
+        Etcdctl voter = cluster.etcdctl(0);
+        voter.run("put", "k", "right").ok();
+        String unchecked = "--feature-gates=InitialCorruptCheck=false";
+        List<ClusterMember> corrupt =
+                List.of(cluster.addLearner("--replica", unchecked), cluster.addLearner("--replica", unchecked));
+        cluster.addLearner("--replica").kill();
+        cluster.addLearner("--replica").pause();
+        ClusterMember filled = cluster.addLearner("--replica", "--quota-backend-bytes=50000");
+        voter.run("put", "large", "x".repeat(60_000)).ok();
+        Eventually.holds("one is full", LIMIT, () -> readyz(filled).contains("[-]replica_space"));
+        for (ClusterMember replica : corrupt) {
+            replica.terminate(LIMIT);
+            Tampering.changeValue(replica.dataDirectory(), "k", "wrong");
+        }
+        corrupt.forEach(replica -> replica.start(cluster.initialCluster()));
+
+        Eventually.holds("the corrupt ones exit", LIMIT, () -> {
+            voter.run("put", "other", "v").ok();
+            return corrupt.stream().noneMatch(ClusterMember::isAlive);
+        });
+        corrupt.forEach(replica -> assertThat(replica.log()).contains("found data inconsistency with peers"));
+        assertThat(voter.run("alarm", "list").ok()).isEmpty();
     }
 
     private static void corrupt(TestCluster cluster) {
