@@ -32,7 +32,8 @@
 
   <target name="engine">
     <delete dir="${out}" />
-    <zip destfile="${inside}/akkad.jar" modificationtime="${moment}">
+    <!-- Stored: the outer jar then compresses across classes, which gives a smaller download. -->
+    <zip destfile="${inside}/akkad.jar" compress="false" modificationtime="${moment}">
       <zipfileset src="${project.build.directory}/akkad.jar"
           excludes="dev/akkad/ctl/backup/** dev/akkad/ctl/bench/** dev/akkad/ctl/daemon/** dev/akkad/ctl/follow/**
             dev/akkad/wire/pb/backuppb/**" />
