@@ -157,8 +157,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
         if (!published && isPublished(machine) && node.startup().isWhole() && hasCaughtUp(machine)) {
             published = true;
             if (env.settings().reconfiguration().replica() && !env.settings().isReplica(machine)) {
-                LOG.warn(
-                        "--replica has no effect on a voter; remove it, or this member is never promoted after a rejoin");
+                LOG.warn("--replica has no effect on a voter; remove it, or a rejoin leaves it a learner");
             }
             node.ready();
         }
