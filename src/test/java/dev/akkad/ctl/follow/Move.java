@@ -52,7 +52,9 @@ final class Move {
 
     static Path snapshot(Subject subject, String... login) {
         Path file = subject.cluster().directory().resolve("seed.db");
-        Tools.akkadctl(subject.cluster().member(0).endpoint(), line(List.of("snapshot", "save", file), login))
+        Tools.akkadctl(
+                        subject.cluster().member(0).endpoint(),
+                        line(List.of("snapshot", "save", "--dial-timeout=60s", "--command-timeout=60s", file), login))
                 .ok();
         return file;
     }
