@@ -141,7 +141,7 @@ final class ReplicaIT {
     @AsProcesses
     void writesGoOnWithFiveReplicasStoppedFilledOrCorrupted() {
         TestCluster cluster = TestCluster.of(Program.AKKAD, 1, "--max-learners=5", "--corrupt-check-time=1s");
-        Etcdctl voter = cluster.etcdctl(0);
+        Etcdctl voter = cluster.etcdctl(0).patient();
         voter.run("put", "k", "right").ok();
         String unchecked = "--feature-gates=InitialCorruptCheck=false";
         List<ClusterMember> corrupt =
