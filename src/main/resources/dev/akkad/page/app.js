@@ -1,10 +1,12 @@
 // The frame of the page. Views are functions of state, and whatever users wrote reaches the document as text only.
 import { html, render, useEffect, useState } from './preact.js';
-import { logIn, useWork } from './api.js';
-import { Leases, Watches } from './clients.js';
+import { useWork } from './api.js';
+import { Watches } from './clients.js';
 import { Help, onKey } from './keyboard.js';
 import { Keys } from './keys.js';
+import { Leases } from './leases.js';
 import { useLive } from './live.js';
+import { Account, Login } from './login.js';
 import { Now } from './now.js';
 import { Raft } from './raft.js';
 import { link, useRoute } from './route.js';
@@ -24,22 +26,6 @@ function changeTheme() {
   const isDark = root.dataset.theme ? root.dataset.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
   root.dataset.theme = isDark ? 'light' : 'dark';
   localStorage.setItem('theme', root.dataset.theme);
-}
-
-function Login({ onDone }) {
-  const [failure, setFailure] = useState('');
-  const submit = (event) => {
-    event.preventDefault();
-    const { user, password } = event.target.elements;
-    logIn(user.value, password.value).then(onDone, ({ message }) => setFailure(message));
-  };
-  return html`<form class="login" onSubmit=${submit} aria-labelledby="login">
-    <h2 id="login">Log in as a user of this cluster</h2>
-    <label>Name <input name="user" autocomplete="username" required /></label>
-    <label>Password <input name="password" type="password" autocomplete="current-password" required /></label>
-    <button>Log in</button>
-    <p class="failing" role="alert">${failure}</p>
-  </form>`;
 }
 
 const Restricted = ({ live }) => html`<section aria-labelledby="restricted">
@@ -64,7 +50,8 @@ function App() {
       <h1>akkad</h1>
       ${now && html`<nav aria-label="Screens">${screens.map(([name]) =>
         html`<a href=${link(name.toLowerCase())} aria-current=${name === title ? 'page' : undefined}>${name}</a>`)}</nav>`}
-      <span class="muted">${now && `asked: ${visible(now.self)}`}${live.user && `, as ${visible(live.user)}`}</span>
+      <span class="muted">${now && `asked: ${visible(now.self)}`}</span>
+      <${Account} user=${live.user} />
       <button data-key="t" onClick=${changeTheme}>Theme</button>
       <button data-key="?" aria-pressed=${isHelped} onClick=${() => setHelped(!isHelped)}>Keyboard</button>
     </header>
