@@ -259,6 +259,19 @@
       </exclusions>
     </dependency>
 
+    <!-- the page's charts and diff: the execution page-libraries copies the files that it needs -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+      <version>1.6.30</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>diff</artifactId>
+      <version>5.1.0</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- the page: one file of it, htm with Preact; Assets names the version too -->
     <dependency>
       <groupId>org.mvnpm</groupId>
@@ -793,6 +806,28 @@
                     tofile="${project.build.outputDirectory}/dev/akkad/member/version.txt" />
                 <!-- Maven keeps this resource of an earlier build, with which Logback would fail. -->
                 <delete file="${project.build.outputDirectory}/META-INF/services/ch.qos.logback.classic.spi.Configurator" />
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>page-libraries</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy todir="${project.build.outputDirectory}/dev/akkad/page/lib" overwrite="true"
+                    includeEmptyDirs="false">
+                  <zipfileset src="${org.webjars.npm:uplot:jar}" />
+                  <zipfileset src="${org.webjars.npm:diff:jar}" />
+                  <firstmatchmapper>
+                    <globmapper from="*/uPlot.esm.js" to="uplot.js" />
+                    <globmapper from="*/uPlot.min.css" to="uplot.css" />
+                    <globmapper from="*/lib/index.mjs" to="diff.js" />
+                    <regexpmapper from="webjars/(\w+)/[^/]+/LICENSE$" to="\1.LICENSE" />
+                  </firstmatchmapper>
+                </copy>
               </target>
             </configuration>
           </execution>

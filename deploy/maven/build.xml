@@ -36,7 +36,8 @@
     <zip destfile="${inside}/akkad.jar" compress="false" modificationtime="${moment}">
       <zipfileset src="${project.build.directory}/akkad.jar"
           excludes="dev/akkad/ctl/backup/** dev/akkad/ctl/bench/** dev/akkad/ctl/daemon/** dev/akkad/ctl/follow/**
-            dev/akkad/wire/pb/backuppb/**" />
+            dev/akkad/wire/pb/backuppb/** dev/akkad/page/*.css dev/akkad/page/*.js dev/akkad/page/*.ts
+            dev/akkad/page/lib/** dev/akkad/page/stories/**" />
     </zip>
     <copy todir="${out}/engine">
       <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/engine/**" />

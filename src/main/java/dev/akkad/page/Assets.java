@@ -22,7 +22,7 @@ final class Assets {
     /** htm with Preact, from the jar in which it is published. */
     private static final String LIBRARY = "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js";
 
-    private static final Pattern NAME = Pattern.compile("/((?:stories/)?[a-z-]+\\.(html|css|js|jsonl))");
+    private static final Pattern NAME = Pattern.compile("/((?:lib/|stories/)?[a-z-]+\\.(html|css|js|jsonl))");
     private static final Map<String, String> TYPES =
             Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "jsonl", "application/x-ndjson");
     private static final int NOT_MODIFIED = 304;
