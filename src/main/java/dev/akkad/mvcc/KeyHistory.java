@@ -21,13 +21,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Layout: {@code [create of slot 0, version of slot 0, main 0, detail 0, main 1, detail 1 …]}. A detail is the sub
  * revision (upper half), a tombstone bit, and how many slots back the generation began (31 bits, saturating). That
  * gives create revision and version of every slot; only a generation whose beginning was dropped needs the first two
- * numbers. 16 bytes a revision, since a member keeps millions.
+ * numbers. 16 bytes a revision, since a member keeps millions. For the same reason the upper 20 bits of the version
+ * hold the size of the live value.
  */
 final class KeyHistory {
     private static final int HEADER = 2;
     private static final int SLOT = 2;
     private static final long TOMBSTONE = 1L << 31;
     private static final int DISTANCE_MAX = Integer.MAX_VALUE;
+    private static final int VERSION_BITS = 44;
+    private static final long VERSION_MASK = (1L << VERSION_BITS) - 1;
+    /** A size is a float without its sign and these bits: exact up to 8 KiB, and within 0.03 % above. */
+    private static final int DROPPED_SIZE_BITS = 11;
 
     /** Without its wrapper, which would take 24 bytes more. */
     private final byte[] key;
@@ -108,11 +113,24 @@ final class KeyHistory {
         long[] after = new long[HEADER + SLOT * kept];
         if (kept > 0) {
             after[0] = create(before, count);
-            after[1] = version(before, count);
+            after[1] = version(before, count) | before[1] & ~VERSION_MASK;
             System.arraycopy(before, HEADER + SLOT * count, after, HEADER, SLOT * kept);
         }
         size = kept;
         cells = after;
+    }
+
+    /** Sets the size of the live version, 0 = none. @return by how much it has grown */
+    long resize(int bytes) {
+        long before = liveBytes();
+        long rounded = Float.floatToRawIntBits((float) bytes) >>> DROPPED_SIZE_BITS;
+        long[] current = cells;
+        current[1] = rounded << VERSION_BITS | current[1] & VERSION_MASK;
+        return liveBytes() - before;
+    }
+
+    private long liveBytes() {
+        return (long) Float.intBitsToFloat((int) (cells[1] >>> VERSION_BITS) << DROPPED_SIZE_BITS);
     }
 
     boolean isEmpty() {
@@ -266,7 +284,7 @@ final class KeyHistory {
 
     private static long version(long[] cells, int slot) {
         int distance = distance(cells, slot);
-        return slot >= distance ? distance + 1L : cells[1] + slot;
+        return slot >= distance ? distance + 1L : (cells[1] & VERSION_MASK) + slot;
     }
 
     private static long detail(long sub, boolean tombstone, int distance) {

@@ -27,7 +27,7 @@ public final class Keyspace {
     private static final KeyRange EVERYTHING = new KeyRange(Bytes.of(0), KeyRange.OPEN_END);
 
     /** Published once per request, so that readers always see a consistent pair. */
-    private record Published(long revision, long liveKeys) {}
+    private record Published(long revision, long liveKeys, long liveBytes) {}
 
     private final RevisionStore store;
     private final KeyIndex index;
@@ -39,14 +39,16 @@ public final class Keyspace {
     private long removedRevisions;
     private long finishedCompactRevision;
     private long liveKeys;
+    private long liveBytes;
     private List<Event> events = new ArrayList<>();
 
-    Keyspace(RevisionStore store, KeyIndex index, long revision, long liveKeys, Compacted compacted) {
+    Keyspace(RevisionStore store, KeyIndex index, long revision, long liveKeys, long liveBytes, Compacted compacted) {
         this.store = store;
         this.index = index;
         this.hasher = new KeyspaceHasher(index, store);
-        this.published = new Published(revision, liveKeys);
+        this.published = new Published(revision, liveKeys, liveBytes);
         this.liveKeys = liveKeys;
+        this.liveBytes = liveBytes;
         this.compactRevision = compacted.revision();
         this.finishedCompactRevision = compacted.finishedRevision();
     }
@@ -81,6 +83,11 @@ public final class Keyspace {
     /** Live keys at {@link #revision}. */
     public long liveKeys() {
         return published.liveKeys();
+    }
+
+    /** About what those keys take in the store, without their history. */
+    public long liveBytes() {
+        return published.liveBytes();
     }
 
     public @Nullable KeyVersion find(Bytes key, long revision) {
@@ -203,6 +210,7 @@ public final class Keyspace {
                 new KeyValue(history.key(), version.createRevision(), revision.main(), version.version(), value, lease);
         Bytes encoded = KeyValueCodec.encode(kv);
         store.putRevision(revision, false, encoded);
+        liveBytes += history.resize(RevisionCodec.LENGTH + encoded.length());
         if (value.length() >= Bytes.SHARED_BYTES_MIN) {
             // The given value may retain a whole batch of entries. The event shares the store's copy instead.
             Bytes stored = KeyValueCodec.valueIn(encoded, kv);
@@ -221,6 +229,7 @@ public final class Keyspace {
         Revision revision = nextRevision();
         index.append(history, revision, true);
         liveKeys--;
+        liveBytes += history.resize(0);
         store.putRevision(revision, true, KeyValueCodec.encodeTombstone(key));
         events.add(Deleted.event(history.key(), revision));
         return true;
@@ -234,7 +243,7 @@ public final class Keyspace {
         List<Event> changes = List.copyOf(events);
         // A new list, so that the capacity of the largest request is not retained.
         events = new ArrayList<>();
-        published = new Published(published.revision() + 1, liveKeys);
+        published = new Published(published.revision() + 1, liveKeys, liveBytes);
         return changes;
     }
 
@@ -242,7 +251,7 @@ public final class Keyspace {
     public void bump(long revisions) {
         long next = published.revision() + revisions;
         store.putRevision(new Revision(next, 0), false, Bytes.EMPTY);
-        published = new Published(next, liveKeys);
+        published = new Published(next, liveKeys, liveBytes);
     }
 
     private Revision nextRevision() {

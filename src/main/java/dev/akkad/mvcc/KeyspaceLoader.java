@@ -14,6 +14,7 @@ final class KeyspaceLoader {
     private HistoryTable histories = new HistoryTable();
     private long revision = Keyspace.EMPTY_REVISION;
     private long liveKeys;
+    private long liveBytes;
 
     KeyspaceLoader(RevisionStore store, LoadListener loaded) {
         this.store = store;
@@ -25,7 +26,7 @@ final class KeyspaceLoader {
         KeyHistory[] all = histories.toArray();
         histories = new HistoryTable(); // frees memory for the tree
         long current = Math.max(revision, compacted.revision());
-        return new Keyspace(store, new KeyIndex(all), current, liveKeys, compacted);
+        return new Keyspace(store, new KeyIndex(all), current, liveKeys, liveBytes, compacted);
     }
 
     private boolean add(RevisionHead head) {
@@ -49,6 +50,7 @@ final class KeyspaceLoader {
         if (!tombstone) {
             checkFits(history.newest(), kv, at);
         }
+        liveBytes += history.resize(tombstone ? 0 : head.length());
         loaded.loaded(history.key(), kv.lease());
         revision = at.main();
         return true;
