@@ -147,7 +147,9 @@ class AuthRules {
         if (request instanceof Request.Alarm alarm) {
             return alarm(accounts, principal, alarm);
         }
-        if (request instanceof Request.SetDowngrade || request instanceof StandbyRequest) {
+        if (request instanceof Request.SetDowngrade
+                || request instanceof Request.ReportBackup
+                || request instanceof StandbyRequest) {
             return root(accounts, principal);
         }
         return null; // internal requests, which no client can send

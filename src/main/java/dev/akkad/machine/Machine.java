@@ -35,6 +35,7 @@ public final class Machine {
     private final CompactionRecords compactions;
     private final Alarms alarms;
     private final Members members;
+    private final BackupRecord backup;
     private final KvApplier kv;
     private final LeaseApplier leaseApplier;
     private final LeaseCheckpoints leaseCheckpoints;
@@ -68,7 +69,8 @@ public final class Machine {
         this.leaseApplier = new LeaseApplier(records, keyspace, leases, kv, leaseCheckpoints);
         this.auth = new AuthApplier(records, keyspace);
         this.rules = rules.apply(leases);
-        Applier lowest = new RequestApplier(keyspace, compactions, kv, leaseApplier, alarms, members, auth);
+        this.backup = new BackupRecord(store);
+        Applier lowest = new RequestApplier(keyspace, compactions, kv, leaseApplier, alarms, members, auth, backup);
         this.standby = new StandbyLayer(store, keyspace, leaseApplier, auth, members, lowest);
         this.guard = new AuthLayer(auth, rules.apply(leases).forLog(), standby);
         this.applier = new CorruptLayer(alarms, new NoSpaceLayer(alarms, guard));
@@ -418,6 +420,14 @@ public final class Machine {
 
     public long liveKeys() {
         return keyspace.liveKeys();
+    }
+
+    public long liveBytes() {
+        return keyspace.liveBytes();
+    }
+
+    public LastBackup lastBackup() {
+        return backup.get();
     }
 
     public long appliedTerm() {

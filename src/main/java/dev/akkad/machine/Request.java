@@ -141,4 +141,6 @@ public sealed interface Request {
 
     /** Enables or cancels a downgrade. */
     record SetDowngrade(Downgrade downgrade) implements Request {}
+
+    record ReportBackup(LastBackup backup) implements Request {}
 }

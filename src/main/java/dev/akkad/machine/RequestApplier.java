@@ -23,6 +23,7 @@ final class RequestApplier implements Applier {
                     .on(Request.PublishMember.class, RequestApplier::publish)
                     .on(Request.SetClusterVersion.class, RequestApplier::setClusterVersion)
                     .on(Request.SetDowngrade.class, RequestApplier::setDowngrade)
+                    .on(Request.ReportBackup.class, RequestApplier::reportBackup)
                     .build();
 
     private final Keyspace keyspace;
@@ -32,6 +33,7 @@ final class RequestApplier implements Applier {
     private final Alarms alarms;
     private final Members members;
     private final AuthApplier auth;
+    private final BackupRecord backup;
 
     RequestApplier(
             Keyspace keyspace,
@@ -40,7 +42,8 @@ final class RequestApplier implements Applier {
             LeaseApplier leases,
             Alarms alarms,
             Members members,
-            AuthApplier auth) {
+            AuthApplier auth,
+            BackupRecord backup) {
         this.keyspace = keyspace;
         this.compactions = compactions;
         this.kv = kv;
@@ -48,6 +51,7 @@ final class RequestApplier implements Applier {
         this.alarms = alarms;
         this.members = members;
         this.auth = auth;
+        this.backup = backup;
     }
 
     @Override
@@ -89,6 +93,11 @@ final class RequestApplier implements Applier {
 
     private Outcome setDowngrade(Request.SetDowngrade set) {
         members.setDowngrade(set.downgrade());
+        return done();
+    }
+
+    private Outcome reportBackup(Request.ReportBackup report) {
+        backup.set(report.backup());
         return done();
     }
 

@@ -14,7 +14,8 @@ final class StoreHash {
             Bytes.utf8("term"),
             Bytes.utf8("storageVersion"),
             Protocol.RECORD,
-            StandbyState.RECORD);
+            StandbyState.RECORD,
+            LastBackup.RECORD);
 
     private final JoinedCrc crc = new JoinedCrc();
 

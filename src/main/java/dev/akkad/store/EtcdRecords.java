@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.EtcdVersion;
+import dev.akkad.machine.LastBackup;
 import dev.akkad.machine.LeaseCheckpoints;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.machine.MemberRecord;
@@ -33,7 +34,7 @@ final class EtcdRecords {
     /** The cluster version until every member has reported its own; not a valid storage version. */
     private static final Bytes UNDECIDED = Bytes.utf8("3.0.0");
 
-    private static final Set<Bytes> NOT_IN_ETCD = Set.of(Protocol.RECORD, StandbyState.RECORD);
+    private static final Set<Bytes> NOT_IN_ETCD = Set.of(Protocol.RECORD, StandbyState.RECORD, LastBackup.RECORD);
 
     private final BoltWriter writer;
     private final StoreFormat.Meta state;

@@ -39,6 +39,7 @@ final class Proposals {
                     .on(Request.LeaseGrant.class, (entry, grant) -> entry.setLeaseGrant(of(grant)))
                     .on(Request.LeaseRevoke.class, (entry, revoke) -> entry.setLeaseRevoke(of(revoke)))
                     .on(Request.LeaseCheckpoint.class, CheckpointEntries::into)
+                    .on(Request.ReportBackup.class, CheckpointEntries::backupInto)
                     .on(Request.Alarm.class, (entry, alarm) -> entry.setAlarm(of(alarm)))
                     .onEach(AuthRequest.Change.class, AuthEntries::into)
                     .onEach(AuthRequest.Query.class, (entry, query) -> refuseQuery(query))
