@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /** The last things that happened to a member, noted where they happen and so never missed by sampling. Thread-safe. */
 final class EventLog {
     private static final int EVENTS_MAX = 500;
-    private static final long ELECTIONS_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
     /** Shorter pauses would crowd out what matters. */
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -23,15 +23,13 @@ final class EventLog {
 
     private final Inspection member;
     private final Deque<Event> events = new ArrayDeque<>();
-    private final Deque<Situation.Election> elections = new ArrayDeque<>();
+
     private List<AutopilotLog.Line> autopilotLines = List.of();
-    private long leaderlessSince;
-    private long leaderTerm;
+
     private long count;
 
     EventLog(Inspection member) {
         this.member = member;
-        this.leaderlessSince = member.clock().wallMillis();
     }
 
     void listen() {
@@ -49,20 +47,14 @@ final class EventLog {
     }
 
     private synchronized void onLeader(long leader, long term) {
-        long now = member.clock().wallMillis();
+
         String cause = stalls();
         if (leader == 0) {
-            leaderlessSince = now;
+
             note("no leader any more. Before: " + (cause.isEmpty() ? "nothing held this process up" : cause));
             return;
         }
-        if (leaderTerm != 0 && term != leaderTerm) { // neither the first leader, nor the same one heard again
-            elections.add(new Situation.Election(now, leader, cause));
-            if (elections.size() > EVENTS_MAX) {
-                elections.remove();
-            }
-        }
-        leaderTerm = term;
+
         note(member.member().members().stream()
                         .filter(info -> info.id() == leader && !info.name().isEmpty())
                         .map(MemberInfo::name)
@@ -104,16 +96,5 @@ final class EventLog {
         return number == count
                 ? List.of()
                 : events.stream().filter(event -> event.number() > number).toList();
-    }
-
-    synchronized long leaderlessSince() {
-        return leaderlessSince;
-    }
-
-    /** Those of the last ten minutes. */
-    synchronized List<Situation.Election> elections() {
-        long from = member.clock().wallMillis() - ELECTIONS_MILLIS;
-        elections.removeIf(election -> election.at() < from);
-        return List.copyOf(elections);
     }
 }

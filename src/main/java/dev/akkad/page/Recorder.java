@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.node.Inspection;
-import dev.akkad.page.Situation.Sighting;
+import dev.akkad.member.verdict.Finding;
+import dev.akkad.member.verdict.Sighting;
+import dev.akkad.member.verdict.Situation;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,28 +26,26 @@ final class Recorder {
 
     /** @param leader its name; empty = none */
     private record Sample(
-            long at, String leader, long term, long revision, long syncMicros, Verdict.Severity severity) {}
+            long at, String leader, long term, long revision, long syncMicros, Finding.Severity severity) {}
 
     private final Inspection member;
     private final EventLog events;
-    private final Observer observer;
+    private final FindingLog findings;
     private final Deque<Sample> samples = new ArrayDeque<>();
     private final Map<Long, Boolean> wasHeard = new HashMap<>();
     private Situation situation;
-    private Verdict verdict;
-    private long verdictSince;
+
     private List<EventLog.Event> news = List.of();
     private long lastEvent;
 
     Recorder(Inspection member) {
         this.member = member;
         this.events = new EventLog(member);
-        this.observer = new Observer(member, events);
+        this.findings = new FindingLog();
         events.noteAutopilot();
         events.note("started");
         events.listen();
-        this.situation = observer.look();
-        this.verdict = Verdicts.of(situation);
+        this.situation = member.situation();
     }
 
     /** False until the first sample of a member whose state is whole. */
@@ -55,17 +55,12 @@ final class Recorder {
 
     void sample() {
         events.noteAutopilot();
-        situation = observer.look();
+        situation = member.situation();
         if (situation.own().role().equals(MemberReport.STARTING)) {
             return;
         }
         situation.peers().forEach(this::noteChange);
-        Verdict next = Verdicts.of(situation);
-        if (next.kind() != verdict.kind() || samples.isEmpty()) {
-            verdictSince = next.since() != 0 ? next.since() : situation.now();
-            events.note(next.kind().title + ": " + next.headline());
-        }
-        verdict = next;
+        findings.judge(situation).forEach(begun -> events.note(begun.kind().title + ": " + begun.headline()));
         if (samples.size() == SAMPLES_MAX) {
             samples.remove();
         }
@@ -76,7 +71,7 @@ final class Recorder {
                 own.term(),
                 own.revision(),
                 own.syncMicros(),
-                next.kind().severity));
+                findings.worst().kind().severity));
         news = events.after(lastEvent);
         lastEvent = news.isEmpty() ? lastEvent : news.get(news.size() - 1).number();
     }
@@ -109,14 +104,7 @@ final class Recorder {
                 .put("at", situation.now())
                 .put("self", situation.self().name())
                 .put("cluster", Long.toHexString(member.settings().clusterId()));
-        ObjectNode judged = line.putObject("verdict")
-                .put("kind", Json.text(verdict.kind()))
-                .put("severity", Json.text(verdict.kind().severity))
-                .put("title", verdict.kind().title)
-                .put("headline", verdict.headline())
-                .put("since", verdictSince);
-        verdict.because().forEach(judged.putArray("because")::add);
-        verdict.advice().forEach(judged.putArray("advice")::add);
+        findings.write(line, situation.self().endpoint(), member.member().isAuthEnabled());
         ArrayNode members = line.putArray("members");
         situation.all().sorted(Comparator.comparing(Sighting::name)).forEach(each -> write(each, members.addObject()));
         ArrayNode rows = line.putArray("samples");

@@ -2,6 +2,7 @@ package dev.akkad.page;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.member.Startup;
+import dev.akkad.member.verdict.Words;
 
 /**
  * The answer of every route until the member's state is whole. It is still unknown who may see what, so it tells

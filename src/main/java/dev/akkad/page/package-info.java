@@ -3,7 +3,7 @@
  * with {@link dev.akkad.page.PageServer}; the browser's half is in this package's resources.
  *
  * <p>It has an event loop of its own, so a viewer delays no client. It only reads, except through {@link
- * dev.akkad.member.FaultApi}, which exists only with {@code --lab}. {@link dev.akkad.page.Verdicts} is a pure function.
+ * dev.akkad.member.FaultApi}, which exists only with {@code --lab}.
  *
  * <p>The browser's half is ES modules without a build step; its one library, htm with Preact, comes from a jar. {@code
  * PageIT} and {@code PageKeysIT} leave screenshots in {@code target/screenshots}. The stories are traces of real

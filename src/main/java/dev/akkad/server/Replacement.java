@@ -1,5 +1,6 @@
 package dev.akkad.server;
 
+import dev.akkad.base.Shell;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.port.Probe;
 import dev.akkad.member.remote.ClusterInfo;
@@ -75,7 +76,7 @@ final class Replacement {
                         + String.join(",", original.peerUrls())
                         + "; leave this duplicate stopped, or add it as a learner with this command and settings:",
                 akkadctl(after) + memberAdd(added),
-                joinFlags(after) + " --name=" + quoted(name) + " --initial-advertise-peer-urls=" + quoted(url)
+                joinFlags(after) + " --name=" + Shell.quote(name) + " --initial-advertise-peer-urls=" + Shell.quote(url)
                         + directoryFlags(settings));
     }
 
@@ -90,7 +91,7 @@ final class Replacement {
 
     /** Not beside it: that may be another volume, or not writable. */
     private static String emptyInside(Path directory) {
-        return quoted(unused(directory.resolve("new").toString(), path -> Files.exists(Path.of(path))));
+        return Shell.quote(unused(directory.resolve("new").toString(), path -> Files.exists(Path.of(path))));
     }
 
     private static String unused(String wanted, Predicate<String> isTaken) {
@@ -126,21 +127,17 @@ final class Replacement {
                 .filter(member -> !member.learner())
                 .flatMap(member -> member.clientUrls().stream())
                 .toList();
-        return "akkadctl --endpoints=" + quoted(String.join(",", endpoints)) + " ";
+        return "akkadctl --endpoints=" + Shell.quote(String.join(",", endpoints)) + " ";
     }
 
     private static String memberAdd(MemberRecord member) {
-        return "member add " + quoted(member.name()) + " --peer-urls=" + quoted(String.join(",", member.peerUrls()))
-                + (member.learner() ? " --learner" : "");
+        return "member add " + Shell.quote(member.name()) + " --peer-urls="
+                + Shell.quote(String.join(",", member.peerUrls())) + (member.learner() ? " --learner" : "");
     }
 
     private static String joinFlags(List<MemberRecord> members) {
         StringJoiner cluster = new StringJoiner(",");
         members.forEach(member -> member.peerUrls().forEach(url -> cluster.add(member.name() + "=" + url)));
-        return "--initial-cluster-state=existing --initial-cluster=" + quoted(cluster.toString());
-    }
-
-    private static String quoted(String word) {
-        return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+        return "--initial-cluster-state=existing --initial-cluster=" + Shell.quote(cluster.toString());
     }
 }

@@ -60,7 +60,8 @@ export function Verdict({ live, isWhole }) {
     ${isWhole && !isGood && html`<dl>
       <dt>Why</dt><dd>${sentences(verdict.because)}</dd>
       ${['no-space', 'near-quota'].includes(verdict.kind) && !live.restriction && html`<${Largest} />`}
-      <dt>What to do</dt><dd>${sentences(verdict.advice)}</dd>
+      <dt>What to do</dt><dd>${verdict.advice.map(({ text, commands }) => html`<p>${visible(text)}</p>
+        ${commands.map((line) => html`<pre><code>${visible(line)}</code></pre>`)}`)}</dd>
       <${OtherPages} now=${live.now} />
     </dl>`}
   </section>`;

@@ -6,11 +6,15 @@ import dev.akkad.machine.EtcdError;
 import dev.akkad.member.meter.Counts;
 import dev.akkad.member.meter.Distribution;
 import dev.akkad.member.meter.Distributions;
+import dev.akkad.member.meter.PortMeters;
 import dev.akkad.wire.GrpcCode;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +55,31 @@ public final class MethodMetrics {
         private final LongAdder promotions = new LongAdder();
         private final Counts promotionFailures = new Counts();
         private final Counts streamFailures = new Counts();
+
+        private final List<MethodMetrics> methods = new CopyOnWriteArrayList<>();
+
+        PortMeters.Calls totals() {
+            long ended = 0;
+            long errors = 0;
+            for (MethodMetrics method : methods) {
+                for (int code = 0; code < method.handled.length; code++) {
+                    long calls = method.handled[code].sum();
+                    ended += calls;
+                    errors += code == GrpcCode.OK.ordinal() || code == GrpcCode.CANCELLED.ordinal() ? 0 : calls;
+                }
+            }
+            List<Distribution> timed = new ArrayList<>(succeeded.all().values());
+            timed.addAll(failed.all().values());
+            return new PortMeters.Calls(
+                    ended,
+                    errors,
+                    timed.stream().mapToLong(Distribution::count).sum(),
+                    timed.stream().mapToLong(Distribution::sum).sum());
+        }
+
+        void add(MethodMetrics method) {
+            methods.add(method);
+        }
 
         private static Distribution latencies() {
             return Distribution.doubling(FIRST_LATENCY_NANOS, LATENCY_BUCKETS);

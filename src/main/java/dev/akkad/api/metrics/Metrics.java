@@ -68,6 +68,7 @@ public final class Metrics {
 
     /** Adds the member's status and meters; call once. */
     public void bind(Member member) {
+        member.meters().ports().bindCalls(requests::totals);
         sections.add(families -> {
             MemberStatus status = member.status();
             StatusMetrics.write(families, status);
@@ -120,6 +121,7 @@ public final class Metrics {
     public MethodMetrics method(String type, String service, String method) {
         MethodMetrics counters = new MethodMetrics(requests, options.extensive(), type, service, method);
         sections.add(counters::write);
+        requests.add(counters);
         return counters;
     }
 

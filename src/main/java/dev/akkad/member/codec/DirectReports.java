@@ -15,6 +15,13 @@ final class DirectReports {
         out.list(r.heard(), CborWriter::number).text(r.stalls()).text(r.pageUrl());
         out.text(r.version()).number(r.priority()).bool(r.replica());
         out.number(r.lag()).number(r.readsPerSecond()).number(r.watchers());
+        out.number(r.uptimeMillis()).number(r.callsPerSecond());
+        out.number(r.errorsPerSecond()).number(r.latencyMicros());
+        out.number(r.keys()).number(r.liveBytes());
+        out.number(r.inUseBytes()).number(r.stuckMillis());
+        out.number(r.storeStuckMillis()).number(r.leaderlessMillis());
+        out.number(r.slowWatchersMillis()).number(r.elections());
+        out.number(r.clientCertificateExpiry()).number(r.peerCertificateExpiry());
         out.close().endKind();
     }
 
@@ -42,10 +49,28 @@ final class DirectReports {
                 in.hasField() ? in.text() : "",
                 in.hasField() ? in.smallNumber() : 0,
                 in.hasField() && in.bool(),
-                in.hasField() ? in.number() : 0,
-                in.hasField() ? in.number() : 0,
-                in.hasField() ? in.number() : 0);
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in));
         in.endRecord();
         return report;
+    }
+
+    private static long laterNumber(CborReader in) {
+        return in.hasField() ? in.number() : 0;
     }
 }

@@ -4,7 +4,8 @@ import dev.akkad.base.LaterField;
 import java.util.List;
 
 /**
- * What one member says about itself at one moment. Below 4 KiB, whatever the member holds.
+ * What one member says about itself at one moment. Below 4 KiB, whatever the member holds. New fields should
+ * be numbers or booleans, which older releases skip without loading Jackson.
  *
  * @param role a {@code RoleName} in lower case, {@code learner}, or {@code starting} until its state is whole
  * @param leader 0 = none known
@@ -21,6 +22,15 @@ import java.util.List;
  * @param replica whether it is a learner with {@code --replica}
  * @param lag entries that it knows to be committed and has not applied
  * @param readsPerSecond the mean since its previous report
+ * @param uptimeMillis 0 = an older release, which sends none of the following fields either
+ * @param callsPerSecond client calls; like errors and latency, the mean since its previous report
+ * @param liveBytes of the current version of every key
+ * @param inUseBytes the same with history; the rest of {@code sizeBytes} is compacted and not yet freed
+ * @param stuckMillis for how long it has had entries to apply, and applied none
+ * @param storeStuckMillis for how long it has had changes to store, and stored none
+ * @param slowWatchersMillis for how long some watcher has been behind without a break
+ * @param elections the unplanned ones that it saw in the last ten minutes
+ * @param clientCertificateExpiry in milliseconds since 1970; like the peer port's, 0 unless its renewal is due
  */
 public record MemberReport(
         String role,
@@ -46,6 +56,50 @@ public record MemberReport(
         @LaterField boolean replica,
         @LaterField long lag,
         @LaterField long readsPerSecond,
-        @LaterField long watchers) {
+        @LaterField long watchers,
+        @LaterField long uptimeMillis,
+        @LaterField long callsPerSecond,
+        @LaterField long errorsPerSecond,
+        @LaterField long latencyMicros,
+        @LaterField long keys,
+        @LaterField long liveBytes,
+        @LaterField long inUseBytes,
+        @LaterField long stuckMillis,
+        @LaterField long storeStuckMillis,
+        @LaterField long leaderlessMillis,
+        @LaterField long slowWatchersMillis,
+        @LaterField long elections,
+        @LaterField long clientCertificateExpiry,
+        @LaterField long peerCertificateExpiry) {
     public static final String STARTING = "starting";
+
+    /** Pings go once a second, so an answer older than this means that one was missed. */
+    public static final long HEARD_MILLIS = 1750;
+
+    public static final int HEARD_MAX = 64;
+    public static final long STUCK_MILLIS = 3000;
+    public static final long STORE_STUCK_MILLIS = 10_000;
+
+    // Jackson would write a method named like a getter as a field.
+
+    public boolean starting() {
+        return role.equals(STARTING);
+    }
+
+    public boolean stuck() {
+        return stuckMillis >= STUCK_MILLIS;
+    }
+
+    public boolean storeStuck() {
+        return storeStuckMillis >= STORE_STUCK_MILLIS;
+    }
+
+    /** Whether its release sends all that the verdict needs. */
+    public boolean complete() {
+        return uptimeMillis > 0;
+    }
+
+    public long historyBytes() {
+        return Math.max(0, inUseBytes - liveBytes);
+    }
 }

@@ -1,9 +1,11 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.meter.Elections;
 import dev.akkad.member.meter.Pauses;
 import dev.akkad.member.state.CommitStall;
 import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -18,6 +20,10 @@ final class LeadershipLog {
     private boolean sendsHeartbeats;
     private boolean isStalled;
     private long lastTickMillis;
+    private long leaderTerm;
+    /** The term in which a leader has asked this member to succeed it. */
+    private long offeredTerm;
+
     private long leaderlessSinceMillis;
 
     LeadershipLog(MemberEnvironment env, CommitStall stall) {
@@ -67,6 +73,7 @@ final class LeadershipLog {
 
     /** @param to the target of the leadership transfer, 0 = none */
     void yielded(long to) {
+        env.meters().raft().elections.unplanned(leaderTerm + 1);
         LOG.warn(
                 "local disk is an election timeout behind a majority of the other members; {}",
                 to == 0 ? "stepping down" : "transferring leadership to " + Long.toHexString(to));
@@ -77,6 +84,7 @@ final class LeadershipLog {
     }
 
     void storeStuck(long heir) {
+        env.meters().raft().elections.unplanned(leaderTerm + 1);
         LOG.warn(
                 "store has made no progress for a request timeout; transferring leadership to {}",
                 Long.toHexString(heir));
@@ -85,6 +93,7 @@ final class LeadershipLog {
     /** @param previous the leader before, 0 = none */
     void leaderChanged(Raft raft, long previous) {
         meterLeaderless(raft.leader());
+        meterElection(raft);
         env.meters().raft().leaderChanged(raft.leader(), raft.term());
         LOG.info(
                 "member {} at term {}: leader {} (was {}); {} leader",
@@ -93,6 +102,31 @@ final class LeadershipLog {
                 Long.toHexString(raft.leader()),
                 Long.toHexString(previous),
                 raft.leader() != 0 ? "elected" : "lost");
+    }
+
+    /** Tells elections from transfers. */
+    void received(Message message) {
+        if (message instanceof Message.TimeoutNow) {
+            offeredTerm = message.term() + 1;
+        } else if (message instanceof Message.VoteRequest vote && !vote.transfer()) {
+            env.meters().raft().elections.unplanned(vote.term());
+        }
+    }
+
+    private void meterElection(Raft raft) {
+        Elections elections = env.meters().raft().elections;
+        if (raft.leader() == raft.id()) {
+            leaderTerm = raft.term();
+            if (leaderTerm != offeredTerm) {
+                elections.unplanned(leaderTerm);
+            }
+        }
+        long before = 3 * env.settings().timing().electionTimeout().toNanos();
+        elections.leaderChanged(
+                raft.leader(),
+                raft.term(),
+                env.clock().monotonicMillis(),
+                () -> env.meters().pauses().stallsDuring(env.clock().monotonicNanos(), before));
     }
 
     private void meterLeaderless(long leader) {

@@ -269,6 +269,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 continue;
             }
             outbox.heard(message);
+            leadership.received(message);
             if (!logLoss.isLost(message, raft) && !pressure.drops(message, raft)) {
                 perform(raft.step(new Input.Receive(message)));
             }

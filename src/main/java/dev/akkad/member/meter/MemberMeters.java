@@ -13,6 +13,7 @@ public record MemberMeters(
         RaftMeters raft,
         StoreMeters store,
         PeerMeters peers,
+        PortMeters ports,
         AutopilotLog autopilot,
         Pauses pauses) {
     public MemberMeters() {
@@ -24,6 +25,7 @@ public record MemberMeters(
                 new RaftMeters(),
                 new StoreMeters(),
                 new PeerMeters(),
+                new PortMeters(),
                 new AutopilotLog(),
                 new Pauses());
     }

@@ -32,6 +32,8 @@ public final class RaftMeters {
     /** Proposals that timed out, or whose client gave up. */
     public final LongAdder proposalsFailed = new LongAdder();
 
+    public final Elections elections = new Elections();
+
     private volatile LongSupplier proposalsPending = () -> 0;
     private volatile BiConsumer<Long, Long> leaderListener = (leader, term) -> {};
 

@@ -9,10 +9,11 @@ import dev.akkad.member.Member;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
+import dev.akkad.member.state.PeerReports;
+import dev.akkad.member.verdict.Situation;
 import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.StreamSummary;
 import dev.akkad.mvcc.KeyRange;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -48,9 +49,9 @@ public final class Inspection {
         return member.env().settings();
     }
 
-    /** When a peer last answered a ping, by {@link #clock}. */
-    public OptionalLong lastHeardMillis(long peer) {
-        return member.peerState().connections.lastHeardMillis(peer);
+    /** From the reports at hand; see {@link ReportExchange#askPeers}. */
+    public Situation situation() {
+        return new Observer(member, node, PeerReports.CURRENT_MILLIS).look();
     }
 
     /** Rises with every change of users, roles or passwords; 0 until the state is whole. */

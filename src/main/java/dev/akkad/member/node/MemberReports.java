@@ -4,6 +4,8 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.Build;
 import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.meter.MemberMeters;
+import dev.akkad.member.meter.PortMeters;
 import dev.akkad.member.state.LogTail;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
@@ -14,31 +16,59 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes this member's {@link MemberReport}. Thread-safe. */
 public final class MemberReports {
-    /** Pings go once a second, so an answer older than this means that one was missed. */
-    public static final long HEARD_MILLIS = 1750;
 
     private static final int TEXT_CHARS_MAX = 500;
-    private static final int HEARD_MAX = 64;
+
     private static final long STALLS_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long COUNT_KEPT_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
     /** The part of a report whose changes the peers learn at once. Cheap to make. */
-    record Summary(String role, long leader, boolean diskFull, List<Long> heard, String pageUrl) {}
+    record Summary(
+            String role,
+            long leader,
+            boolean diskFull,
+            List<Long> heard,
+            String pageUrl,
+            boolean stuck,
+            boolean leaderless) {}
 
-    private record Load(long mailbox, long reads, long readsPerSecond, long atNanos) {}
+    private record Totals(long reads, PortMeters.Calls calls, long atNanos) {}
+
+    private record Load(long mailbox, Totals before, Totals after) {
+        long increase(ToLongFunction<Totals> total) {
+            return total.applyAsLong(after) - total.applyAsLong(before);
+        }
+
+        /** Rounded up, so that a single error shows. */
+        long perSecond(ToLongFunction<Totals> total) {
+            return (long) Math.ceil(1e9 * increase(total) / Math.max(1, increase(Totals::atNanos)));
+        }
+
+        long latencyMicros() {
+            long nanos = increase(totals -> totals.calls().nanos());
+            return TimeUnit.NANOSECONDS.toMicros(
+                    nanos / Math.max(1, increase(totals -> totals.calls().timed())));
+        }
+    }
+
+    final ProgressTracker progress;
 
     private final MemberContext member;
+    private final long startedMillis;
     private volatile Supplier<Map<String, Long>> mailboxes = Map::of;
     private volatile @Nullable Load counted;
     private volatile String pageUrl = "";
 
     MemberReports(MemberContext member) {
         this.member = member;
+        this.progress = new ProgressTracker(member);
+        this.startedMillis = member.env().clock().monotonicMillis();
     }
 
     void mailboxes(Supplier<Map<String, Long>> current) {
@@ -52,12 +82,25 @@ public final class MemberReports {
 
     Summary summary() {
         RaftView view = member.raftState().view();
+        ProgressTracker.Waits waits = progress.sample();
         return new Summary(
                 member.opening().isOpen() ? member.raftState().tail().roleText(view.learner()) : MemberReport.STARTING,
                 view.leader(),
                 member.machineState().spaceLow(),
-                peers().filter(this::isHeard).limit(HEARD_MAX).toList(),
-                cut(pageUrl));
+                peers().filter(this::isHeard).limit(MemberReport.HEARD_MAX).toList(),
+                cut(pageUrl),
+                waits.stuckMillis() >= MemberReport.STUCK_MILLIS
+                        || waits.storeStuckMillis() >= MemberReport.STORE_STUCK_MILLIS,
+                leaderlessMillis()
+                        > member.env().settings().timing().electionTimeout().toMillis());
+    }
+
+    private long leaderlessMillis() {
+        MemberEnvironment env = member.env();
+        return env.meters()
+                .raft()
+                .elections
+                .leaderlessMillis(startedMillis, env.clock().monotonicMillis());
     }
 
     public MemberReport own() {
@@ -69,7 +112,8 @@ public final class MemberReports {
         LogTail tail = member.raftState().tail();
         CheckpointStore store = machine.store();
         long now = env.clock().monotonicNanos();
-        long committed = Math.max(view.committed(), member.peerState().reports.committed());
+        Machine loaded = machine.machine();
+        ProgressTracker.Waits waits = progress.sample();
         Load load = load(now);
         return new MemberReport(
                 summary.role(),
@@ -93,18 +137,51 @@ public final class MemberReports {
                 Build.VERSION,
                 env.settings().autopilot().leaderPriority(),
                 view.learner() && env.settings().reconfiguration().replica(),
-                Math.max(0, committed - machine.appliedIndex()),
-                load.readsPerSecond(),
-                env.meters().watches().watchers.sum());
+                Math.max(0, progress.committed() - machine.appliedIndex()),
+                load.perSecond(Totals::reads),
+                env.meters().watches().watchers.sum(),
+                Math.max(1, env.clock().monotonicMillis() - startedMillis),
+                load.perSecond(totals -> totals.calls().ended()),
+                load.perSecond(totals -> totals.calls().failed()),
+                load.latencyMicros(),
+                env.meters().keys().live(),
+                loaded == null ? 0 : loaded.liveBytes(),
+                store == null ? 0 : store.sizeInUseBytes(),
+                waits.stuckMillis(),
+                waits.storeStuckMillis(),
+                leaderlessMillis(),
+                waits.slowWatchersMillis(),
+                env.meters()
+                        .raft()
+                        .elections
+                        .recent(env.clock().monotonicMillis())
+                        .size(),
+                expiryIfDue(PortMeters.Port.CLIENT),
+                expiryIfDue(PortMeters.Port.PEER));
+    }
+
+    private long expiryIfDue(PortMeters.Port port) {
+        long now = member.env().clock().wallMillis();
+        return member.env()
+                .meters()
+                .ports()
+                .certificate(port)
+                .filter(validity -> validity.renewalDue().toEpochMilli() <= now)
+                .map(validity -> validity.notAfter().toEpochMilli())
+                .orElse(0L);
     }
 
     /** Counting visits every actor, so it is not repeated for each peer that asks. */
     private Load load(long nowNanos) {
         Load last = counted;
-        if (last == null || nowNanos - last.atNanos() > COUNT_KEPT_NANOS) {
-            long reads = member.env().meters().reads().ended.sum();
-            long rate = last == null ? 0 : Math.round(1e9 * (reads - last.reads()) / (nowNanos - last.atNanos()));
-            last = new Load(mailboxes.get().values().stream().reduce(0L, Math::max), reads, rate, nowNanos);
+        if (last == null || nowNanos - last.after().atNanos() > COUNT_KEPT_NANOS) {
+            MemberMeters meters = member.env().meters();
+            Totals totals =
+                    new Totals(meters.reads().ended.sum(), meters.ports().calls(), nowNanos);
+            last = new Load(
+                    mailboxes.get().values().stream().reduce(0L, Math::max),
+                    last == null ? totals : last.after(),
+                    totals);
             counted = last;
         }
         return last;
@@ -124,6 +201,7 @@ public final class MemberReports {
 
     boolean isHeard(long peer) {
         OptionalLong last = member.peerState().connections.lastHeardMillis(peer);
-        return last.isPresent() && member.env().clock().monotonicMillis() - last.getAsLong() <= HEARD_MILLIS;
+        return last.isPresent()
+                && member.env().clock().monotonicMillis() - last.getAsLong() <= MemberReport.HEARD_MILLIS;
     }
 }

@@ -60,6 +60,7 @@ public final class ReportExchange {
         }
         peerState.reports.keepOnly(peers);
         unanswered.retainAll(peers);
+        reports.progress.round();
         if (cluster == null || peers.isEmpty()) {
             return;
         }

@@ -52,7 +52,8 @@ final class PageIT {
         try (Labs labs = start("--quota-backend-bytes=4000000", "--unsafe-no-fsync");
                 Browser browser = new Browser()) {
             TestCluster cluster = labs.cluster();
-            browser.open(page(0)).shows("Healthy", "3 of 3 voting members; 1 may fail.", "leads", "follows");
+            browser.open(page(0))
+                    .shows("Healthy", "3 of 3 voting members; tolerates 1 failure.", "is the leader", "follows");
             browser.audit("now-healthy");
 
             playRaft(browser, cluster.directory());

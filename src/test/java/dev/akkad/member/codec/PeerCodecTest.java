@@ -91,8 +91,8 @@ class PeerCodecTest {
                 "9f6d6368616e6765526566757365649f0769554e4845414c5448590cffff");
         GOLDEN.put(new PeerMessage.ReportRequest(), "9f67706963747572659fffff");
         GOLDEN.put(
-                new PeerMessage.ReportResponse(report("v", 13, true, 14, 15, 16)),
-                FOURTH_REPORT + "61760df50e0f10ffffff");
+                new PeerMessage.ReportResponse(report("v", 13, true, 14, 15, 16, 1)),
+                FOURTH_REPORT + "61760df50e0f10" + "0102030405060708090a0b0c0d0e" + "ffffff");
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");
         GOLDEN.put(
                 new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, Candidacy.NONE),
@@ -104,7 +104,7 @@ class PeerCodecTest {
     }
 
     private static MemberReport report(
-            String version, int priority, boolean replica, long lag, long reads, long watchers) {
+            String version, int priority, boolean replica, long lag, long reads, long watchers, long step) {
         return new MemberReport(
                 "leader",
                 2,
@@ -129,7 +129,21 @@ class PeerCodecTest {
                 replica,
                 lag,
                 reads,
-                watchers);
+                watchers,
+                1 * step,
+                2 * step,
+                3 * step,
+                4 * step,
+                5 * step,
+                6 * step,
+                7 * step,
+                8 * step,
+                9 * step,
+                10 * step,
+                11 * step,
+                12 * step,
+                13 * step,
+                14 * step);
     }
 
     private static void raft(Message message, String golden) {
@@ -247,8 +261,8 @@ class PeerCodecTest {
 
     @Test
     void reportsOfOlderAndNewerReleasesAreReadByBothDecoders() throws Exception {
-        PeerMessage expected = new PeerMessage.ReportResponse(report("", 0, false, 0, 0, 0));
-        for (String tail : List.of("", "6000f4000000" + "07f5")) {
+        PeerMessage expected = new PeerMessage.ReportResponse(report("", 0, false, 0, 0, 0, 0));
+        for (String tail : List.of("", "6000f4000000", "6000f4" + "00".repeat(17) + "07f5")) {
             Bytes input = bytes(FOURTH_REPORT + tail + "ffffff");
 
             assertThat(CborReader.read(input, DirectPeerMessages::read)).isEqualTo(expected);

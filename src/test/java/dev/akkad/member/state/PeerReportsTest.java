@@ -2,9 +2,10 @@ package dev.akkad.member.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.codec.SampleReports;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What member 2 says about member 3. */
@@ -12,34 +13,7 @@ final class PeerReportsTest {
     private final PeerReports reports = new PeerReports();
 
     private void hears(long nowMillis, Long... heard) {
-        reports.told(
-                2,
-                new MemberReport(
-                        "follower",
-                        1,
-                        1,
-                        0,
-                        0,
-                        0,
-                        0,
-                        List.of(),
-                        0,
-                        0,
-                        0,
-                        false,
-                        0,
-                        0,
-                        0,
-                        List.of(heard),
-                        "",
-                        "",
-                        "",
-                        0,
-                        false,
-                        0,
-                        0,
-                        0),
-                nowMillis);
+        reports.told(2, SampleReports.of(Map.of("heard", List.of(heard))), nowMillis);
     }
 
     private boolean wasReached(long nowMillis) {

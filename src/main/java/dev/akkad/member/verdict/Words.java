@@ -1,10 +1,10 @@
-package dev.akkad.page;
+package dev.akkad.member.verdict;
 
 import java.util.List;
 import java.util.Locale;
 
 /** Numbers and lists in a sentence. */
-final class Words {
+public final class Words {
     private static final List<String> UNITS = List.of("bytes", "KiB", "MiB", "GiB", "TiB");
 
     private Words() {}
@@ -17,22 +17,34 @@ final class Words {
                 : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 
-    static String span(long millis) {
+    public static String span(long millis) {
         long seconds = millis / 1000;
         if (seconds < 120) {
             return seconds == 0 ? millis + " ms" : seconds + " s";
         }
-        return seconds < 7200 ? seconds / 60 + " min" : seconds / 3600 + " h";
+        if (seconds < 7200) {
+            return seconds / 60 + " min";
+        }
+        return seconds < 72 * 3600 ? seconds / 3600 + " h" : seconds / (24 * 3600) + " days";
     }
 
-    static String bytes(long bytes) {
+    static String names(List<Sighting> members) {
+        return list(members.stream().map(Sighting::name).toList());
+    }
+
+    /** {@code m1 does}, {@code m1 and m2 do}. */
+    static String subject(List<Sighting> members, String one, String many) {
+        return names(members) + " " + (members.size() == 1 ? one : many);
+    }
+
+    public static String bytes(long bytes) {
         int unit = Math.min(UNITS.size() - 1, (63 - Long.numberOfLeadingZeros(Math.max(1, bytes))) / 10);
         return String.format(
                 Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", bytes / Math.pow(1024, unit), UNITS.get(unit));
     }
 
     /** {@code 1 entry}, {@code 2,000 entries}. */
-    static String count(long number, String one, String many) {
+    public static String count(long number, String one, String many) {
         return String.format(Locale.ROOT, "%,d %s", number, number == 1 ? one : many);
     }
 }

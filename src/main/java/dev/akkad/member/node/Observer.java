@@ -1,0 +1,101 @@
+package dev.akkad.member.node;
+
+import dev.akkad.machine.LastBackup;
+import dev.akkad.machine.Machine;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.MemberStatus;
+import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.state.PeerReports;
+import dev.akkad.member.verdict.Sighting;
+import dev.akkad.member.verdict.Situation;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Puts the {@link Situation} of one moment together. */
+final class Observer {
+    /** Every member lags a little. */
+    private static final long LAG_MILLIS = 1000;
+
+    private final MemberContext member;
+    private final MemberNode node;
+    private final long reportAgeMillisMax;
+    private final long wall;
+    private final long monotonic;
+
+    Observer(MemberContext member, MemberNode node, long reportAgeMillisMax) {
+        this.member = member;
+        this.node = node;
+        this.reportAgeMillisMax = reportAgeMillisMax;
+        this.wall = member.env().clock().wallMillis();
+        this.monotonic = member.env().clock().monotonicMillis();
+    }
+
+    Situation look() {
+        MemberSettings settings = member.env().settings();
+        MemberStatus status = node.status();
+        MemberInfo self = new MemberInfo(
+                settings.memberId(), settings.name(), List.of(), settings.clientUrls(), status.learner());
+        Machine machine = member.machineState().machine();
+        return new Situation(
+                wall,
+                settings.timing().electionTimeout().toMillis(),
+                sighting(self, OptionalLong.of(monotonic), new PeerReports.Received(node.reports.own(), monotonic)),
+                node.members().stream()
+                        .filter(info -> info.id() != self.id())
+                        .map(this::peer)
+                        .sorted(Comparator.comparing(Sighting::name))
+                        .toList(),
+                status.alarms(),
+                node.meters().raft().elections.recent(monotonic).stream()
+                        .map(each -> new Situation.Election(toWall(each.atMillis()), each.leader(), each.cause()))
+                        .toList(),
+                status.mode(),
+                status.store().compactRevision(),
+                machine == null ? LastBackup.NONE : machine.lastBackup());
+    }
+
+    private long toWall(long monotonicMillis) {
+        return wall - (monotonic - monotonicMillis);
+    }
+
+    private Sighting peer(MemberInfo info) {
+        return sighting(info, member.peerState().connections.lastHeardMillis(info.id()), node.exchange.of(info.id()));
+    }
+
+    private Sighting sighting(MemberInfo info, OptionalLong heard, PeerReports.@Nullable Received received) {
+        String id = Long.toHexString(info.id());
+        boolean isHeard = heard.isPresent()
+                && node.reports.progress.listenedUntil(monotonic) - heard.getAsLong() <= MemberReport.HEARD_MILLIS;
+        long age = received == null ? 0 : Math.max(0, monotonic - received.atMillis());
+        PeerReports.Received current = isHeard && age <= reportAgeMillisMax ? received : null;
+        Long roundTrip = node.meters().peers().lastRoundTrips.get(id);
+        return new Sighting(
+                info.id(),
+                info.name().isEmpty() ? id : info.name(),
+                info.clientUrls().stream().findFirst().orElse(""),
+                !info.learner(),
+                isHeard,
+                heard.isPresent() ? toWall(heard.getAsLong()) : 0,
+                roundTrip != null && !node.exchange.canReport(info.id()),
+                roundTrip == null ? 0 : TimeUnit.NANOSECONDS.toMicros(roundTrip),
+                received == null ? null : received.report(),
+                age,
+                current != null,
+                unapplied(current, LAG_MILLIS),
+                unapplied(current, MemberReport.STUCK_MILLIS) > 0);
+    }
+
+    /** Of the entries that were committed so long before the report. */
+    private long unapplied(PeerReports.@Nullable Received received, long millis) {
+        return received == null
+                ? 0
+                : Math.max(
+                        0,
+                        node.reports.progress.committedAt(received.atMillis() - millis)
+                                - received.report().applied());
+    }
+}

@@ -1,0 +1,78 @@
+package dev.akkad.member.verdict;
+
+import dev.akkad.machine.LastBackup;
+import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.verdict.Finding.Advice;
+import dev.akkad.member.verdict.Finding.Kind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What goes wrong by time alone: certificates and backups. */
+final class ExpiryRules {
+    private final Situation seen;
+
+    ExpiryRules(Situation seen) {
+        this.seen = seen;
+    }
+
+    List<Optional<Finding>> findings() {
+        return List.of(certificates(true), certificates(false), staleBackup());
+    }
+
+    private Optional<Finding> certificates(boolean areExpired) {
+        List<Sighting> members =
+                seen.members(member -> !expiries(member, areExpired).isEmpty());
+        if (members.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Finding.about(
+                members,
+                areExpired ? Kind.CERTIFICATE_EXPIRED : Kind.CERTIFICATE_EXPIRING,
+                "New TLS connections to " + Words.names(members) + (areExpired ? " fail." : " will soon fail."),
+                member -> String.join(" ", expiries(member, areExpired)),
+                Advice.of("Replace the file that the member's log names. It is reloaded without a restart,"
+                        + " except under --auto-tls.")));
+    }
+
+    /** A silent member's last report counts too: the expiry may be the reason for its silence. */
+    private List<String> expiries(Sighting member, boolean areExpired) {
+        MemberReport report = member.report();
+        if (report == null) {
+            return List.of();
+        }
+        return Stream.of(
+                        Map.entry("client", report.clientCertificateExpiry()),
+                        Map.entry("peer", report.peerCertificateExpiry()))
+                .filter(port -> port.getValue() != 0 && (port.getValue() <= seen.now()) == areExpired)
+                .map(port -> "A certificate of the %s port of %s %s."
+                        .formatted(port.getKey(), member.name(), expiry(port.getValue())))
+                .toList();
+    }
+
+    private String expiry(long at) {
+        String span = Words.span(Math.abs(at - seen.now()));
+        return (at <= seen.now() ? "expired " + span + " ago" : "expires in " + span) + ", at "
+                + Instant.ofEpochMilli(at);
+    }
+
+    private Optional<Finding> staleBackup() {
+        LastBackup backup = seen.backup();
+        if (!backup.isStale(seen.now())) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                Kind.STALE_BACKUP,
+                "The last reported backup is " + Words.span(seen.now() - backup.completeUntilMillis()) + " old.",
+                backup.completeUntilMillis() + backup.staleAfterMillis(),
+                List.of(),
+                List.of("The next was due within " + Words.span(backup.staleAfterMillis()) + " (--stale-after)."),
+                List.of(
+                        Advice.of("Start the backup program again, or read its log."),
+                        Advice.of(
+                                "If you have given up these backups, end this warning:",
+                                seen.command("backup forget")))));
+    }
+}

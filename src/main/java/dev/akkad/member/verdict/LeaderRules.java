@@ -1,0 +1,102 @@
+package dev.akkad.member.verdict;
+
+import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.verdict.Finding.Advice;
+import dev.akkad.member.verdict.Finding.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Whether every member has a leader, and keeps it. */
+final class LeaderRules {
+    private static final int RESTLESS_ELECTIONS = 3;
+
+    private final Situation seen;
+    private final String self;
+
+    LeaderRules(Situation seen) {
+        this.seen = seen;
+        this.self = seen.self().name();
+    }
+
+    List<Optional<Finding>> findings() {
+        return List.of(noLeader(), notServing(), restless());
+    }
+
+    private boolean isLeaderless(MemberReport report) {
+        return report.leaderlessMillis() > seen.electionMillis();
+    }
+
+    private Optional<Finding> noLeader() {
+        if (!isLeaderless(seen.own()) || new ReachRules(seen).lacksMajority()) {
+            return Optional.empty();
+        }
+        List<String> because = new ArrayList<>();
+        because.add("%s hears %d of the %d voting members, which is enough for an election."
+                .formatted(self, seen.votersHeard(), seen.voters()));
+        Optional<String> elsewhere =
+                seen
+                        .reporting(report -> report.leader() != 0
+                                && report.leader() != seen.self().id())
+                        .stream()
+                        .map(member -> seen.name(member.reported().leader()))
+                        .findFirst();
+        elsewhere.ifPresent(leader -> because.add("Others follow " + leader + "."));
+        for (Sighting member : seen.reporting(report -> !report.stalls().isEmpty())) {
+            because.add(
+                    member.name() + " in the last minute: " + member.reported().stalls() + ".");
+        }
+        String advice = elsewhere
+                .map(leader ->
+                        "Look at the network between " + self + " and " + leader + ". Clients can use the others.")
+                .orElse("Elections fail when disks, processors or the network are slower than the election time-out of "
+                        + Words.span(seen.electionMillis()) + ".");
+        return Optional.of(new Finding(
+                Kind.NO_LEADER,
+                self + " knows no leader, and every write goes through the leader.",
+                seen.now() - seen.own().leaderlessMillis(),
+                List.of(seen.self()),
+                because,
+                List.of(Advice.of(advice), ReachRules.STALE_READS)));
+    }
+
+    private Optional<Finding> notServing() {
+        List<Sighting> members =
+                seen.reporting(report -> report.starting() || isLeaderless(report) && !isLeaderless(seen.own()));
+        if (members.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Finding.about(
+                members,
+                Kind.NOT_SERVING,
+                Words.subject(members, "takes", "take") + " no writes.",
+                member -> member.name() + (member.reported().starting() ? " is starting." : " knows no leader."),
+                Advice.of("If this lasts, read the log there, and look at the network to the leader.")));
+    }
+
+    private Optional<Finding> restless() {
+        return seen.reporting(report -> report.elections() >= RESTLESS_ELECTIONS).stream()
+                .max(Comparator.comparingLong(member -> member.reported().elections()))
+                .map(this::restless);
+    }
+
+    private Finding restless(Sighting witness) {
+        List<Situation.Election> own = seen.elections();
+        List<String> because = new ArrayList<>();
+        because.add(witness.name() + " saw these elections. Planned transfers do not count.");
+        for (Situation.Election election : own.subList(Math.max(0, own.size() - RESTLESS_ELECTIONS), own.size())) {
+            String cause = election.cause().isEmpty() ? "" : "; on " + self + ": " + election.cause();
+            because.add("%s took over %s ago%s."
+                    .formatted(seen.name(election.leader()), Words.span(seen.now() - election.at()), cause));
+        }
+        return new Finding(
+                Kind.RESTLESS,
+                "The leader changed " + witness.reported().elections()
+                        + " times in ten minutes; writes pause each time.",
+                own.isEmpty() ? 0 : own.get(0).at(),
+                List.of(),
+                because,
+                List.of(Advice.of("Look for crashes, slow disks, long pauses or a lossy network.")));
+    }
+}

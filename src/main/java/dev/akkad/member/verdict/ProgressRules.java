@@ -1,0 +1,156 @@
+package dev.akkad.member.verdict;
+
+import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.verdict.Finding.Advice;
+import dev.akkad.member.verdict.Finding.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Whether every member keeps up. */
+final class ProgressRules {
+    private static final long FAR_BEHIND_ENTRIES = 1000;
+    private static final long SLOW_SYNC_MICROS = 100_000;
+    private static final long SLOW_WATCHER_MILLIS = 5000;
+
+    /** The step at which a member is stuck. */
+    private enum Step {
+        JOURNAL("The disk of %s does not finish a write.", "Look at the disk of %s."),
+        STORE("%s cannot write its store.", "Look at the disk and the log of %s."),
+        APPLY(
+                "%s does not apply the writes that were agreed.",
+                "Look at the log of %s for a large request or a slow disk. Restarting it is safe."),
+        RECEIVE("%s takes no new entries.", "Restart %s, unless its log says that it receives a snapshot."),
+        COMMIT(
+                "Too few members confirm the entries of %s.",
+                "Look at the disks of the other members, and at the network from %s to them.");
+
+        private final String symptom;
+        private final String remedy;
+
+        Step(String symptom, String remedy) {
+            this.symptom = symptom;
+            this.remedy = remedy;
+        }
+
+        static Step of(Sighting member) {
+            MemberReport report = member.reported();
+            if (report.stuck() && report.durable() < report.lastIndex()) {
+                return JOURNAL;
+            }
+            if (report.storeStuck()) {
+                return STORE;
+            }
+            if (report.applied() < report.committed()) {
+                return APPLY;
+            }
+            return report.committed() >= report.lastIndex() || report.lag() > 0 ? RECEIVE : COMMIT;
+        }
+    }
+
+    private final Situation seen;
+    private final List<Sighting> stuck;
+
+    ProgressRules(Situation seen) {
+        this.seen = seen;
+        this.stuck = seen.reporting(report -> report.stuck() || report.storeStuck());
+    }
+
+    List<Optional<Finding>> findings() {
+        Map<Boolean, List<Sighting>> byEffect = stuck.stream().collect(Collectors.partitioningBy(this::holdsUpWrites));
+        return List.of(
+                stuck(Kind.STUCK, byEffect.getOrDefault(true, List.of())),
+                stuck(Kind.MEMBER_STUCK, byEffect.getOrDefault(false, List.of())),
+                behind(),
+                slowDisk(),
+                slowWatcher());
+    }
+
+    private boolean holdsUpWrites(Sighting member) {
+        return member.reported().stuck()
+                && (member.id() == seen.self().id() || member.id() == seen.own().leader());
+    }
+
+    private Optional<Finding> stuck(Kind kind, List<Sighting> members) {
+        if (members.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                kind,
+                members.stream()
+                        .map(member -> Step.of(member).symptom.formatted(member.name()))
+                        .collect(Collectors.joining(" ")),
+                seen.since(members, report -> Math.max(report.stuckMillis(), report.storeStuckMillis())),
+                members,
+                members.stream().map(ProgressRules::positions).toList(),
+                members.stream()
+                        .map(member -> Advice.of(Step.of(member).remedy.formatted(member.name())))
+                        .toList()));
+    }
+
+    private static String positions(Sighting member) {
+        MemberReport report = member.reported();
+        String lag =
+                member.behind() == 0 ? "" : " It is " + Words.count(member.behind(), "entry", "entries") + " behind.";
+        return "The log of %s ends at entry %d: %d on disk, %d committed, %d applied.%s"
+                .formatted(
+                        member.name(), report.lastIndex(), report.durable(), report.committed(), report.applied(), lag);
+    }
+
+    private Optional<Finding> behind() {
+        List<Sighting> members = seen.members(
+                member -> (member.isLate() || member.behind() >= FAR_BEHIND_ENTRIES) && !stuck.contains(member));
+        if (members.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Finding.about(
+                members,
+                Kind.BEHIND,
+                Words.subject(members, "lags", "lag") + " behind the others; clients there wait.",
+                ProgressRules::positions,
+                Advice.of("After a start this passes. If the number grows, look at the disk and processors there.")));
+    }
+
+    private Optional<Finding> slowDisk() {
+        List<Sighting> slow = seen.reporting(report -> report.syncMicros() > SLOW_SYNC_MICROS);
+        if (slow.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Advice> advice =
+                new ArrayList<>(List.of(Advice.of("Give it a disk of its own, or find what else writes there.")));
+        List<Sighting> leader = slow.stream()
+                .filter(member -> member.id() == seen.own().leader())
+                .toList();
+        List<Sighting> fast =
+                seen.members(member -> member.isWorkingVoter() && member.isCurrent() && !slow.contains(member));
+        if (!leader.isEmpty() && !fast.isEmpty()) {
+            advice.add(Advice.of(
+                    "Meanwhile, make " + fast.get(0).name() + " the leader:",
+                    Situation.commandAt(leader, "move-leader " + fast.get(0).hexId())));
+        }
+        return Optional.of(Finding.about(
+                slow,
+                Kind.SLOW_DISK,
+                "The disk of " + Words.names(slow) + " is slow, and every write waits for a majority's disks.",
+                member -> "%s took up to %d ms for a write in the last minute; 10 ms is normal."
+                        .formatted(member.name(), member.reported().syncMicros() / 1000),
+                advice.toArray(Advice[]::new)));
+    }
+
+    private Optional<Finding> slowWatcher() {
+        List<Sighting> members = seen.reporting(report -> report.slowWatchersMillis() >= SLOW_WATCHER_MILLIS);
+        if (members.isEmpty()) {
+            return Optional.empty();
+        }
+        Finding finding = Finding.about(
+                members,
+                Kind.SLOW_WATCHER,
+                "A client of " + Words.names(members) + " reads changes more slowly than they happen.",
+                member -> Words.count(member.reported().slowWatchers(), "watcher is", "watchers are") + " behind on "
+                        + member.name() + ". Other clients do not wait for that.",
+                Advice.of("The Watches screen of that member's page names the client."));
+        return Optional.of(finding.withSince(seen.since(members, MemberReport::slowWatchersMillis)));
+    }
+}

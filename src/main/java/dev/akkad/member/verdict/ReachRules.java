@@ -1,0 +1,160 @@
+package dev.akkad.member.verdict;
+
+import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.verdict.Finding.Advice;
+import dev.akkad.member.verdict.Finding.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+
+/** Who answers whom. */
+final class ReachRules {
+    static final Advice STALE_READS = Advice.of("Reads that accept old data (--consistency=s) still work here.");
+
+    /** Pings go once a second, so members that fell silent together were last heard up to that far apart. */
+    private static final long TOGETHER_MILLIS = 1200;
+
+    private final Situation seen;
+    private final String self;
+    private final List<Sighting> silentVoters;
+
+    ReachRules(Situation seen) {
+        this.seen = seen;
+        this.self = seen.self().name();
+        this.silentVoters = seen.members(member -> member.isVoter() && !member.isHeard());
+    }
+
+    List<Optional<Finding>> findings() {
+        return List.of(lacksMajority() ? Optional.of(noMajority()) : memberGone(), learnerGone(), linkDown());
+    }
+
+    /** Another leader that is heard has a majority of its own, or soon steps down. */
+    boolean lacksMajority() {
+        boolean follows =
+                seen.hearsLeader() && seen.own().leader() != seen.self().id();
+        return !follows && !silentVoters.isEmpty() && seen.votersHeard() < seen.quorum();
+    }
+
+    private Finding noMajority() {
+        List<Sighting> heard = seen.peers().stream().filter(Sighting::isHeard).toList();
+        LongSummaryStatistics times = lastAnswers(silentVoters);
+        boolean isTogether =
+                times.getCount() > 1 && times.getMin() > 0 && times.getMax() - times.getMin() <= TOGETHER_MILLIS;
+        String advice = isTogether && !areRunning(silentVoters)
+                ? Words.names(silentVoters) + " fell silent at the same moment: look at the network of " + self
+                        + " first, then at whether they run."
+                : remedy(silentVoters) + " Writes resume by themselves.";
+        String headline = "%s hears %s. A write needs %d of the %d voting members."
+                .formatted(
+                        self, heard.isEmpty() ? "nobody" : "only " + Words.names(heard), seen.quorum(), seen.voters());
+        return Finding.about(silentVoters, Kind.NO_MAJORITY, headline, this::lastHeard, Advice.of(advice), STALE_READS)
+                .withSince(times.getMax());
+    }
+
+    private Optional<Finding> memberGone() {
+        return gone(
+                silentVoters, Kind.MEMBER_GONE, outlook(), "Only if its disk is lost, replace it:", "member replace");
+    }
+
+    private Optional<Finding> learnerGone() {
+        List<Sighting> silent = seen.members(member -> !member.isVoter() && !member.isHeard());
+        return gone(
+                silent,
+                Kind.LEARNER_GONE,
+                "Writes do not depend on learners.",
+                "If it will not return, remove it:",
+                "member remove");
+    }
+
+    private Optional<Finding> gone(List<Sighting> silent, Kind kind, String outlook, String condition, String verb) {
+        if (silent.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Advice> advice = new ArrayList<>(List.of(Advice.of(remedy(silent))));
+        List<Sighting> stopped =
+                silent.stream().filter(member -> reaching(member).isEmpty()).toList();
+        if (!stopped.isEmpty() && !lacksMajority()) {
+            advice.add(new Advice(condition, seen.commandForEach(stopped, verb)));
+        }
+        return Optional.of(new Finding(
+                kind,
+                Words.subject(silent, "does", "do") + " not answer. " + outlook,
+                lastAnswers(silent).getMin(),
+                silent,
+                silent.stream().map(this::lastHeard).toList(),
+                advice));
+    }
+
+    private String outlook() {
+        if (!seen.hearsLeader()) {
+            return "Writes wait for the election of a leader.";
+        }
+        if (seen.votersHeard() < seen.quorum()) {
+            return "Writes work as long as the leader hears a majority, which " + self + " does not.";
+        }
+        long spare = seen.members(Sighting::isWorkingVoter).size() - seen.quorum();
+        if (spare < 0) {
+            return "Too few of the others are working.";
+        }
+        return spare == 0
+                ? "A majority remains, but one more failure would stop all writes."
+                : "The cluster tolerates " + Words.count(spare, "more failure.", "more failures.");
+    }
+
+    private Optional<Finding> linkDown() {
+        List<Sighting> cut = seen.peers().stream()
+                .filter(peer -> !unreachedBy(peer).isEmpty())
+                .toList();
+        if (cut.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Finding.about(
+                cut,
+                Kind.LINK_DOWN,
+                "Some running members do not reach each other.",
+                peer -> peer.name() + " gets no answer from " + Words.names(unreachedBy(peer)) + ".",
+                Advice.of("Look at the network, firewalls and peer certificates between them.")));
+    }
+
+    private List<Sighting> unreachedBy(Sighting peer) {
+        if (!peer.reports(report -> !report.starting() && report.heard().size() < MemberReport.HEARD_MAX)) {
+            return List.of();
+        }
+        return seen.members(other -> other.id() != peer.id()
+                && other.isCurrent()
+                && !peer.reported().heard().contains(other.id()));
+    }
+
+    private static LongSummaryStatistics lastAnswers(List<Sighting> silent) {
+        return silent.stream().mapToLong(Sighting::heardAt).summaryStatistics();
+    }
+
+    private String lastHeard(Sighting peer) {
+        List<Sighting> others = reaching(peer);
+        String own = peer.heardAt() == 0
+                ? peer.name() + " has not answered since " + self + " started."
+                : peer.name() + " last answered " + Words.span(seen.now() - peer.heardAt()) + " ago.";
+        return others.isEmpty() ? own : own + " It still answers " + Words.names(others) + ".";
+    }
+
+    private String remedy(List<Sighting> silent) {
+        return areRunning(silent)
+                ? "Other members reach " + Words.names(silent) + ": fix the network from " + self + " to there."
+                : "Start " + Words.names(silent) + ", or fix the network in between.";
+    }
+
+    private boolean areRunning(List<Sighting> silent) {
+        return silent.stream().noneMatch(peer -> reaching(peer).isEmpty());
+    }
+
+    /** The peers that have reached {@code silent} since this member lost it. */
+    private List<Sighting> reaching(Sighting silent) {
+        // A report counts a member as heard for a while after its last answer, and members ping at different times.
+        long lostAt = silent.heardAt() + 2 * MemberReport.HEARD_MILLIS;
+        return seen.peers().stream()
+                .filter(peer -> seen.now() - peer.reportAgeMillis() > lostAt)
+                .filter(peer -> peer.reports(report -> report.heard().contains(silent.id())))
+                .toList();
+    }
+}

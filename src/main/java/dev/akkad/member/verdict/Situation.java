@@ -1,0 +1,119 @@
+package dev.akkad.member.verdict;
+
+import dev.akkad.machine.LastBackup;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.machine.StandbyState;
+import dev.akkad.member.codec.MemberReport;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * All that a verdict follows from. Times are milliseconds of this member's wall clock.
+ *
+ * @param peers every other member
+ * @param elections the unplanned changes of leader in the last ten minutes
+ */
+public record Situation(
+        long now,
+        long electionMillis,
+        Sighting self,
+        List<Sighting> peers,
+        List<Response.AlarmMember> alarms,
+        List<Election> elections,
+        StandbyState.Mode mode,
+        long compactRevision,
+        LastBackup backup) {
+    /** @param cause what held this member up before it; empty = nothing */
+    public record Election(long at, long leader, String cause) {}
+
+    public MemberReport own() {
+        return self.reported();
+    }
+
+    /** By name. */
+    public Stream<Sighting> all() {
+        return Stream.concat(Stream.of(self), peers.stream()).sorted(Comparator.comparing(Sighting::name));
+    }
+
+    /** The id in hexadecimal, if it names no member. */
+    public String name(long id) {
+        return all().filter(member -> member.id() == id)
+                .map(Sighting::name)
+                .findFirst()
+                .orElse(Long.toHexString(id));
+    }
+
+    /** Whether a peer could send a current report, and has not. */
+    public boolean lacksReports() {
+        return peers.stream().anyMatch(peer -> peer.isHeard() && !peer.isOlder() && !peer.isCurrent());
+    }
+
+    List<Sighting> members(Predicate<Sighting> condition) {
+        return all().filter(condition).toList();
+    }
+
+    List<Sighting> reporting(Predicate<MemberReport> condition) {
+        return members(member -> member.reports(condition));
+    }
+
+    /** When the longest of the durations that these members report began. */
+    long since(List<Sighting> members, ToLongFunction<MemberReport> millis) {
+        return now
+                - members.stream()
+                        .mapToLong(member -> member.reportAgeMillis() + millis.applyAsLong(member.reported()))
+                        .reduce(0, Math::max);
+    }
+
+    List<Long> alarmed(Request.AlarmType type) {
+        return alarms.stream()
+                .filter(alarm -> alarm.type() == type)
+                .map(Response.AlarmMember::memberId)
+                .toList();
+    }
+
+    boolean hearsLeader() {
+        return all().anyMatch(member -> member.id() == own().leader() && member.isHeard());
+    }
+
+    long voters() {
+        return all().filter(Sighting::isVoter).count();
+    }
+
+    long votersHeard() {
+        return all().filter(member -> member.isVoter() && member.isHeard()).count();
+    }
+
+    long quorum() {
+        return voters() / 2 + 1;
+    }
+
+    /** A command that any working voter can take. */
+    Finding.Command command(String arguments) {
+        return commandWithout(List.of(), arguments);
+    }
+
+    Finding.Command commandWithout(List<Sighting> stopped, String arguments) {
+        List<Sighting> able = members(member -> member.isWorkingVoter() && !stopped.contains(member));
+        return commandAt(able.contains(self) ? List.of() : able, arguments);
+    }
+
+    static Finding.Command commandAt(List<Sighting> members, String arguments) {
+        return new Finding.Command(
+                arguments,
+                members.stream()
+                        .map(Sighting::endpoint)
+                        .filter(url -> !url.isEmpty())
+                        .toList());
+    }
+
+    /** One command for each of the stopped members, whose id ends it. */
+    List<Finding.Command> commandForEach(List<Sighting> stopped, String verb) {
+        return stopped.stream()
+                .map(member -> commandWithout(stopped, verb + " " + member.hexId()))
+                .toList();
+    }
+}

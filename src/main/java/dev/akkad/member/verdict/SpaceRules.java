@@ -1,0 +1,127 @@
+package dev.akkad.member.verdict;
+
+import dev.akkad.machine.Request;
+import dev.akkad.machine.StandbyState;
+import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.verdict.Finding.Advice;
+import dev.akkad.member.verdict.Finding.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Quotas and disks. The advice depends on whether history or live data take the space. */
+final class SpaceRules {
+    private static final double NEAR_QUOTA = 0.8;
+
+    private final Situation seen;
+    private final List<Long> alarmed;
+    private final List<Sighting> fullDisks;
+    private final List<Sighting> nearQuota;
+
+    SpaceRules(Situation seen) {
+        this.seen = seen;
+        this.alarmed = seen.alarmed(Request.AlarmType.NOSPACE);
+        this.fullDisks = seen.reporting(MemberReport::diskFull);
+        this.nearQuota = seen.reporting(report -> isNearQuota(report.sizeBytes(), report));
+    }
+
+    private static boolean isNearQuota(long bytes, MemberReport report) {
+        return report.quotaBytes() > 0 && bytes >= NEAR_QUOTA * report.quotaBytes();
+    }
+
+    List<Optional<Finding>> findings() {
+        List<Sighting> members = seen.members(
+                member -> alarmed.contains(member.id()) || fullDisks.contains(member) || nearQuota.contains(member));
+        if (members.isEmpty() && alarmed.isEmpty()) {
+            return List.of();
+        }
+        List<String> because = new ArrayList<>();
+        if (!alarmed.isEmpty()) {
+            because.add(Words.list(alarmed.stream().map(seen::name).sorted().toList()) + " raised the NOSPACE alarm.");
+        }
+        members.stream().filter(Sighting::isCurrent).map(SpaceRules::usage).forEach(because::add);
+        because.add(composition());
+        Kind kind = alarmed.isEmpty() && !seen.own().diskFull() ? Kind.NEAR_QUOTA : Kind.NO_SPACE;
+        return List.of(Optional.of(new Finding(kind, headline(), 0, members, because, advice())));
+    }
+
+    private String headline() {
+        String refusal = "Puts are refused; reads and deletes work.";
+        if (!fullDisks.isEmpty()) {
+            boolean onlyReplicas = alarmed.isEmpty()
+                    && fullDisks.stream().allMatch(member -> member.reported().replica());
+            return "The disk of " + Words.names(fullDisks) + " is nearly full. "
+                    + (onlyReplicas ? "A replica without space stops following." : refusal);
+        }
+        if (alarmed.isEmpty()) {
+            return "Puts will be refused when the data reach their quota.";
+        }
+        return (nearQuota.isEmpty() ? "The NOSPACE alarm is raised. " : "The data have reached their quota. ")
+                + refusal;
+    }
+
+    private static String usage(Sighting member) {
+        MemberReport report = member.reported();
+        return member.name() + " stores " + Words.bytes(report.sizeBytes())
+                + (report.quotaBytes() > 0 ? "; its quota is " + Words.bytes(report.quotaBytes()) + "." : ".");
+    }
+
+    private String composition() {
+        MemberReport own = seen.own();
+        return "Live data: %s in %s. History: %s (%d %%). Compacted, not yet freed: %s."
+                .formatted(
+                        Words.bytes(own.liveBytes()),
+                        Words.count(own.keys(), "key", "keys"),
+                        Words.bytes(own.historyBytes()),
+                        100 * own.historyBytes() / Math.max(1, own.sizeBytes()),
+                        Words.bytes(Math.max(0, own.sizeBytes() - own.inUseBytes())));
+    }
+
+    private List<Advice> advice() {
+        List<Advice> advice = new ArrayList<>();
+        if (!fullDisks.isEmpty()) {
+            advice.add(Advice.of("Free space on the disk of " + Words.names(fullDisks) + ", or stop that member."));
+        }
+        if (nearQuota.stream().anyMatch(member -> isNearQuota(seen.own().liveBytes(), member.reported()))) {
+            advice.add(Advice.of("Live data take the space, so a compaction alone will not help. Delete keys, or raise"
+                    + " --quota-backend-bytes. The verdict then shows the next commands."));
+            return advice;
+        }
+        // One large put can raise the alarm far below the quota.
+        if (!nearQuota.isEmpty()
+                || fullDisks.isEmpty()
+                        && hasHistory()
+                        && seen.own().historyBytes() > seen.own().liveBytes()) {
+            advice.addAll(reclaim());
+        }
+        if (!alarmed.isEmpty()) {
+            advice.add(Advice.of(
+                    "Once there is space, end the alarm (--autopilot does so itself):",
+                    seen.commandWithout(fullDisks, "alarm disarm")));
+        }
+        return advice;
+    }
+
+    private boolean hasHistory() {
+        return seen.own().revision() > seen.compactRevision();
+    }
+
+    private List<Advice> reclaim() {
+        if (seen.mode() != StandbyState.Mode.SERVING) {
+            return List.of(Advice.of("A standby repeats the compactions of its source: compact there."));
+        }
+        // A learner or a stopped member would fail --cluster.
+        Finding.Command defragment = seen.all().allMatch(Sighting::isWorkingVoter)
+                ? seen.command("defrag --cluster")
+                : Situation.commandAt(seen.members(Sighting::isWorkingVoter), "defrag");
+        if (!hasHistory()) {
+            return List.of(Advice.of("Free the space of compacted revisions:", defragment));
+        }
+        return List.of(
+                Advice.of(
+                        "Drop the history and free its space. Every key keeps its current value:",
+                        seen.command("compaction " + seen.own().revision()),
+                        defragment),
+                Advice.of("To keep history short, set --auto-compaction-retention=1h, or less, on every member."));
+    }
+}

@@ -1,0 +1,133 @@
+package dev.akkad.member.verdict;
+
+import dev.akkad.machine.Request;
+import dev.akkad.machine.StandbyState;
+import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.verdict.Finding.Advice;
+import dev.akkad.member.verdict.Finding.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Judges a situation. */
+public final class Verdicts {
+    private Verdicts() {}
+
+    /** All that holds, the worst first, and at most one finding of a kind. A good finding is the only one. */
+    public static List<Finding> of(Situation seen) {
+        List<Finding> found = Stream.of(
+                        new ReachRules(seen).findings(),
+                        new LeaderRules(seen).findings(),
+                        new ProgressRules(seen).findings(),
+                        new SpaceRules(seen).findings(),
+                        new ExpiryRules(seen).findings(),
+                        List.of(corrupt(seen), cuttingOver(seen), notJudged(seen)))
+                .flatMap(List::stream)
+                .flatMap(Optional::stream)
+                .sorted(Comparator.comparing(Finding::kind))
+                .toList();
+        return found.isEmpty() ? List.of(good(seen)) : found;
+    }
+
+    /** For a member that cannot tell yet who may see more. */
+    public static Finding starting(String phase) {
+        return new Finding(
+                Kind.STARTING,
+                "This member answers no client yet: it is " + phase + ".",
+                0,
+                List.of(),
+                List.of(),
+                List.of(Advice.of("If this lasts, ask the other members, and start those that are stopped.")));
+    }
+
+    private static Optional<Finding> corrupt(Situation seen) {
+        List<Long> alarmed = seen.alarmed(Request.AlarmType.CORRUPT);
+        if (alarmed.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Sighting> members = seen.members(member -> alarmed.contains(member.id()));
+        String cause =
+                "The data of " + Words.list(alarmed.stream().map(seen::name).toList()) + " differ from the others'";
+        List<Advice> advice = new ArrayList<>();
+        if (alarmed.contains(0L)) {
+            cause = "No majority of the members has the same data";
+            advice.add(Advice.of(
+                    "The leader's log has all hashes. Decide which member is right, and replace the others."));
+        } else if (!members.isEmpty()) {
+            advice.add(new Advice(
+                    "Stop " + Words.names(members) + ", keep the directory for analysis, and replace the member:",
+                    seen.commandForEach(members, "member replace")));
+        }
+        advice.add(Advice.of("After the replacement, end the alarm:", seen.commandWithout(members, "alarm disarm")));
+        return Optional.of(new Finding(
+                Kind.CORRUPT,
+                cause + ", so all writes are refused.",
+                0,
+                members,
+                List.of("The members compared hashes of their data and raised the CORRUPT alarm."),
+                advice));
+    }
+
+    private static Optional<Finding> cuttingOver(Situation seen) {
+        if (seen.mode() != StandbyState.Mode.HELD && seen.mode() != StandbyState.Mode.FENCED) {
+            return Optional.empty();
+        }
+        return Optional.of(new Finding(
+                Kind.CUTTING_OVER,
+                "A cut-over has begun, and clients wait for its end.",
+                0,
+                List.of(),
+                List.of(),
+                List.of(Advice.of(
+                        "If its command has exited, run that again, or with --abort in place of --cut-over."))));
+    }
+
+    private static Optional<Finding> notJudged(Situation seen) {
+        List<Sighting> unknown = seen.members(member -> member.isHeard() && !member.reports(MemberReport::complete));
+        if (unknown.isEmpty()) {
+            return Optional.empty();
+        }
+        Predicate<Sighting> isOlder = member -> member.isOlder() || member.isCurrent();
+        return Optional.of(Finding.about(
+                unknown,
+                Kind.NOT_JUDGED,
+                "A fault of " + Words.names(unknown) + " could go unnoticed.",
+                member -> member.name()
+                        + (isOlder.test(member)
+                                ? " runs an older release, which reports too little."
+                                : " answers pings, but has sent no current report."),
+                Advice.of(
+                        unknown.stream().allMatch(isOlder)
+                                ? "Finish the upgrade."
+                                : "If this lasts, read the log there.")));
+    }
+
+    private static Finding good(Situation seen) {
+        long spare = seen.voters() - seen.quorum();
+        String members = "%d of %d voting members; tolerates %s."
+                .formatted(
+                        seen.votersHeard(),
+                        seen.voters(),
+                        spare <= 0 ? "no failure" : Words.count(spare, "failure", "failures"));
+        if (seen.mode() == StandbyState.Mode.STANDBY) {
+            return new Finding(
+                    Kind.STANDBY,
+                    "This cluster is a copy of another. It serves serializable reads and watches.",
+                    0,
+                    List.of(),
+                    List.of(members, "Only akkadctl follow knows how current the copy is."),
+                    List.of());
+        }
+        long leader = seen.own().leader();
+        List<String> because = new ArrayList<>();
+        because.add(leader == 0 ? "A leader is being elected." : seen.name(leader) + " is the leader.");
+        if (seen.backup().isExpected()) {
+            because.add("The last reported backup is "
+                    + Words.span(Math.max(0, seen.now() - seen.backup().completeUntilMillis())) + " old.");
+        }
+        return new Finding(Kind.HEALTHY, members, 0, List.of(), because, List.of());
+    }
+}

@@ -1,0 +1,67 @@
+package dev.akkad.page;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.member.verdict.Finding;
+import dev.akkad.member.verdict.Sighting;
+import dev.akkad.member.verdict.Situation;
+import dev.akkad.member.verdict.Verdicts;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The current findings, and since when each has held. Used on the page's loop. */
+final class FindingLog {
+    private final Map<Finding.Kind, Long> since = new EnumMap<>(Finding.Kind.class);
+    private List<Finding> findings = List.of();
+
+    /** Returns the findings that did not hold before. */
+    List<Finding> judge(Situation situation) {
+        findings = Verdicts.of(situation);
+        since.keySet().retainAll(findings.stream().map(Finding::kind).toList());
+        List<Finding> begun = findings.stream()
+                .filter(finding -> !since.containsKey(finding.kind()))
+                .toList();
+        begun.forEach(finding -> since.put(finding.kind(), finding.since() == 0 ? situation.now() : finding.since()));
+        return begun;
+    }
+
+    Finding worst() {
+        return findings.get(0);
+    }
+
+    /** @param endpoint this member's client URL */
+    void write(ObjectNode line, String endpoint, boolean hasUsers) {
+        ArrayNode all = line.putArray("findings");
+        for (Finding finding : findings) {
+            ObjectNode to = all.addObject()
+                    .put("kind", Json.text(finding.kind()))
+                    .put("severity", Json.text(finding.kind().severity))
+                    .put("title", finding.kind().title)
+                    .put("headline", finding.headline())
+                    .put("since", since.get(finding.kind()));
+            finding.because().forEach(to.putArray("because")::add);
+            finding.members().stream().map(Sighting::name).forEach(to.putArray("members")::add);
+            ArrayNode steps = to.putArray("advice");
+            for (Finding.Advice advice : withCredentials(finding.advice(), endpoint.contains("s://"), hasUsers)) {
+                ArrayNode commands =
+                        steps.addObject().put("text", advice.text()).putArray("commands");
+                advice.commands().forEach(command -> commands.add(command.line(List.of(endpoint))));
+            }
+        }
+        line.set("verdict", all.get(0));
+    }
+
+    /** A member cannot know where the user keeps these. */
+    private static List<Finding.Advice> withCredentials(List<Finding.Advice> advice, boolean hasTls, boolean hasUsers) {
+        if (!hasTls && !hasUsers
+                || advice.stream().allMatch(step -> step.commands().isEmpty())) {
+            return advice;
+        }
+        String text = (hasTls ? "Export your ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY for the commands. " : "")
+                + (hasUsers ? "The commands need the root role: export ETCDCTL_USER." : "");
+        return Stream.concat(Stream.of(new Finding.Advice(text.strip(), List.of())), advice.stream())
+                .toList();
+    }
+}

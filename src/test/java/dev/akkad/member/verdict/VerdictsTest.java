@@ -1,0 +1,266 @@
+package dev.akkad.member.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.machine.LastBackup;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.machine.StandbyState;
+import dev.akkad.member.codec.SampleReports;
+import dev.akkad.member.state.PeerReports;
+import dev.akkad.member.verdict.Finding.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** A healthy cluster of three as m1 sees it, with one thing after the other going wrong. */
+final class VerdictsTest {
+    private static final long NOW = 1_000_000;
+
+    private final Seen m1 = new Seen(1);
+    private final Seen m2 = new Seen(2);
+    private final Seen m3 = new Seen(3);
+    private final List<Response.AlarmMember> alarms = new ArrayList<>();
+    private final List<Situation.Election> elections = new ArrayList<>();
+    private StandbyState.Mode mode = StandbyState.Mode.SERVING;
+    private LastBackup backup = LastBackup.NONE;
+    private long compactRevision;
+
+    private static final class Seen {
+        final long id;
+        final Map<String, Object> report = new HashMap<>();
+        boolean isVoter = true;
+        long heardAt = NOW;
+        long reportAge;
+        long behind;
+
+        Seen(long id) {
+            this.id = id;
+            List.of("durable", "committed", "applied", "lastIndex", "revision").forEach(index -> set(index, 10));
+            set("leader", 2).set("uptimeMillis", 1).set("quotaBytes", 1000).set("heard", List.of(1L, 2L, 3L));
+        }
+
+        Seen set(String field, Object value) {
+            report.put(field, value);
+            return this;
+        }
+
+        Sighting sighting() {
+            boolean isHeard = heardAt == NOW;
+            return new Sighting(
+                    id,
+                    "m" + id,
+                    "http://m" + id,
+                    isVoter,
+                    isHeard,
+                    heardAt,
+                    false,
+                    1,
+                    SampleReports.of(report),
+                    reportAge,
+                    isHeard && reportAge <= PeerReports.CURRENT_MILLIS,
+                    behind,
+                    false);
+        }
+    }
+
+    private List<Finding> findings() {
+        return Verdicts.of(new Situation(
+                NOW,
+                1000,
+                m1.sighting(),
+                List.of(m2.sighting(), m3.sighting()),
+                alarms,
+                elections,
+                mode,
+                compactRevision,
+                backup));
+    }
+
+    private Finding says(Kind kind, String... phrases) {
+        Finding worst = findings().get(0);
+        assertThat(worst.kind()).isEqualTo(kind);
+        assertThat(worst.headline() + worst.because() + worst.advice()).contains(phrases);
+        return worst;
+    }
+
+    private List<String> commands() {
+        return findings().get(0).advice().stream()
+                .flatMap(advice -> advice.commands().stream())
+                .map(command -> command.line(List.of("here")).replace("ETCDCTL_ENDPOINTS=", ""))
+                .toList();
+    }
+
+    @Test
+    void clusterThatDoesNotServeIsNotCalledHealthy() {
+        mode = StandbyState.Mode.STANDBY;
+        says(Kind.STANDBY, "serializable reads");
+        mode = StandbyState.Mode.HELD;
+        says(Kind.CUTTING_OVER, "--abort");
+        mode = StandbyState.Mode.FENCED;
+        says(Kind.CUTTING_OVER, "--abort");
+    }
+
+    @Test
+    void allThatHoldsIsListedWithTheWorstFirst() {
+        says(Kind.HEALTHY, "3 of 3 voting members; tolerates 1 failure.", "m2 is the leader");
+        m2.set("slowWatchers", 1).set("slowWatchersMillis", 6000);
+        says(Kind.SLOW_WATCHER, "1 watcher is behind on m2");
+        m2.set("sizeBytes", 900);
+        says(Kind.NEAR_QUOTA, "compaction 10");
+        m2.set("syncMicros", 250_000);
+        says(Kind.SLOW_DISK, "m2 took up to 250 ms");
+        assertThat(commands()).containsExactly("http://m2 akkadctl move-leader 1");
+        m2.set("elections", 3);
+        elections.add(new Situation.Election(NOW - 5000, 2, "a pause"));
+        says(Kind.RESTLESS, "3 times", "on m1: a pause");
+        m1.behind = 5000;
+        says(Kind.BEHIND, "5,000 entries behind");
+        m3.heardAt = NOW - 42_000;
+        says(Kind.MEMBER_GONE, "m3 last answered 42 s ago", "one more failure");
+        assertThat(findings())
+                .extracting(Finding::kind)
+                .containsExactly(
+                        Kind.MEMBER_GONE,
+                        Kind.BEHIND,
+                        Kind.RESTLESS,
+                        Kind.SLOW_DISK,
+                        Kind.NEAR_QUOTA,
+                        Kind.SLOW_WATCHER);
+        m2.set("stuckMillis", 4000).set("durable", 9);
+        says(Kind.STUCK, "The disk of m2");
+        alarms.add(new Response.AlarmMember(3, Request.AlarmType.NOSPACE));
+        says(Kind.NO_SPACE, "m3 raised", "alarm disarm");
+        m1.set("leader", 0).set("leaderlessMillis", 2000);
+        says(Kind.NO_LEADER, "2 of the 3", "Others follow m2");
+        m2.heardAt = NOW - 42_500;
+        says(Kind.NO_MAJORITY, "m1 hears nobody", "look at the network of m1");
+        alarms.add(new Response.AlarmMember(2, Request.AlarmType.CORRUPT));
+        says(Kind.CORRUPT, "The data of m2 differ");
+    }
+
+    @Test
+    void membersThatFellSilentOneByOneAreSuspectedThemselves() {
+        m2.heardAt = NOW - 5000;
+        m3.heardAt = NOW - 60_000;
+        assertThat(says(Kind.NO_MAJORITY, "Start m2 and m3").since()).isEqualTo(m2.heardAt);
+    }
+
+    @Test
+    void aMemberThatOthersReachIsNotSaidToBeStopped() {
+        m3.heardAt = NOW - 2000;
+        says(Kind.MEMBER_GONE, "Start m3"); // m2 may not have noticed yet
+        m3.heardAt = NOW - 60_000;
+        says(Kind.MEMBER_GONE, "It still answers m2.", "fix the network from m1");
+        assertThat(commands()).isEmpty();
+        m2.reportAge = 30_000;
+        says(Kind.MEMBER_GONE, "Start m3");
+    }
+
+    @Test
+    void aVerdictOnAPeerHoldsBetweenItsReports() {
+        m2.set("syncMicros", 250_000);
+        m2.reportAge = 16_000;
+        says(Kind.SLOW_DISK, "m2 took");
+        m2.reportAge = 30_000;
+        says(Kind.NOT_JUDGED, "m2 answers pings, but has sent no current report");
+    }
+
+    @Test
+    void anOlderReleaseIsNotCalledHealthy() {
+        m3.set("uptimeMillis", 0);
+        says(Kind.NOT_JUDGED, "m3 runs an older release", "Finish the upgrade");
+    }
+
+    @Test
+    void anElectionWithinItsTimeOutIsNoTrouble() {
+        m1.set("leader", 0).set("leaderlessMillis", 500);
+        says(Kind.HEALTHY, "being elected");
+    }
+
+    @Test
+    void aLearnerCountsForNoMajority() {
+        m3.isVoter = false;
+        says(Kind.HEALTHY, "2 of 2 voting members; tolerates no failure.");
+        m2.heardAt = NOW - 5000;
+        says(Kind.NO_MAJORITY, "m1 hears only m3", "2 of the 2");
+    }
+
+    @Test
+    void writesThatHangAreTracedToTheStepThatStands() {
+        m2.set("stuckMillis", 4000).set("applied", 9);
+        says(Kind.STUCK, "m2 does not apply");
+        m2.set("committed", 9);
+        says(Kind.STUCK, "Too few members confirm");
+        m1.set("stuckMillis", 4000);
+        says(Kind.STUCK, "m1 takes no new entries");
+    }
+
+    @Test
+    void writesAreNotSaidToWorkWhileTheLeaderIsSilent() {
+        m2.heardAt = NOW - 2000;
+        says(Kind.MEMBER_GONE, "Writes wait for the election");
+    }
+
+    @Test
+    void aLearnerThatKnowsNoVoterYetIsJudgedToo() {
+        List.of(m1, m2, m3).forEach(member -> member.isVoter = false);
+        m1.set("leader", 0).set("leaderlessMillis", 2000);
+        says(Kind.NO_LEADER, "knows no leader");
+    }
+
+    @Test
+    void adviceOnSpaceFollowsWhatTakesIt() {
+        alarms.add(new Response.AlarmMember(1, Request.AlarmType.NOSPACE));
+        m1.set("sizeBytes", 1000).set("inUseBytes", 1000).set("liveBytes", 950);
+        says(Kind.NO_SPACE, "Delete keys", "--quota-backend-bytes");
+        assertThat(commands()).isEmpty();
+
+        m1.set("liveBytes", 50);
+        says(Kind.NO_SPACE, "History: 950 bytes (95 %)", "--auto-compaction-retention");
+        assertThat(commands())
+                .containsExactly(
+                        "here akkadctl compaction 10", "here akkadctl defrag --cluster", "here akkadctl alarm disarm");
+
+        compactRevision = 10;
+        m1.set("inUseBytes", 50).isVoter = false;
+        assertThat(commands())
+                .containsExactly("http://m2,http://m3 akkadctl defrag", "http://m2,http://m3 akkadctl alarm disarm");
+
+        m1.set("sizeBytes", 50).isVoter = true;
+        assertThat(commands()).containsExactly("here akkadctl alarm disarm");
+    }
+
+    @Test
+    void noCommandGoesToAMemberThatTheAdviceStops() {
+        alarms.add(new Response.AlarmMember(1, Request.AlarmType.CORRUPT));
+        assertThat(commands())
+                .containsExactly(
+                        "http://m2,http://m3 akkadctl member replace 1", "http://m2,http://m3 akkadctl alarm disarm");
+    }
+
+    @Test
+    void anEndpointIsQuotedForTheShell() {
+        assertThat(new Finding.Command("defrag", List.of("http://[::1]:2379")).line(List.of()))
+                .isEqualTo("ETCDCTL_ENDPOINTS='http://[::1]:2379' akkadctl defrag");
+    }
+
+    @Test
+    void aCertificateIsAnnouncedAndLaterExplainsASilence() {
+        m3.set("peerCertificateExpiry", NOW + TimeUnit.DAYS.toMillis(9));
+        says(Kind.CERTIFICATE_EXPIRING, "peer port of m3 expires in 9 days");
+        m3.set("peerCertificateExpiry", NOW - 9000).heardAt = NOW - 5000;
+        says(Kind.CERTIFICATE_EXPIRED, "expired 9 s ago");
+    }
+
+    @Test
+    void aBackupIsStaleAfterTheTimeThatItNamed() {
+        backup = new LastBackup(NOW - 600_000, 600_000);
+        says(Kind.HEALTHY, "backup is 10 min old");
+        backup = new LastBackup(NOW - 600_001, 600_000);
+        says(Kind.STALE_BACKUP, "backup forget");
+    }
+}
