@@ -1,27 +1,22 @@
 package dev.akkad.server.config;
 
-import dev.akkad.base.TextFiles;
+import static dev.akkad.server.config.YamlText.line;
+
 import dev.akkad.input.FileText;
 import dev.akkad.input.GoParse;
 import dev.akkad.input.Secrets;
 import dev.akkad.input.Suggestions;
 import java.io.IOException;
-import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
-import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -81,22 +76,10 @@ final class ConfigFile {
 
     private @Nullable Node parse() {
         try {
-            byte[] bytes = Files.readAllBytes(file);
-            String text = TextFiles.decode(bytes);
-            if (text.contains("\uFFFD")) {
-                throw refused("neither UTF-8 nor UTF-16 with a byte order mark");
-            }
-            LoaderOptions options = new LoaderOptions();
-            options.setMergeOnCompose(true);
-            // JSON may be indented with tabs.
-            StringReader reader = new StringReader(text.strip().startsWith("{") ? text.replace('\t', ' ') : text);
-            Iterator<Node> documents = new Yaml(options).composeAll(reader).iterator();
-            return documents.hasNext() ? documents.next() : null;
-        } catch (MarkedYAMLException e) {
-            // An unquoted password that begins with * or ! is read as an alias or a tag.
-            String problem = e.getProblem().replaceFirst("(undefined alias|undefined tag handle) .*", "$1");
-            throw refused("line " + (e.getProblemMark().getLine() + 1) + ": " + problem);
-        } catch (YAMLException | IllegalArgumentException e) {
+            return YamlText.documents(Files.readAllBytes(file), 1).stream()
+                    .findFirst()
+                    .orElse(null);
+        } catch (IllegalArgumentException e) {
             throw refused(String.valueOf(e.getMessage()));
         } catch (IOException e) {
             throw StartupException.refused("cannot use --config-file " + file + ": " + FileText.of(e));
@@ -189,10 +172,6 @@ final class ConfigFile {
         }
         throw refused(
                 line(node) + "invalid value for " + what + (node instanceof MappingNode ? ": a map" : ": a list"));
-    }
-
-    private static String line(Node node) {
-        return "line " + (node.getStartMark().getLine() + 1) + ": ";
     }
 
     private StartupException refused(String reason) {
