@@ -2,7 +2,10 @@ package dev.akkad.api;
 
 import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.EventLoop;
+import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
+import dev.akkad.api.call.Oversight;
 import dev.akkad.api.http2.ConnectionLimiter;
 import dev.akkad.api.http2.Front;
 import dev.akkad.api.http2.GuardedTransport;
@@ -26,6 +29,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,22 +126,27 @@ public final class ClientPort {
 
     /** @param metrics must not be shared with another port */
     public static Future<ClientPort> start(Vertx vertx, ApiSettings settings, Member member, Metrics metrics) {
-        return start(vertx, settings, member, metrics, AnswerLoss.NONE);
+        return start(vertx, settings, member, metrics, AnswerLoss.NONE, Oversight.topOnly());
     }
 
     public static Future<ClientPort> start(
-            Vertx vertx, ApiSettings settings, Member member, Metrics metrics, AnswerLoss answerLoss) {
+            Vertx vertx,
+            ApiSettings settings,
+            Member member,
+            Metrics metrics,
+            AnswerLoss answerLoss,
+            Oversight oversight) {
         member.answers().bytesMax(settings.limits().answerBytesMax());
         metrics.bind(member);
         MethodTable methods = Services.table(metrics);
         List<PortVerticle.Bind> listen = PortVerticle.binds(settings.listen());
         List<PortVerticle.Bind> metricsListen = PortVerticle.binds(settings.metricsListen());
+        Function<EventLoop, Loop> loops = thread -> new Loop(thread, member, settings, metrics, answerLoss, oversight);
         Queue<PortVerticle> started = new ConcurrentLinkedQueue<>();
         DeploymentOptions options = new DeploymentOptions().setInstances(settings.eventLoops());
         return vertx.deployVerticle(
                         () -> {
-                            PortVerticle verticle = new PortVerticle(
-                                    settings, listen, metricsListen, member, metrics, methods, answerLoss);
+                            PortVerticle verticle = new PortVerticle(settings, listen, metricsListen, methods, loops);
                             started.add(verticle);
                             return verticle;
                         },

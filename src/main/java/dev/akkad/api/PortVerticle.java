@@ -1,8 +1,8 @@
 package dev.akkad.api;
 
-import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.Drain;
+import dev.akkad.api.call.EventLoop;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.ListenAddress.Option;
 import dev.akkad.api.call.Loop;
@@ -16,8 +16,6 @@ import dev.akkad.api.http2.GrpcRouter;
 import dev.akkad.api.http2.ListenTls;
 import dev.akkad.api.http2.ListenTlsOptions;
 import dev.akkad.api.http2.RejectionLog;
-import dev.akkad.api.metrics.Metrics;
-import dev.akkad.member.Member;
 import dev.akkad.tls.TlsContext;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
@@ -42,6 +40,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 
@@ -61,10 +60,9 @@ final class PortVerticle extends VerticleBase {
     private final ApiSettings settings;
     private final List<Bind> listen;
     private final List<Bind> metricsListen;
-    private final Member member;
-    private final Metrics metrics;
+
     private final MethodTable methods;
-    private final AnswerLoss answerLoss;
+    private final Function<EventLoop, Loop> loops;
     private final RejectionLog rejections = new RejectionLog();
     private volatile List<Integer> ports = List.of();
     private final List<HttpServer> clientServers = new ArrayList<>();
@@ -77,17 +75,13 @@ final class PortVerticle extends VerticleBase {
             ApiSettings settings,
             List<Bind> listen,
             List<Bind> metricsListen,
-            Member member,
-            Metrics metrics,
             MethodTable methods,
-            AnswerLoss answerLoss) {
+            Function<EventLoop, Loop> loops) {
         this.settings = settings;
         this.listen = listen;
         this.metricsListen = metricsListen;
-        this.member = member;
-        this.metrics = metrics;
         this.methods = methods;
-        this.answerLoss = answerLoss;
+        this.loops = loops;
     }
 
     private static KeyManagerFactory keyManagerFactory() {
@@ -122,7 +116,7 @@ final class PortVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        Loop loop = new Loop(new VertxLoop(context), member, settings, metrics, answerLoss);
+        Loop loop = loops.apply(new VertxLoop(context));
         drain = loop.drain();
         vertx.setPeriodic(
                 settings.electionTimeout().toMillis(), id -> loop.leaderGuard().check());

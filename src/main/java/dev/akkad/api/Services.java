@@ -9,6 +9,7 @@ import dev.akkad.api.call.GrpcMethod.UnaryHandler;
 import dev.akkad.api.call.MethodTable;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.service.AuthCalls;
+import dev.akkad.api.service.ClientCalls;
 import dev.akkad.api.service.ClusterCalls;
 import dev.akkad.api.service.DowngradeCalls;
 import dev.akkad.api.service.ElectionCalls;
@@ -86,6 +87,8 @@ public final class Services {
                         unary("v3electionpb.Election/Leader", ElectionCalls::leader),
                         Map.entry("v3electionpb.Election/Observe", new ServerStream(ObserveCall::open)),
                         unary("v3electionpb.Election/Resign", ElectionCalls::resign),
+                        Map.entry("clientspb.Clients/Top", new Unary(ClientCalls::top, Learners.SERVE)),
+                        Map.entry("clientspb.Clients/Audit", new Unary(ClientCalls::audit, Learners.SERVE)),
                         Map.entry("standbypb.Standby/Status", new Unary(StandbyCalls::status, Learners.SERVE)),
                         unary("standbypb.Standby/Change", StandbyCalls::change),
                         unary("grpc.health.v1.Health/Check", HealthCalls::check),

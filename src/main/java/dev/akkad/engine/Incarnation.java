@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import dev.akkad.api.ClientPort;
 import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.Oversight;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.embed.AkkadException;
 import dev.akkad.member.ExitReason;
@@ -79,8 +80,9 @@ final class Incarnation {
         Vertx loops = ClientPort.embeddedVertx(threads.name() + "-");
         vertx = loops;
         // Beside the actors: in a young JVM each half loads a thousand classes or two.
-        CompletableFuture<ClientPort> port = threads.begin(() ->
-                await(ClientPort.start(loops, api, node(), metrics, answerLoss).toCompletionStage()));
+        CompletableFuture<ClientPort> port =
+                threads.begin(() -> await(ClientPort.start(loops, api, node(), metrics, answerLoss, Oversight.topOnly())
+                        .toCompletionStage()));
         ActorSystem<GuardianCommand> actors = LocalSystems.create(threads.name());
         system = actors;
         MemberPorts ports =

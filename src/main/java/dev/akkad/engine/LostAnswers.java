@@ -1,7 +1,6 @@
 package dev.akkad.engine;
 
 import dev.akkad.api.call.AnswerLoss;
-import dev.akkad.api.call.Transport;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -34,13 +33,11 @@ final class LostAnswers {
     /** For the member behind {@code port}. */
     AnswerLoss at(StablePort port) {
         return (method, transport) -> {
-            // A WebSocket does not tell its connection.
-            boolean isLost = WRITES.contains(method.name())
-                    && !transport.remote().equals(Transport.NO_REMOTE)
-                    && left.getAndUpdate(count -> Math.max(0, count - 1)) > 0;
+            boolean isLost = WRITES.contains(method.name()) && left.getAndUpdate(count -> Math.max(0, count - 1)) > 0;
+
             if (isLost) {
                 LOG.info("losing the answer to {}", method.name());
-                port.breakConnection(transport.remote());
+                port.breakConnection(transport.remote().address());
             }
             return isLost;
         };

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The flags of an embedded member: the test's, and those that the cluster chooses itself. */
 final class MemberFlags {
     private static final Pattern CHOSEN = Pattern.compile(
-            "--?(name|data-dir|wal-dir|config-file|force-new-cluster|autopilot|"
+            "--?(name|data-dir|wal-dir|config-file|force-new-cluster|autopilot|audit-log|client-limits|"
                     + "auto-tls|initial-cluster(-state)?|[a-z-]*-urls?|front|lab|discovery[a-z-]*)(=.*)?",
             Pattern.DOTALL);
     private static final Pattern CERTIFICATE = Pattern.compile("--?cert-file(=.+)?", Pattern.DOTALL);

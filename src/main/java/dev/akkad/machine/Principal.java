@@ -21,7 +21,7 @@ public record Principal(String user, long authRevision) {
         return authRevision > 0 ? new Principal(user, revision) : this;
     }
 
-    boolean isSelf() {
+    public boolean isSelf() {
         return authRevision == -1 && user.isEmpty();
     }
 }

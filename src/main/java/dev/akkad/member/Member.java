@@ -25,6 +25,9 @@ public interface Member {
      */
     Member as(Credentials caller);
 
+    /** The user whose valid token or certificate this is; empty if none, as while authentication is off. */
+    String user(Credentials caller);
+
     /** Whether authentication is enabled; cheap enough for the hot path. True until the state is whole. */
     boolean isAuthEnabled();
 

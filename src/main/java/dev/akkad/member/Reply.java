@@ -1,5 +1,7 @@
 package dev.akkad.member;
 
+import dev.akkad.machine.Applied;
+
 /**
  * A callback for a response, completed exactly once, on one of the member's threads.
  *
@@ -8,6 +10,12 @@ package dev.akkad.member;
 @FunctionalInterface
 public interface Reply<T> {
     void complete(T value);
+
+    /** Precedes {@link #complete} if the request's entry was applied. */
+    default void onApplied(Applied applied) {}
+
+    /** Precedes {@link #complete} if a reader spent this long on the request. */
+    default void onRead(long nanos) {}
 
     /** Whether the client is still waiting; if not, the work may be skipped. Called on any thread. */
     default boolean isWanted() {

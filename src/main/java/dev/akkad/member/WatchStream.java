@@ -26,6 +26,9 @@ public interface WatchStream {
 
     void create(Create create);
 
+    /** Responds to {@code create} with a cancellation, in its place among the other creations. */
+    void refuse(Create create, String reason);
+
     /** Ends one watch of the stream; an unknown id is ignored. */
     void cancel(long watchId);
 

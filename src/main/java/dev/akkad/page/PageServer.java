@@ -1,6 +1,7 @@
 package dev.akkad.page;
 
 import dev.akkad.api.ClientPort;
+import dev.akkad.api.call.Oversight;
 import dev.akkad.machine.Privilege;
 import dev.akkad.member.FaultApi;
 import dev.akkad.member.Startup;
@@ -42,7 +43,8 @@ public final class PageServer {
             @Nullable TlsContext tls,
             List<String> hosts,
             @Nullable String restriction,
-            @Nullable FaultApi lab) {}
+            @Nullable FaultApi lab,
+            Oversight oversight) {}
 
     private final Vertx vertx;
     private final Context loop;
@@ -80,6 +82,10 @@ public final class PageServer {
         route("GET /api/history", Privilege.AUTHENTICATED, keys::history);
         route("GET /api/size", Privilege.AUTHENTICATED, keys::size);
         route("GET /api/largest", Privilege.AUTHENTICATED, keys::largest);
+        route(
+                "GET /api/clients",
+                Privilege.ROOT,
+                new ClientRoutes(settings.oversight().top())::clients);
         route("GET /api/watches", Privilege.ROOT, new WatchRoutes(member, vertx)::watches);
         route("GET /api/leases", Privilege.ROOT, new LeaseRoutes(member, workers)::leases);
         if (settings.lab() != null) {

@@ -1,8 +1,10 @@
 package dev.akkad.server;
 
 import dev.akkad.api.ClientPort;
+import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.ListenAddress;
+import dev.akkad.api.call.Oversight;
 import dev.akkad.api.http2.Front;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.member.ExitReason;
@@ -47,7 +49,7 @@ public final class ActorMember implements RunningMember {
     private final Certificates certificates;
     private final Vertx vertx;
     private final PageHook.Page page;
-    /** Closes the lab, the page and the metrics. */
+    /** Closes the lab, the page, the metrics and the audit log. */
     private final Runnable closeExtras;
 
     private final CompletableFuture<ClientPort> port = new CompletableFuture<>();
@@ -90,6 +92,16 @@ public final class ActorMember implements RunningMember {
 
     private static ActorMember start(ServerSettings settings, LabHook lab) {
         Metrics metrics = MemberWiring.metrics(settings);
+        OversightHook clients = new OversightHook(settings, metrics);
+        try {
+            return start(settings, lab, metrics, clients);
+        } catch (RuntimeException e) {
+            clients.close();
+            throw e;
+        }
+    }
+
+    private static ActorMember start(ServerSettings settings, LabHook lab, Metrics metrics, OversightHook clients) {
         CompletableFuture<Integer> termination = new CompletableFuture<>();
         try {
             if (DataDir.isFormat1(settings.dataDir())) {
@@ -125,16 +137,19 @@ public final class ActorMember implements RunningMember {
                         });
                 started.complete(member);
                 lab.started().accept(member.node());
+                clients.started(member.node());
                 metrics.bindCluster(member::cluster);
                 metrics.bindMailboxes(member::mailboxes);
                 Vertx vertx = ClientPort.vertx(api.eventLoops(), fronts(api, member.node()));
-                PageHook.Page page = PageHook.start(settings, member.inspection(), certificates.client(), lab);
-                Runnable closeExtras = () -> List.<Runnable>of(page.close(), lab.close(), metrics::close)
-                        .forEach(Runnable::run);
+                PageHook.Page page =
+                        PageHook.start(settings, member.inspection(), certificates.client(), lab, clients.oversight());
+                Runnable closeExtras =
+                        () -> List.<Runnable>of(page.close(), lab.close(), metrics::close, clients::close)
+                                .forEach(Runnable::run);
                 ActorMember running = new ActorMember(
                         identity.memberId(), member, certificates, vertx, page, closeExtras, termination);
                 var unused = damage.thenAccept(running.damage::complete);
-                running.serve(api, metrics);
+                running.serve(api, metrics, clients.oversight());
                 IdentityWatch.start(member, settings, identity, isLogEmpty);
                 return running;
             } catch (IOException | RuntimeException e) {
@@ -190,13 +205,13 @@ public final class ActorMember implements RunningMember {
         return identity;
     }
 
-    private void serve(ApiSettings api, Metrics metrics) {
+    private void serve(ApiSettings api, Metrics metrics, Oversight oversight) {
         var unused = member.whenReady()
                 .thenRun(() -> vertx.executeBlocking(() -> {
                     metrics.listenToCollector(member.node());
                     return null;
                 }));
-        ClientPort.start(vertx, api, member.node(), metrics)
+        ClientPort.start(vertx, api, member.node(), metrics, AnswerLoss.NONE, oversight)
                 .onSuccess(port::complete)
                 .onFailure(failure -> {
                     port.completeExceptionally(failure);

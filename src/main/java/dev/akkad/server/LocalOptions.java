@@ -3,8 +3,10 @@ package dev.akkad.server;
 import dev.akkad.input.GoParse;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.server.config.CommandLine;
+import dev.akkad.server.config.OversightFlags;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.StartupException;
+import dev.akkad.server.log.AuditFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,7 +98,15 @@ record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, 
                     "--initial-cluster=" + initialCluster(),
                     "--initial-cluster-token=akkad-local"));
             arguments.addAll(others);
-            all.add(ServerSettings.of(arguments, Map.of()));
+            ServerSettings settings = ServerSettings.of(arguments, Map.of());
+            OversightFlags.Audit audit = settings.oversight().audit();
+            if (audit != null && members > 1 && !AuditFile.isStream(audit.file())) { // each rotates its own file
+                arguments.add("--audit-log="
+                        + audit.file()
+                                .resolveSibling(name(i) + "-" + audit.file().getFileName()));
+                settings = ServerSettings.of(arguments, Map.of());
+            }
+            all.add(settings);
         }
         return all;
     }

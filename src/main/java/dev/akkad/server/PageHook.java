@@ -1,5 +1,6 @@
 package dev.akkad.server;
 
+import dev.akkad.api.call.Oversight;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.page.PageServer;
 import dev.akkad.server.config.EtcdUrl;
@@ -33,7 +34,8 @@ final class PageHook {
     }
 
     /** A page that cannot listen is a warning: the member must serve all the same. */
-    static Page start(ServerSettings settings, Inspection member, @Nullable TlsContext tls, LabHook lab) {
+    static Page start(
+            ServerSettings settings, Inspection member, @Nullable TlsContext tls, LabHook lab, Oversight oversight) {
         EtcdUrl url = settings.client().pageUrl();
         if (url == null) {
             return new Page(CompletableFuture.completedStage(Optional.empty()), () -> {});
@@ -49,7 +51,8 @@ final class PageHook {
                         url.isTls() ? tls : null,
                         settings.client().hostWhitelist(),
                         restriction.orElse(null),
-                        lab.api()));
+                        lab.api(),
+                        oversight));
         CompletionStage<Optional<EtcdUrl>> served = page.port().handle((port, failure) -> {
             if (failure != null) {
                 LOG.warn("cannot serve the page at {}: {}; clients are served all the same", url, failure.getMessage());

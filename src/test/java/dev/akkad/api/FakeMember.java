@@ -195,6 +195,11 @@ public final class FakeMember implements Member, AutoCloseable {
     }
 
     @Override
+    public String user(Credentials other) {
+        return "";
+    }
+
+    @Override
     public boolean isAuthEnabled() {
         return authEnabled;
     }

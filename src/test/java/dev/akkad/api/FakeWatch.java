@@ -41,6 +41,11 @@ public final class FakeWatch implements WatchStream {
     }
 
     @Override
+    public void refuse(Create create, String reason) {
+        throw new UnsupportedOperationException("this member has no limits");
+    }
+
+    @Override
     public void cancel(long watchId) {
         cancels.add(watchId);
         respond(new WatchListener.WatchResponse(watchId, FakeMember.REVISION, false, true, 0, "", false, List.of()));

@@ -11,6 +11,7 @@ import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
+import dev.akkad.api.call.Oversight;
 import dev.akkad.api.call.VertxLoop;
 import dev.akkad.api.http.JsonText;
 import dev.akkad.api.http.JsonTransport;
@@ -242,7 +243,8 @@ final class GatewayTest {
                 fixture.member,
                 ApiSettings.on(new ListenAddress("127.0.0.1", 0)),
                 fixture.metrics,
-                AnswerLoss.NONE);
+                AnswerLoss.NONE,
+                Oversight.topOnly());
         MethodTable methods = Services.table(new Metrics(ServerVersion.DEFAULT));
         GatewayRoute route = java.util.Objects.requireNonNull(methods.route(PUT));
         return new JsonTransport(loop, route, new HeadersOnly(headers)).header(asked);

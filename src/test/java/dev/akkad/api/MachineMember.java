@@ -119,6 +119,11 @@ public final class MachineMember implements Member, AutoCloseable {
     }
 
     @Override
+    public String user(Credentials other) {
+        return "";
+    }
+
+    @Override
     public boolean isAuthEnabled() {
         return false;
     }
@@ -250,6 +255,11 @@ public final class MachineMember implements Member, AutoCloseable {
         @Override
         public void close() {
             watches.remove(this);
+        }
+
+        @Override
+        public void refuse(Create create, String reason) {
+            throw new UnsupportedOperationException("this member has no limits");
         }
 
         @Override

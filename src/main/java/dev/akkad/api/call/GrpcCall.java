@@ -3,14 +3,18 @@ package dev.akkad.api.call;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import dev.akkad.api.audit.AuditLog;
+import dev.akkad.api.audit.AuditedMember;
+import dev.akkad.api.limit.ClientLimits;
+import dev.akkad.api.limit.Demand;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
-import dev.akkad.member.auth.Credentials;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
@@ -19,8 +23,6 @@ import io.netty.buffer.ByteBuf;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One call over any transport, confined to the event loop of its connection.
@@ -29,18 +31,22 @@ import org.slf4j.LoggerFactory;
  * as an outcome from the member, is dropped.
  */
 public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
-    private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
+    private static final GrpcError CANCELLED = new GrpcError(GrpcCode.CANCELLED, "context canceled");
     private static final long NO_TIMER = -1;
     private static final long PROMOTION_MILLIS_MAX = 500;
 
     private final Loop loop;
     private final GrpcMethod method;
     private final Transport transport;
+    private final CallRecord record;
     private final RequestMemory.Loan requestMemory = RequestMemory.OF_HEAP.loan();
     private @Nullable GrpcStream stream;
     private byte @Nullable [] message;
     private @Nullable Runnable onEnd;
     private @Nullable Member authorized;
+    private @Nullable AuditedMember audited;
+    private @Nullable LimitedCall limited;
+    private long deadlineMillis = Long.MAX_VALUE;
     private long timer = NO_TIMER;
     /** Bytes reserved in {@link AnswerMemory} until the client has read the response or disconnected. */
     private long heldBytes;
@@ -64,37 +70,39 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         this.loop = loop;
         this.method = method;
         this.transport = transport;
+        this.record = new CallRecord(loop, method, transport);
     }
 
     public Loop loop() {
         return loop;
     }
 
-    /** The member with this client's permissions; the member itself while authentication is off. */
+    public CallRecord record() {
+        return record;
+    }
+
+    /** The member with this client's permissions, and audited if there is an audit log. */
     public Member member() {
         Member member = loop.member();
-        if (method.isUnary() && !member.isAuthEnabled()) {
-            return member; // not checked again if authentication is enabled before the response
+        // A unary call is not checked again if authentication is enabled before the response.
+        if (!method.isUnary() || member.isAuthEnabled()) {
+            if (authorized == null) {
+                authorized = member.as(record.credentials());
+            }
+            member = authorized;
         }
-        Member known = authorized;
-        if (known == null) {
-            known = member.as(caller());
-            authorized = known;
+        AuditLog audit = loop.oversight().audit();
+        if (audit == null) {
+            return member;
         }
-        return known;
+        audited = new AuditedMember(member, audit, record);
+        return audited;
     }
 
-    private Credentials caller() {
-        String token = transport.header("token");
-        String name = transport.peerCommonName();
-        Credentials caller =
-                Credentials.of(token == null ? transport.header("authorization") : token, name == null ? "" : name);
-        return caller == Credentials.NOBODY && name != null ? Credentials.NAMELESS : caller;
-    }
-
-    /** Address of the client. */
-    public String remote() {
-        return transport.remote();
+    /** Submits the request that this call stands for. */
+    public void submit(Request parsed, Reply<Outcome> reply) {
+        record.onRequest(parsed);
+        member().submit(parsed, reply);
     }
 
     /** By its lower-case name. */
@@ -109,6 +117,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     public void start() {
         method.metrics().onStarted();
         startedNanos = loop.clock().nanos();
+        record.onStart(startedNanos);
         if (method.isUnary()) {
             isAwaitedByDrain = true;
             loop.drain().onCallStarted();
@@ -134,6 +143,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             fail(GrpcErrors.DEADLINE_EXCEEDED);
             return false;
         }
+        deadlineMillis = millis;
         timer = loop.after(millis, () -> {
             timer = NO_TIMER;
             fail(GrpcErrors.DEADLINE_EXCEEDED);
@@ -199,8 +209,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         if (ended) {
             return;
         }
-        method.metrics().onReceived();
-        loop.metrics().onReceivedBytes(received.length);
+        record.onReceived(received.length);
         deliver(received);
     }
 
@@ -213,6 +222,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         requestMemory.giveBack(); // a stream may stay open for good
         try {
             open.onMessage(received);
+            record.account();
         } catch (InvalidProtocolBufferException malformed) {
             method.metrics().onStreamFailure();
             onMalformed(GrpcErrors.malformedMessage(String.valueOf(malformed.getMessage())));
@@ -257,6 +267,17 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             fail(refusal);
             return;
         }
+        ClientLimits limits = loop.oversight().limits();
+        Demand demand = limits != null && limits.hasRules() ? Demands.of(method, record, received) : null;
+        if (limits == null || demand == null) {
+            dispatch(received);
+        } else {
+            limited = new LimitedCall(this, limits, demand);
+            limited.admit(deadlineMillis, () -> dispatch(received));
+        }
+    }
+
+    private void dispatch(byte[] received) {
         try {
             if (method.handler() instanceof GrpcMethod.Unary unary) {
                 unary.handler().handle(this, received);
@@ -288,91 +309,19 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     /** A reply that passes the member's outcome to this loop; an error ends the call. */
     public <T> Reply<Outcome> reply(BiConsumer<GrpcCall, T> onDone, Class<T> type) {
-        return new Reply<>() {
-            @Override
-            public void complete(Outcome outcome) {
-                long bytes = AnswerMemory.bytes(outcome);
-                if (bytes <= AnswerMemory.SMALL_BYTES) {
-                    loop.inbox().execute(() -> onOutcome(outcome, onDone, type));
-                } else {
-                    // Already in memory, so it cannot be rejected; account for it until it is encoded.
-                    answers().takeAnyway(bytes);
-                    loop.inbox().execute(() -> onLargeOutcome(outcome, bytes, onDone, type));
-                }
-            }
-
-            @Override
-            public boolean isWanted() {
-                return !ended;
-            }
-        };
-    }
-
-    private <T> void onLargeOutcome(Outcome outcome, long bytes, BiConsumer<GrpcCall, T> onDone, Class<T> type) {
-        try {
-            onOutcome(outcome, onDone, type);
-        } finally {
-            answers().giveBack(bytes);
-        }
-    }
-
-    private <T> void onOutcome(Outcome outcome, BiConsumer<GrpcCall, T> onDone, Class<T> type) {
-        if (ended) {
-            return;
-        }
-        if (outcome instanceof Outcome.Refused refused) {
-            refuse(refused.error());
-        } else if (outcome instanceof Outcome.Done done) {
-            try {
-                onDone.accept(this, type.cast(done.response()));
-            } catch (RuntimeException broken) {
-                LOG.error("cannot build the response to {}/{}", method.service(), method.name(), broken);
-                fail(GrpcErrors.internal(String.valueOf(broken.getMessage())));
-            }
-        }
+        return new CallReply<>(this, onDone, type, false);
     }
 
     /**
      * Like {@link #reply}, for a range. A large one reserves response memory on the completing thread, or is rejected.
      */
     public Reply<Outcome> rangeReply(BiConsumer<GrpcCall, Response.Range> onDone) {
-        return new Reply<>() {
-            @Override
-            public void complete(Outcome outcome) {
-                onLongOutcome(outcome, onDone);
-            }
-
-            @Override
-            public boolean isWanted() {
-                return !ended;
-            }
-        };
+        return new CallReply<>(this, onDone, Response.Range.class, true);
     }
 
-    private void onLongOutcome(Outcome outcome, BiConsumer<GrpcCall, Response.Range> onDone) {
-        long bytes = bytes(outcome);
-        if (bytes <= AnswerMemory.SMALL_BYTES) {
-            loop.inbox().execute(() -> onOutcome(outcome, onDone, Response.Range.class));
-        } else if (answers().take(bytes)) {
-            loop.inbox().execute(() -> onRange(outcome, bytes, onDone));
-        } else {
-            loop.inbox().execute(() -> refuse(EtcdError.ANSWERS_TOO_LARGE));
-        }
-    }
-
-    private static long bytes(Outcome outcome) {
-        return outcome instanceof Outcome.Done done && done.response() instanceof Response.Range range
-                ? AnswerMemory.bytes(range)
-                : 0;
-    }
-
-    private void onRange(Outcome outcome, long bytes, BiConsumer<GrpcCall, Response.Range> onDone) {
-        if (ended) {
-            answers().giveBack(bytes);
-        } else {
-            heldBytes += bytes;
-            onOutcome(outcome, onDone, Response.Range.class);
-        }
+    /** Takes over memory that was reserved for its response. */
+    void onReserved(long bytes) {
+        heldBytes += bytes;
     }
 
     private AnswerMemory answers() {
@@ -421,16 +370,17 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     public void send(MessageLite answer) {
         if (!ended) {
             method.metrics().onSent();
-            loop.metrics().onSentBytes(answer.getSerializedSize());
+            record.onSent(answer.getSerializedSize());
+            record.account();
             transport.send(answer);
         }
     }
 
-    /** The same for a message in its {@link Frames frame}. */
+    /** The same for a message in its {@link Frames frame}. After a batch, call {@link CallRecord#account}. */
     public void send(byte[] frame, Parser<? extends MessageLite> type) {
         if (!ended) {
             method.metrics().onSent();
-            loop.metrics().onSentBytes(frame.length - Frames.PREFIX_BYTES);
+            record.onSent(frame.length - Frames.PREFIX_BYTES);
             transport.send(frame, type);
         }
     }
@@ -438,13 +388,13 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     /** Sends the only message and ends the call. */
     public void complete(MessageLite answer) {
         if (!ended && !isReadOnlyTxn && loop.answerLoss().takes(method, transport)) {
-            finish(GrpcCode.CANCELLED);
+            finish(CANCELLED);
         }
         if (!ended) {
             method.metrics().onSent();
-            loop.metrics().onSentBytes(answer.getSerializedSize());
+            record.onSent(answer.getSerializedSize());
             hold(answer.getSerializedSize());
-            finish(GrpcCode.OK);
+            finish(null);
             logIfSlow(answer);
             transport.answer(answer);
         }
@@ -468,7 +418,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             piece.release();
             return;
         }
-        loop.metrics().onSentBytes(piece.readableBytes());
+        record.onSent(piece.readableBytes());
         transport.send(piece);
     }
 
@@ -479,13 +429,13 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     /** Ends the call with OK; the transport is about to send its whole answer. */
     void onOnlyPiece(int bytes) {
         method.metrics().onSent();
-        loop.metrics().onSentBytes(bytes);
-        finish(GrpcCode.OK);
+        record.onSent(bytes);
+        finish(null);
     }
 
     public void complete() {
         if (!ended) {
-            finish(GrpcCode.OK);
+            finish(null);
             transport.end();
         }
     }
@@ -501,7 +451,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     public void fail(GrpcError error) {
         if (!ended) {
-            finish(error.code());
+            finish(error);
 
             logIfSlow(error);
             transport.fail(error);
@@ -512,7 +462,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     public void onClosed() {
         releaseMemory();
         if (!ended) {
-            finish(GrpcCode.CANCELLED);
+            finish(CANCELLED);
         }
     }
 
@@ -522,18 +472,29 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             SlowRequest.log(
                     loop,
                     method,
-                    new SlowRequest.CallInfo(transport.remote(), requestBytes, request),
+                    new SlowRequest.CallInfo(record.remote(), requestBytes, request),
                     answer,
                     tookNanos());
         }
     }
 
+    /** Without the wait for a limit, which says nothing about the member's speed. */
     private long tookNanos() {
-        return (answeredNanos != 0 ? answeredNanos : loop.clock().nanos()) - startedNanos;
+        long nanos = (answeredNanos != 0 ? answeredNanos : loop.clock().nanos()) - startedNanos;
+        return limited == null ? nanos : Math.max(0, nanos - limited.delayedNanos());
     }
 
-    private void finish(GrpcCode code) {
+    /** @param error null = OK */
+    private void finish(@Nullable GrpcError error) {
         ended = true;
+        GrpcCode code = error == null ? GrpcCode.OK : error.code();
+        if (limited != null) {
+            limited.onEnd(code);
+        }
+        if (audited != null) {
+            audited.onCallEnd();
+        }
+        record.onEnd(error, loop.clock().nanos());
         requestMemory.giveBack();
         if (isAwaitedByDrain) {
             isAwaitedByDrain = false;

@@ -1,6 +1,7 @@
 package dev.akkad.api.call;
 
 import dev.akkad.api.metrics.Metrics;
+import dev.akkad.api.usage.UsageTable;
 import dev.akkad.member.Member;
 
 /** What the calls of one event loop share. Everything but {@link #inbox} is used on that loop only. */
@@ -10,18 +11,28 @@ public final class Loop {
     private final ApiSettings settings;
     private final Metrics metrics;
     private final AnswerLoss answerLoss;
+    private final Oversight oversight;
+    private final UsageTable usage;
     private final Inbox inbox;
     private final LeaderGuard leaderGuard;
     private final TurnClock clock;
     private final PieceQueue pieces;
     private final Drain drain = new Drain();
 
-    public Loop(EventLoop thread, Member member, ApiSettings settings, Metrics metrics, AnswerLoss answerLoss) {
+    public Loop(
+            EventLoop thread,
+            Member member,
+            ApiSettings settings,
+            Metrics metrics,
+            AnswerLoss answerLoss,
+            Oversight oversight) {
         this.answerLoss = answerLoss;
         this.thread = thread;
         this.member = member;
         this.settings = settings;
         this.metrics = metrics;
+        this.oversight = oversight;
+        this.usage = oversight.top().newTable();
         this.inbox = new Inbox(thread);
         this.pieces = new PieceQueue(thread, inbox, thread::nanos);
         this.leaderGuard = new LeaderGuard(member);
@@ -54,6 +65,19 @@ public final class Loop {
 
     AnswerLoss answerLoss() {
         return answerLoss;
+    }
+
+    public Oversight oversight() {
+        return oversight;
+    }
+
+    public UsageTable usage() {
+        return usage;
+    }
+
+    /** The exact time; {@link #clock} is cheaper. */
+    public long nanos() {
+        return thread.nanos();
     }
 
     public Inbox inbox() {

@@ -11,6 +11,7 @@ import dev.akkad.api.metrics.MethodMetrics;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
+import dev.akkad.wire.pb.clientspb.ClientsProto;
 import dev.akkad.wire.pb.etcdserverpb.RpcProto;
 import dev.akkad.wire.pb.health.HealthProto;
 import dev.akkad.wire.pb.standbypb.StandbyProto;
@@ -33,6 +34,7 @@ public final class MethodTable {
             V3LockProto.getDescriptor(),
             V3ElectionProto.getDescriptor(),
             HealthProto.getDescriptor(),
+            ClientsProto.getDescriptor(),
             StandbyProto.getDescriptor());
 
     private final Map<String, GrpcMethod> methods = new HashMap<>();

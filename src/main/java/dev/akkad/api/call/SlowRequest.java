@@ -1,6 +1,5 @@
 package dev.akkad.api.call;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Request;
@@ -10,12 +9,7 @@ import dev.akkad.member.MemberStatus;
 import dev.akkad.wire.Origin;
 import dev.akkad.wire.RangeWriter;
 import dev.akkad.wire.RequestText;
-import dev.akkad.wire.Requests;
-import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
-import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeResponse;
-import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
-import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,8 +35,9 @@ final class SlowRequest {
 
     /** @param answer a message, a range or an error */
     static void log(Loop loop, GrpcMethod method, CallInfo call, Object answer, long tookNanos) {
-        Request request =
-                call.message() == null ? null : parse(method, call.message().unsafeArray());
+        Request request = call.message() == null
+                ? null
+                : KvRequests.parse(method, call.message().unsafeArray());
         LOG.atWarn()
                 .addKeyValue("start time", Instant.now().minusNanos(tookNanos))
                 .addKeyValue("time spent", Duration.ofNanos(tookNanos))
@@ -55,27 +50,6 @@ final class SlowRequest {
                 .addKeyValue("request content", request == null ? "" : RequestText.bare(request))
                 .addKeyValue("cause", cause(loop.member(), loop.clock().nanos(), tookNanos))
                 .log("request stats");
-    }
-
-    private static @Nullable Request parse(GrpcMethod method, byte[] message) {
-        if (!method.service().equals("etcdserverpb.KV")) {
-            return null; // others may hold a secret
-        }
-        try {
-            return switch (method.name()) {
-                case "Range" -> Requests.of(RangeRequest.parseFrom(message));
-                case "Put" -> Requests.put(message);
-                case "DeleteRange" -> Requests.of(DeleteRangeRequest.parseFrom(message));
-                case "Txn" -> {
-                    TxnRequest txn = Requests.txn(message);
-                    yield txn == null ? null : Requests.of(txn);
-                }
-                case "Compact" -> Requests.of(CompactionRequest.parseFrom(message));
-                default -> null;
-            };
-        } catch (InvalidProtocolBufferException malformed) {
-            return null;
-        }
     }
 
     private static long requestCount(@Nullable Request request) {
@@ -105,7 +79,7 @@ final class SlowRequest {
         return answer instanceof MessageLite message ? message.getSerializedSize() : 0;
     }
 
-    private static String cause(Member member, long nowNanos, long tookNanos) {
+    static String cause(Member member, long nowNanos, long tookNanos) {
         String pauses = member.meters().pauses().during(nowNanos, tookNanos);
         if (!pauses.isEmpty()) {
             return pauses;

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * of a user's program in a simulated world ({@code WorldTransport}).
  */
 public interface Transport {
-    String NO_REMOTE = "No remote client info.";
 
     /** Receives the client's messages and the end of its stream. */
     interface Receiver extends Deframer.Sink {
@@ -35,9 +34,8 @@ public interface Transport {
     @Nullable
     String peerCommonName();
 
-    /** Address of the client, for the log. */
-    default String remote() {
-        return NO_REMOTE;
+    default Remote remote() {
+        return Remote.UNKNOWN;
     }
 
     /** Sets the receiver; until then, input is discarded. */

@@ -3,6 +3,7 @@ package dev.akkad.api.http;
 import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
+import dev.akkad.api.call.Remote;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import io.vertx.core.MultiMap;
@@ -53,7 +54,8 @@ final class Gateway {
         MultiMap headers = request.headers();
         // Vert.x responds to a failed handshake itself.
         request.toWebSocket()
-                .onSuccess(socket -> JsonTransport.serve(loop, route, new WebSocketChannel(socket, headers)));
+                .onSuccess(socket ->
+                        JsonTransport.serve(loop, route, new WebSocketChannel(socket, headers, Remote.of(request))));
     }
 
     private static void refuse(HttpServerRequest request, GrpcError error) {

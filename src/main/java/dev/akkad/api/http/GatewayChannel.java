@@ -1,6 +1,6 @@
 package dev.akkad.api.http;
 
-import dev.akkad.api.call.Transport;
+import dev.akkad.api.call.Remote;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the text of a gateway call: an HTTP request and its response, or a websocket. */
@@ -21,9 +21,8 @@ public interface GatewayChannel {
     @Nullable
     String header(String name);
 
-    /** Address of the client. */
-    default String remote() {
-        return Transport.NO_REMOTE;
+    default Remote remote() {
+        return Remote.UNKNOWN;
     }
 
     /** Sets the listener and starts reading. */

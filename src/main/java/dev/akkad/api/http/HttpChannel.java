@@ -1,5 +1,6 @@
 package dev.akkad.api.http;
 
+import dev.akkad.api.call.Remote;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -32,8 +33,8 @@ final class HttpChannel implements GatewayChannel {
     }
 
     @Override
-    public String remote() {
-        return String.valueOf(request.remoteAddress());
+    public Remote remote() {
+        return Remote.of(request);
     }
 
     @Override

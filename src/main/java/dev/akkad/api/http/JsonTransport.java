@@ -8,6 +8,7 @@ import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.RangeSender;
+import dev.akkad.api.call.Remote;
 import dev.akkad.api.call.RequestMemory;
 import dev.akkad.api.call.Transport;
 import dev.akkad.machine.EtcdError;
@@ -182,7 +183,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     }
 
     @Override
-    public String remote() {
+    public Remote remote() {
         return channel.remote();
     }
 

@@ -1,5 +1,6 @@
 package dev.akkad.api.http;
 
+import dev.akkad.api.call.Remote;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
@@ -19,13 +20,20 @@ public final class WebSocketChannel implements GatewayChannel {
 
     private final ServerWebSocket socket;
     private final MultiMap headers;
+    private final Remote remote;
     private @Nullable Runnable onRoom;
     private boolean isInsideLine;
     private boolean isOver;
 
-    WebSocketChannel(ServerWebSocket socket, MultiMap headers) {
+    WebSocketChannel(ServerWebSocket socket, MultiMap headers, Remote remote) {
         this.socket = socket;
         this.headers = headers;
+        this.remote = remote;
+    }
+
+    @Override
+    public Remote remote() {
+        return remote;
     }
 
     @Override

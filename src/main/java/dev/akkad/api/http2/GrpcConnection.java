@@ -5,6 +5,7 @@ import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.GracefulClose;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.Loop;
+import dev.akkad.api.call.Remote;
 import dev.akkad.tls.TlsContext;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -53,6 +54,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     private final AnswerBuffer answers;
     private final Queue<GrpcExchange> blocked = new ArrayDeque<>();
     private final @Nullable String peerCommonName;
+    private final Remote remote;
     private boolean isAdmitted;
     private boolean isFlushDue;
     private boolean isClosing;
@@ -79,6 +81,9 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         this.peerCommonName = ssl == null || !listen.namesUsers()
                 ? null
                 : TlsContext.commonName(ssl.engine().getSession());
+        this.remote = Remote.of(
+                context.channel().remoteAddress(),
+                ssl == null ? null : ssl.engine().getSession());
         this.idlePing = new IdlePing(loop, new Line());
         this.closing = new GracefulClose(loop, new ShutdownFrames());
     }
@@ -115,6 +120,10 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     @Nullable
     String peerCommonName() {
         return peerCommonName;
+    }
+
+    Remote remote() {
+        return remote;
     }
 
     private void admit() {

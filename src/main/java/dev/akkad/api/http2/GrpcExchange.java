@@ -6,6 +6,7 @@ import dev.akkad.api.call.Deframer;
 import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.RangeSender;
+import dev.akkad.api.call.Remote;
 import dev.akkad.api.call.Transport;
 import dev.akkad.machine.Response;
 import dev.akkad.wire.GrpcError;
@@ -76,9 +77,8 @@ final class GrpcExchange implements Transport {
     }
 
     @Override
-    public String remote() {
-        String address = String.valueOf(connection.context().channel().remoteAddress());
-        return address.startsWith("/") ? address.substring(1) : address;
+    public Remote remote() {
+        return connection.remote();
     }
 
     @Override

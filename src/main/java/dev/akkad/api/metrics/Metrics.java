@@ -1,5 +1,8 @@
 package dev.akkad.api.metrics;
 
+import dev.akkad.api.audit.AuditLog;
+import dev.akkad.api.limit.LimitMeter;
+import dev.akkad.base.Keys;
 import dev.akkad.member.Build;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
@@ -13,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -86,6 +90,31 @@ public final class Metrics {
     public void bindMailboxes(Supplier<? extends Map<String, Long>> mailboxes) {
         sections.add(families -> families.gauges(
                 "akkad_actor_mailbox_messages", "Messages that wait for each actor.", "actor", mailboxes.get()));
+    }
+
+    /** Adds the limits of clients; call once. */
+    public void bindLimits(LimitMeter meter, BooleanSupplier isCurrent) {
+        sections.add(families -> {
+            MetricFamilies.Family limited =
+                    families.counters("akkad_client_limited_total", "Calls and watches over a limit.");
+            meter.counts()
+                    .forEach((series, count) ->
+                            limited.add(count, "rule", series.rule(), "action", Keys.of(series.action())));
+            families.gauge(
+                    "akkad_client_limits_loaded",
+                    "Whether the rules in force are those of the file.",
+                    isCurrent.getAsBoolean() ? 1 : 0);
+        });
+    }
+
+    /** Adds the audit log; call once. */
+    public void bindAudit(AuditLog log) {
+        sections.add(families -> {
+            families.counter(
+                    "akkad_audit_dropped_lines_total", "Lines that found the audit log's queue full.", log.dropped());
+            families.gauge(
+                    "akkad_audit_failing", "Whether the last write of the audit log failed.", log.isFailing() ? 1 : 0);
+        });
     }
 
     /** Starts timing garbage collections. Slow, so call it after the member has started. */

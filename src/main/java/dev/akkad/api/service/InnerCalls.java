@@ -13,18 +13,17 @@ final class InnerCalls {
 
     /** @param onDone called on the loop unless the call has ended; a refusal ends it */
     static <T extends Response> void submit(GrpcCall call, Request request, Class<T> type, Consumer<T> onDone) {
-        call.member()
-                .submit(
-                        request,
-                        outcome -> call.loop().inbox().execute(() -> {
-                            if (call.isEnded()) {
-                                return;
-                            }
-                            if (outcome instanceof Outcome.Done done) {
-                                onDone.accept(type.cast(done.response()));
-                            } else if (outcome instanceof Outcome.Refused refused) {
-                                call.fail(GrpcErrors.textOnly(refused.error().text()));
-                            }
-                        }));
+        call.submit(
+                request,
+                outcome -> call.loop().inbox().execute(() -> {
+                    if (call.isEnded()) {
+                        return;
+                    }
+                    if (outcome instanceof Outcome.Done done) {
+                        onDone.accept(type.cast(done.response()));
+                    } else if (outcome instanceof Outcome.Refused refused) {
+                        call.fail(GrpcErrors.textOnly(refused.error().text()));
+                    }
+                }));
     }
 }

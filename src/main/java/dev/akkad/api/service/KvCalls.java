@@ -31,7 +31,7 @@ public final class KvCalls {
     }
 
     private static void read(GrpcCall call, RangeRequest range) {
-        call.member().submit(Requests.of(range), call.rangeReply(KvCalls::sendRange));
+        call.submit(Requests.of(range), call.rangeReply(KvCalls::sendRange));
     }
 
     private static void sendRange(GrpcCall call, Response.Range range) {
@@ -77,7 +77,7 @@ public final class KvCalls {
 
     /** For every request whose answer is one message. */
     static void submit(GrpcCall call, Request request) {
-        call.member().submit(request, call.reply(KvCalls::answer, Response.class));
+        call.submit(request, call.reply(KvCalls::answer, Response.class));
     }
 
     static void answer(GrpcCall call, Response response) {

@@ -92,6 +92,7 @@ final class QueueSeat implements LoopWatch.Watcher {
     }
 
     static QueueSeat take(GrpcCall call, Candidacy candidacy, Listener listener) {
+        call.record().onKey(candidacy.queue().keys().key());
         QueueSeat seat = new QueueSeat(call.loop(), call::member, candidacy, listener, call::excludeFromDrain);
         if (candidacy.lease() == 0) {
             seat.submit(new Request.LeaseGrant(0, FRESH_LEASE_TTL_SECONDS), Response.LeaseGrant.class, seat::onGranted);

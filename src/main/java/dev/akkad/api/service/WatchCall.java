@@ -10,6 +10,7 @@ import dev.akkad.member.WatchStream;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
+import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final GrpcCall call;
     private final WatchStream session;
+    private final OpenWatches watches;
     private final WatchSendMeter meter;
     private final String client;
     private final boolean wantsBatches;
@@ -45,7 +47,8 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     public WatchCall(GrpcCall call) {
         this.call = call;
-        this.client = call.remote();
+        this.client = call.record().remote();
+        this.watches = new OpenWatches(call);
         this.wantsBatches = "true".equals(call.header("akkad-watch-batches"));
         this.meter = new WatchSendMeter(call.loop().member().meters().watches());
         this.session = call.member().openWatch(this);
@@ -56,11 +59,24 @@ public final class WatchCall implements GrpcStream, WatchListener {
     public void onMessage(byte[] message) throws InvalidProtocolBufferException {
         WatchRequest request = WatchRequest.parseFrom(message);
         switch (request.getRequestUnionCase()) {
-            case CREATE_REQUEST -> session.create(create(request.getCreateRequest()));
-            case CANCEL_REQUEST -> session.cancel(request.getCancelRequest().getWatchId());
+            case CREATE_REQUEST -> open(create(request.getCreateRequest()));
+            case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
             case PROGRESS_REQUEST -> session.progress();
             case REQUESTUNION_NOT_SET -> {}
         }
+    }
+
+    private void open(WatchStream.Create create) {
+        if (watches.admit(create.range())) {
+            session.create(create);
+        } else {
+            session.refuse(create, OpenWatches.TOO_MANY);
+        }
+    }
+
+    private void cancel(long watchId) {
+        watches.onCancel(watchId);
+        session.cancel(watchId);
     }
 
     /** An empty key means the first key there is. */
@@ -100,6 +116,9 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private void onArrived(long sinceNanos) {
         long handOverNanos = System.nanoTime() - sinceNanos;
         for (WatchResponse response : takeArrived()) {
+            if (!call.isEnded()) {
+                watches.onResponse(response);
+            }
             waiting.add(new Waiting(response, handOverNanos));
         }
         flush();
@@ -136,6 +155,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
         while (!waiting.isEmpty() && call.isWritable()) {
             send(waiting.remove(), frames);
         }
+        call.record().account();
         if (waiting.isEmpty() && (isPaused || heldCredit < CREDIT_BATCH)) {
             return;
         }
@@ -162,6 +182,9 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     private void send(Waiting next, WatchFrames frames) {
         long beginNanos = System.nanoTime();
+        if (!next.response().events().isEmpty()) {
+            call.record().onKey(next.response().events().get(0).event().kv().key());
+        }
         call.send(frames.of(next.response()), dev.akkad.wire.pb.etcdserverpb.WatchResponse.parser());
         meter.onSent(next.response(), next.handOverNanos() + System.nanoTime() - beginNanos);
         int credit = next.response().credit();
@@ -176,5 +199,6 @@ public final class WatchCall implements GrpcStream, WatchListener {
     @Override
     public void onEnd() {
         session.close();
+        watches.close();
     }
 }

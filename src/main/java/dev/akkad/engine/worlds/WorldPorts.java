@@ -9,6 +9,7 @@ import dev.akkad.api.call.GrpcMethod;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
+import dev.akkad.api.call.Oversight;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.sim.Venue;
@@ -65,7 +66,8 @@ final class WorldPorts {
     }
 
     private Loop open(Venue.Door door) {
-        Loop loop = new Loop(new MemberLoop(door), door.member(), settings, METRICS, AnswerLoss.NONE);
+        Loop loop =
+                new Loop(new MemberLoop(door), door.member(), settings, METRICS, AnswerLoss.NONE, Oversight.topOnly());
         guardLeader(loop);
         return loop;
     }

@@ -1,6 +1,6 @@
 package dev.akkad.member.keyspace;
 
-import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Applied;
 import dev.akkad.machine.ReadBudget;
 import dev.akkad.machine.Request;
 import dev.akkad.member.state.InFlight;
@@ -12,7 +12,7 @@ import java.util.List;
  * releases the memory reserved for them; by then each recipient has reserved what it retains.
  */
 final class AnswerBatch implements AutoCloseable {
-    private record Answer(long id, Outcome outcome) {}
+    private record Answer(long id, Applied applied) {}
 
     private final InFlight inFlight;
     private final List<Answer> answers;
@@ -36,12 +36,12 @@ final class AnswerBatch implements AutoCloseable {
         return budget;
     }
 
-    void add(long id, Outcome outcome) {
-        answers.add(new Answer(id, outcome));
+    void add(long id, Applied applied) {
+        answers.add(new Answer(id, applied));
     }
 
     void send() {
-        answers.forEach(answer -> inFlight.pending.complete(answer.id(), answer.outcome()));
+        answers.forEach(answer -> inFlight.pending.completeApplied(answer.id(), answer.applied()));
     }
 
     @Override

@@ -11,7 +11,7 @@ import dev.akkad.machine.StandbyRequest;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.state.InFlight;
-import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MutableMachineState;
 import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchCommandQueue;
 import dev.akkad.member.watch.WatchHub;
@@ -26,7 +26,7 @@ import java.util.List;
 final class Applier {
     private record Answer(long id, Outcome outcome) {}
 
-    private final MachineState machineState;
+    private final MutableMachineState machineState;
     private final InFlight inFlight;
     private final Identities identities;
     private final WatchCommandQueue watches;
@@ -107,6 +107,9 @@ final class Applier {
                 answers.budget(command.requestId(), command.request()));
         meter.after(command.requestId(), command.request(), applied);
         upkeep.applied(command.request(), applied.outcome());
+        if (command.principal().isSelf() && entry.index() > machineState.appliedIndex()) {
+            machineState.clusterEntryApplied(command, applied);
+        }
         if (hub != null && !applied.events().isEmpty()) {
             publish(hub, applied.events());
         }
@@ -127,7 +130,7 @@ final class Applier {
                 return;
             }
         }
-        answers.add(command.requestId(), applied.outcome());
+        answers.add(command.requestId(), applied);
     }
 
     private static boolean isCompaction(Request request) {

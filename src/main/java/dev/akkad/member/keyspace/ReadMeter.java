@@ -15,6 +15,7 @@ final class ReadMeter {
     private final ReadMeters meters;
     private final SlowApply slow;
     private long sinceNanos;
+    private long pointNanos;
     private int run;
     private int refused;
     private @Nullable Request lastOfRun;
@@ -34,19 +35,26 @@ final class ReadMeter {
         sinceNanos = env.clock().monotonicNanos();
     }
 
-    /** @param request null for a plain read barrier */
-    void read(@Nullable Request request, Outcome outcome) {
+    /**
+     * @param request null for a plain read barrier
+     * @return its duration; for a single key, the mean of the last run
+     */
+    long read(@Nullable Request request, Outcome outcome) {
         if (request == null) {
-            return;
+            return 0;
         }
         env.meters().keys().ranges.add(ranges(request));
         run++;
         refused += outcome instanceof Outcome.Refused ? 1 : 0;
         lastOfRun = request;
         lastOutcome = outcome;
-        if (run == RUN || !isPoint(request)) {
-            endRun();
+        if (!isPoint(request)) {
+            return endRun();
         }
+        if (run == RUN) {
+            endPoints();
+        }
+        return pointNanos;
     }
 
     private static int ranges(Request request) {
@@ -61,12 +69,17 @@ final class ReadMeter {
 
     void end() {
         if (run > 0) {
-            endRun();
+            endPoints();
         }
         meters.ended.increment();
     }
 
-    private void endRun() {
+    private void endPoints() {
+        int reads = run;
+        pointNanos = endRun() / reads;
+    }
+
+    private long endRun() {
         long now = env.clock().monotonicNanos();
         long took = now - sinceNanos;
         sinceNanos = now;
@@ -83,11 +96,13 @@ final class ReadMeter {
         refused = 0;
         lastOfRun = null;
         lastOutcome = null;
+        return took;
     }
 
     /** @param byRevision true for HashKV, false for the hash of the whole store */
-    void hashed(boolean byRevision, long startedNanos) {
+    long hashed(boolean byRevision, long startedNanos) {
         long took = env.clock().monotonicNanos() - startedNanos;
         (byRevision ? meters.keyHashes : meters.hashes).add(took);
+        return took;
     }
 }

@@ -124,8 +124,7 @@ public final class Reader {
             }
             try {
                 Outcome outcome = answer(machine, read);
-                meter.read(read.request(), outcome);
-                inFlight.pending.complete(read.id(), outcome);
+                inFlight.pending.completeRead(read.id(), outcome, meter.read(read.request(), outcome));
             } catch (RuntimeException e) {
                 // The store was replaced during this read; the next machine can serve it.
                 LOG.warn("read failed, will retry: {}", e.toString());
@@ -170,8 +169,7 @@ public final class Reader {
             if (machine != null) {
                 long started = env.clock().monotonicNanos();
                 Outcome outcome = hashing.apply(machine);
-                meter.hashed(query instanceof HashKv, started);
-                inFlight.pending.complete(id, outcome);
+                inFlight.pending.completeRead(id, outcome, meter.hashed(query instanceof HashKv, started));
                 return Behaviors.same();
             }
         } catch (RuntimeException e) {

@@ -47,6 +47,11 @@ final class AuthorizedMember implements Member {
     }
 
     @Override
+    public String user(Credentials other) {
+        return node.user(other);
+    }
+
+    @Override
     public boolean isAuthEnabled() {
         return node.isAuthEnabled();
     }

@@ -62,6 +62,11 @@ final class GuardedWatch implements WatchStream {
         inOrder(() -> session.create(create, permit(create.range())));
     }
 
+    @Override
+    public void refuse(Create create, String reason) {
+        inOrder(() -> session.refuse(create, reason));
+    }
+
     private synchronized void inOrder(Runnable task) {
         if (waiting != null) {
             if (waiting.size() < WAITING_MAX) {

@@ -3,6 +3,7 @@ package dev.akkad.member.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
+import dev.akkad.machine.Applied;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
@@ -40,6 +41,7 @@ import dev.akkad.member.state.MemberRecords;
 import dev.akkad.member.state.PendingRead;
 import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.RaftState;
+import dev.akkad.member.system.RequestIds;
 import dev.akkad.member.watch.WatchStreamHandle;
 import java.util.List;
 import java.util.Optional;
@@ -183,6 +185,28 @@ public final class MemberNode implements Member {
             throw new IllegalStateException("the actor system has not started yet");
         }
         return current;
+    }
+
+    @Override
+    public String user(Credentials caller) {
+        Machine machine = machine();
+        return machine == null
+                ? ""
+                : member.identities().of(caller, machine.accounts()).principal().user();
+    }
+
+    public boolean hasUser(String name) {
+        Machine machine = machine();
+        return machine != null && machine.accounts().user(name) != null;
+    }
+
+    /** Sets the one listener for the cluster's own entries that this member proposed or applies as the leader. */
+    public void onClusterChange(BiConsumer<Request, Applied> listener) {
+        machineState.onClusterEntry((command, applied) -> {
+            if (raftState.leads() || RequestIds.isOf(env.settings().memberId(), command.requestId())) {
+                listener.accept(command.request(), applied);
+            }
+        });
     }
 
     @Override

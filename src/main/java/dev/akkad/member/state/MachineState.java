@@ -1,9 +1,12 @@
 package dev.akkad.member.state;
 
+import dev.akkad.machine.Applied;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Protocol;
 import dev.akkad.machine.StandbyState;
 import dev.akkad.store.CheckpointStore;
+import dev.akkad.wire.EntryCodec;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine and its store, as KeyspaceActor publishes them to other threads. Outlives every actor. */
@@ -33,6 +36,9 @@ public interface MachineState {
 
     /** Sets the one listener, which runs on the applying thread. */
     void onStandbyChange(Runnable listener);
+
+    /** Sets the one listener for entries that the cluster proposed itself. It runs on the applying thread. */
+    void onClusterEntry(BiConsumer<EntryCodec.Decoded, Applied> listener);
 
     /** Index up to which the store on disk holds the machine, 0 = not open yet. */
     default long durableIndex() {

@@ -1,9 +1,12 @@
 package dev.akkad.member.state;
 
+import dev.akkad.machine.Applied;
 import dev.akkad.machine.Machine;
 import dev.akkad.store.CheckpointStore;
+import dev.akkad.wire.EntryCodec;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,7 @@ public final class MutableMachineState implements MachineState {
 
     private volatile boolean storeReplaced;
     private volatile Runnable hurryStore = () -> {};
+    private volatile BiConsumer<EntryCodec.Decoded, Applied> clusterEntryListener = (command, applied) -> {};
     private volatile Runnable standbyListener = () -> {};
     private volatile long lastWanted = Long.MAX_VALUE;
 
@@ -78,6 +82,15 @@ public final class MutableMachineState implements MachineState {
     @Override
     public void onStandbyChange(Runnable listener) {
         standbyListener = listener;
+    }
+
+    @Override
+    public void onClusterEntry(BiConsumer<EntryCodec.Decoded, Applied> listener) {
+        clusterEntryListener = listener;
+    }
+
+    public void clusterEntryApplied(EntryCodec.Decoded command, Applied applied) {
+        clusterEntryListener.accept(command, applied);
     }
 
     /** For a member that stops: completes when what is applied now is in the store; never, if the store is stuck. */

@@ -1,5 +1,6 @@
 package dev.akkad.member.state;
 
+import dev.akkad.machine.Applied;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Outcome;
 import dev.akkad.member.QueueLimits;
@@ -253,6 +254,24 @@ public final class PendingRequests {
     public void complete(long id, Outcome outcome) {
         Reply<Outcome> reply = remove(id);
         if (reply != null) {
+            reply.complete(outcome);
+        }
+    }
+
+    /** The same for a proposal that was applied. */
+    public void completeApplied(long id, Applied applied) {
+        Reply<Outcome> reply = remove(id);
+        if (reply != null) {
+            reply.onApplied(applied);
+            reply.complete(applied.outcome());
+        }
+    }
+
+    /** The same for a read that took this long. */
+    public void completeRead(long id, Outcome outcome, long nanos) {
+        Reply<Outcome> reply = remove(id);
+        if (reply != null) {
+            reply.onRead(nanos);
             reply.complete(outcome);
         }
     }

@@ -15,6 +15,11 @@ public final class RequestIds implements LongSupplier {
         this.next = new AtomicLong((memberId & 0xffff) << 48 | (startMillis & 0xff_ffff_ffffL) << 8);
     }
 
+    /** Whether this member may have made the ID. */
+    public static boolean isOf(long memberId, long requestId) {
+        return requestId >>> 48 == (memberId & 0xffff);
+    }
+
     @Override
     public long getAsLong() {
         return next.incrementAndGet();

@@ -32,6 +32,11 @@ public final class WatchStreamHandle implements WatchStream {
     }
 
     @Override
+    public void refuse(Create create, String reason) {
+        create(create, () -> reason);
+    }
+
+    @Override
     public void cancel(long watchId) {
         tell(new SessionCommand.Cancel(watchId));
     }

@@ -45,14 +45,14 @@ public final class FlagValues {
         if (flag.kind() == FlagKind.URLS && value.isBlank()) {
             return flag.fallback();
         }
-        if (flag.name().equals("feature-gates") && isSet(flag.name())) {
+        if ((flag.name().equals("feature-gates") || flag.name().equals("audit-skip-prefix")) && isSet(flag.name())) {
             return text(flag.name()) + "," + value;
         }
         return flag.name().endsWith("-bytes") ? bytes(value) : value;
     }
 
     /** Expands a size suffix: {@code 2GB} uses powers of 1000, {@code 2GiB} powers of 1024. */
-    private static String bytes(String value) {
+    static String bytes(String value) {
         Matcher size = SIZE.matcher(value.toLowerCase(Locale.ROOT));
         if (!size.matches()) {
             return value;

@@ -237,6 +237,10 @@ final class Flags {
                 ignored("enable-pprof", BOOL, "false", "There are no Go profiles."),
                 honoured("metrics", TEXT, "basic", "basic, or extensive: durations of calls by method too."),
                 honoured("listen-metrics-urls", URLS, "", "Where else to serve /metrics and /health."),
+                honoured("audit-log", TEXT, "", "File that records who changed what, as JSON lines."),
+                honoured("audit-level", TEXT, "changes", "What the audit log records: changes, or all to add reads."),
+                honoured("audit-skip-prefix", TEXT, "", "Key prefixes that the audit log leaves out, comma-separated."),
+                honoured("client-limits", TEXT, "", "File of limits by client and prefix; read again when it changes."),
                 honoured("listen-page-url", URLS, "", "Where to serve a page that shows the cluster in a browser."),
                 ignored("enable-distributed-tracing", BOOL, "false", "Nothing is traced.")
                         .orExperimental(),

@@ -30,6 +30,7 @@ public record ServerSettings(
         boolean keepLog,
         PeerSettings peer,
         ClientSettings client,
+        OversightFlags oversight,
         MemberSettings.Limits limits,
         MemberSettings.Reconfiguration reconfiguration,
         Timing timing,

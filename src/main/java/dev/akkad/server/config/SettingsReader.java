@@ -111,6 +111,7 @@ public final class SettingsReader {
                 values.bool("keep-log"),
                 peer,
                 client(listenClient, DefaultHost.replace(advertiseClient, listenClient, "advertise-client-urls")),
+                OversightFlags.read(values),
                 new LimitFlags(values, warnings).read(),
                 new MemberSettings.Reconfiguration(
                         values.bool("strict-reconfig-check"),

@@ -30,6 +30,10 @@ class FlagTableTest {
     /** Our own flags, and forms of etcd's that the table leaves out. */
     private static final Set<String> BESIDES = Set.of(
             "config-file",
+            "audit-level",
+            "audit-log",
+            "audit-skip-prefix",
+            "client-limits",
             "autopilot",
             "front",
             "keep-log",

@@ -1,0 +1,34 @@
+package dev.akkad.api.audit;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.RequestKeys;
+import dev.akkad.mvcc.KeyRange;
+import java.util.List;
+
+/**
+ * Which calls get a line. A denied call always does.
+ *
+ * @param includesReads {@code --audit-level all}
+ * @param skipped prefixes; a request is skipped if all its keys are under them
+ */
+public record AuditPolicy(boolean includesReads, List<Bytes> skipped) {
+    boolean includes(boolean isChange, Request request) {
+        return (isChange || includesReads) && (skipped.isEmpty() || !skips(RequestKeys.ranges(request)));
+    }
+
+    boolean skips(List<KeyRange> ranges) {
+        return !ranges.isEmpty()
+                && ranges.stream().allMatch(range -> skipped.stream().anyMatch(prefix -> isUnder(prefix, range)));
+    }
+
+    private static boolean isUnder(Bytes prefix, KeyRange range) {
+        return range.key().startsWith(prefix)
+                && (range.isSingle()
+                        || !range.isOpenEnded()
+                                && range.end()
+                                                .compareTo(KeyRange.prefixed(prefix)
+                                                        .end())
+                                        <= 0);
+    }
+}

@@ -1,0 +1,218 @@
+package dev.akkad.api.call;
+
+import dev.akkad.api.audit.AuditLog;
+import dev.akkad.api.limit.Demand;
+import dev.akkad.api.usage.KeyPrefix;
+import dev.akkad.api.usage.Usage;
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.RequestKeys;
+import dev.akkad.member.auth.Credentials;
+import dev.akkad.mvcc.KeyRange;
+import dev.akkad.wire.GrpcCode;
+import dev.akkad.wire.GrpcError;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who makes a call, and what it costs. Feeds the top clients, the limits, the audit log and the {@link CallObserver}.
+ * Used on the call's event loop, except as an {@link AuditLog.Caller}.
+ */
+public final class CallRecord implements AuditLog.Caller {
+    private final Loop loop;
+    private final GrpcMethod method;
+    private final Transport transport;
+    private final Remote remote;
+    private @Nullable Credentials credentials;
+    private volatile String user = "";
+
+    // Not yet in the usage table.
+    private @Nullable Bytes prefix;
+    private int calls;
+    private int errors;
+    private int limited;
+    private long bytesIn;
+    private long bytesOut;
+    private long readNanos;
+    private long delayedNanos;
+
+    private long sentBytes;
+    private @Nullable CallObserver observer;
+    private @Nullable Request request;
+    private long revision;
+    private long startedNanos;
+    private long endedNanos;
+    private @Nullable GrpcError error;
+
+    CallRecord(Loop loop, GrpcMethod method, Transport transport) {
+        this.loop = loop;
+        this.method = method;
+        this.transport = transport;
+        this.remote = transport.remote();
+    }
+
+    void onStart(long nowNanos) {
+        startedNanos = nowNanos;
+        if (loop.member().isAuthEnabled()) {
+            user = loop.member().user(credentials()); // now, because the call may end its own token
+        }
+        CallObserver any = loop.oversight().observer();
+        observer = any != null && any.wants(this) ? any : null;
+    }
+
+    Credentials credentials() {
+        if (credentials == null) {
+            String token = transport.header("token");
+            String name = transport.peerCommonName();
+            Credentials given =
+                    Credentials.of(token == null ? transport.header("authorization") : token, name == null ? "" : name);
+            credentials = given == Credentials.NOBODY && name != null ? Credentials.NAMELESS : given;
+        }
+        return credentials;
+    }
+
+    /** Call when the member has accepted the token: at the start it may not have applied the login yet. */
+    @Override
+    public void onIdentified() {
+        if (credentials != null && user.isEmpty()) {
+            user = loop.member().user(credentials);
+        }
+    }
+
+    /** The verified user, else the name of the connection. */
+    @Override
+    public String client() {
+        String verified = user;
+        return verified.isEmpty() ? remote.name() : verified;
+    }
+
+    @Override
+    public String remote() {
+        return remote.address();
+    }
+
+    public String service() {
+        return method.service();
+    }
+
+    @Override
+    public String method() {
+        return method.name();
+    }
+
+    /** By its lower-case name. */
+    public @Nullable String header(String name) {
+        return transport.header(name);
+    }
+
+    public Demand demand(Demand.Kind kind, List<KeyRange> ranges, int bytes) {
+        return new Demand(client(), !user.isEmpty() || !loop.member().isAuthEnabled(), kind, ranges, bytes);
+    }
+
+    public void onRequest(Request parsed) {
+        Bytes key = RequestKeys.first(parsed);
+        if (key != null) {
+            onKey(key);
+        }
+        if (observer != null) {
+            request = parsed;
+        }
+    }
+
+    /** What follows is counted under this key's prefix. */
+    @SuppressWarnings("ReferenceEquality") // KeyPrefix returns the previous one if it is equal
+    public void onKey(Bytes key) {
+        Bytes next = KeyPrefix.of(key, prefix);
+        if (next != prefix && bytesOut > 0) {
+            account();
+        }
+        prefix = next;
+    }
+
+    void onReceived(int bytes) {
+        method.metrics().onReceived();
+        loop.metrics().onReceivedBytes(bytes);
+        calls++;
+        bytesIn += bytes;
+    }
+
+    void onSent(int bytes) {
+        loop.metrics().onSentBytes(bytes);
+        bytesOut += bytes;
+        sentBytes += bytes;
+    }
+
+    void onOutcome(Outcome outcome, long nanosInReader) {
+        readNanos += nanosInReader;
+        if (outcome instanceof Outcome.Done done) {
+            revision = done.response().revision();
+            onIdentified();
+        }
+    }
+
+    public void onLimited(long nanos) {
+        limited++;
+        delayedNanos += nanos;
+    }
+
+    /** @param failure null = OK */
+    void onEnd(@Nullable GrpcError failure, long nowNanos) {
+        error = failure;
+        endedNanos = nowNanos;
+        // Cancelling is how clients close streams.
+        errors = failure != null && (method.isUnary() || failure.code() != GrpcCode.CANCELLED) ? 1 : 0;
+        account(nowNanos);
+        if (observer != null) {
+            observer.onEnd(this);
+        }
+    }
+
+    /** Passes the cost so far to the top clients, for a stream that may stay open for good. */
+    public void account() {
+        if (calls > 0 || bytesOut > 0 || readNanos > 0) {
+            account(loop.nanos());
+        }
+    }
+
+    private void account(long nowNanos) {
+        loop.usage()
+                .add(
+                        nowNanos,
+                        client(),
+                        prefix,
+                        new Usage(calls, errors, bytesIn, bytesOut, readNanos, delayedNanos, limited));
+        calls = errors = limited = 0;
+        bytesIn = bytesOut = readNanos = delayedNanos = 0;
+    }
+
+    long sentBytes() {
+        return sentBytes;
+    }
+
+    /** Null if the call has none of the machine's, or is not observed. It holds values. */
+    public @Nullable Request request() {
+        return request;
+    }
+
+    /** Of the response; 0 = none. */
+    public long revision() {
+        return revision;
+    }
+
+    /** Of a call that has ended; null = OK. */
+    public @Nullable GrpcError error() {
+        return error;
+    }
+
+    public long tookNanos() {
+        return endedNanos - startedNanos;
+    }
+
+    /** The likely cause of a slow unary call; empty for any other. */
+    public String cause() {
+        return method.isUnary() && tookNanos() > loop.metrics().slowRequestNanos()
+                ? SlowRequest.cause(loop.member(), endedNanos, tookNanos())
+                : "";
+    }
+}

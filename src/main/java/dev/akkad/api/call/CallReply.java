@@ -1,0 +1,97 @@
+package dev.akkad.api.call;
+
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Response;
+import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.Reply;
+import dev.akkad.wire.GrpcErrors;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Passes the member's outcome to a call's event loop, and accounts for its memory. An error ends the call. */
+final class CallReply<T> implements Reply<Outcome> {
+    private static final Logger LOG = LoggerFactory.getLogger(CallReply.class);
+
+    private final GrpcCall call;
+    private final BiConsumer<GrpcCall, T> onDone;
+    private final Class<T> type;
+    private final boolean isRange;
+    private long readNanos;
+
+    /** @param isRange a large range may be rejected, and holds its memory until the client has read it */
+    CallReply(GrpcCall call, BiConsumer<GrpcCall, T> onDone, Class<T> type, boolean isRange) {
+        this.call = call;
+        this.onDone = onDone;
+        this.type = type;
+        this.isRange = isRange;
+    }
+
+    @Override
+    public boolean isWanted() {
+        return !call.isEnded();
+    }
+
+    @Override
+    public void onRead(long nanos) {
+        readNanos = nanos;
+    }
+
+    @Override
+    public void complete(Outcome outcome) {
+        Inbox inbox = call.loop().inbox();
+        long bytes = isRange && outcome instanceof Outcome.Done done && done.response() instanceof Response.Range range
+                ? AnswerMemory.bytes(range)
+                : AnswerMemory.bytes(outcome);
+        if (bytes <= AnswerMemory.SMALL_BYTES) {
+            inbox.execute(() -> onOutcome(outcome));
+        } else if (!isRange) {
+            // Already in memory, so it cannot be rejected; account for it until it is encoded.
+            answers().takeAnyway(bytes);
+            inbox.execute(() -> onLargeOutcome(outcome, bytes));
+        } else if (answers().take(bytes)) {
+            inbox.execute(() -> onLargeRange(outcome, bytes));
+        } else {
+            inbox.execute(() -> onOutcome(new Outcome.Refused(EtcdError.ANSWERS_TOO_LARGE)));
+        }
+    }
+
+    private void onLargeOutcome(Outcome outcome, long bytes) {
+        try {
+            onOutcome(outcome);
+        } finally {
+            answers().giveBack(bytes);
+        }
+    }
+
+    private void onLargeRange(Outcome outcome, long bytes) {
+        if (call.isEnded()) {
+            answers().giveBack(bytes);
+        } else {
+            call.onReserved(bytes);
+        }
+        onOutcome(outcome);
+    }
+
+    private void onOutcome(Outcome outcome) {
+        CallRecord record = call.record();
+        record.onOutcome(outcome, readNanos);
+        if (call.isEnded()) {
+            record.account(); // lists that time out are the ones that an operator looks for
+        } else if (outcome instanceof Outcome.Refused refused) {
+            call.refuse(refused.error());
+        } else if (outcome instanceof Outcome.Done done) {
+            try {
+                onDone.accept(call, type.cast(done.response()));
+            } catch (RuntimeException broken) {
+                LOG.error("cannot build the response to {}/{}", record.service(), record.method(), broken);
+                call.fail(GrpcErrors.internal(String.valueOf(broken.getMessage())));
+            }
+        }
+    }
+
+    private AnswerMemory answers() {
+        return call.loop().member().answers();
+    }
+}

@@ -1,0 +1,20 @@
+package dev.akkad.api.limit;
+
+import dev.akkad.mvcc.KeyRange;
+import java.util.List;
+
+/**
+ * A call or a watch, as the rules see it.
+ *
+ * @param mayUseKeys false for a caller that is no user while authentication is on
+ * @param bytes of the request
+ */
+public record Demand(String client, boolean mayUseKeys, Kind kind, List<KeyRange> ranges, int bytes) {
+    public enum Kind {
+        READ,
+        /** A read of an interval of keys. */
+        LIST,
+        WRITE,
+        WATCH
+    }
+}

@@ -1,0 +1,93 @@
+package dev.akkad.api.service;
+
+import dev.akkad.api.audit.AuditLog;
+import dev.akkad.api.call.CallRecord;
+import dev.akkad.api.call.GrpcCall;
+import dev.akkad.api.call.Loop;
+import dev.akkad.api.limit.ClientLimits;
+import dev.akkad.api.limit.Demand;
+import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.mvcc.KeyRange;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+
+/** Counts, limits and audits the watches of one stream. On the stream's event loop. */
+final class OpenWatches {
+    static final String TOO_MANY = "akkad: too many watches; see --client-limits";
+
+    private final Loop loop;
+    private final CallRecord record;
+    /** The session responds to creations in their order. */
+    private final Queue<Creation> creating = new ArrayDeque<>();
+
+    private final Map<Long, Demand> open = new HashMap<>();
+
+    private record Creation(Demand watch, boolean isAdmitted) {}
+
+    OpenWatches(GrpcCall call) {
+        this.loop = call.loop();
+        this.record = call.record();
+    }
+
+    /** Returns whether the limits allow one more watch. Either way, the session must respond to it. */
+    boolean admit(KeyRange range) {
+        record.onKey(range.key());
+        Demand watch = record.demand(Demand.Kind.WATCH, List.of(range), 0);
+        ClientLimits limits = loop.oversight().limits();
+        var decision = limits == null ? ClientLimits.WatchDecision.ALLOWED : limits.openWatch(watch, loop.nanos());
+        if (decision != ClientLimits.WatchDecision.ALLOWED) {
+            record.onLimited(0);
+        }
+        boolean isAdmitted = decision != ClientLimits.WatchDecision.REFUSED;
+        creating.add(new Creation(watch, isAdmitted));
+        return isAdmitted;
+    }
+
+    void onResponse(WatchResponse response) {
+        if (response.created()) {
+            onCreated(creating.remove(), response);
+        } else if (response.canceled()) {
+            onCancel(response.watchId());
+        }
+    }
+
+    private void onCreated(Creation creation, WatchResponse response) {
+        record.onIdentified();
+        Demand watch = creation.watch();
+        AuditLog audit = loop.oversight().audit();
+        if (audit != null) {
+            audit.watch(record, watch.ranges().get(0), response.cancelReason());
+        }
+        if (response.canceled()) {
+            release(creation);
+        } else {
+            open.put(response.watchId(), watch);
+            loop.usage().addWatches(watch.client(), 1);
+        }
+    }
+
+    /** Also at the client's request, so that it can replace a watch without waiting for the response. */
+    void onCancel(long watchId) {
+        Demand watch = open.remove(watchId);
+        if (watch != null) {
+            loop.usage().addWatches(watch.client(), -1);
+            release(new Creation(watch, true));
+        }
+    }
+
+    void close() {
+        List.copyOf(open.keySet()).forEach(this::onCancel);
+        creating.forEach(this::release);
+        creating.clear();
+    }
+
+    private void release(Creation creation) {
+        ClientLimits limits = loop.oversight().limits();
+        if (limits != null && creation.isAdmitted()) {
+            limits.closeWatch(creation.watch());
+        }
+    }
+}

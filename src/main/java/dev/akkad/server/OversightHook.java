@@ -1,0 +1,94 @@
+package dev.akkad.server;
+
+import dev.akkad.api.audit.AuditLog;
+import dev.akkad.api.call.Oversight;
+import dev.akkad.api.limit.ClientLimits;
+import dev.akkad.api.metrics.Metrics;
+import dev.akkad.api.usage.TopClients;
+import dev.akkad.input.FileText;
+import dev.akkad.member.QueueLimits;
+import dev.akkad.member.node.MemberNode;
+import dev.akkad.server.config.OversightFlags;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.config.StartupException;
+import dev.akkad.server.log.AuditFile;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Opens a member's audit log and limits before its data is touched, and closes them after it has stopped. */
+final class OversightHook implements AutoCloseable {
+    private final Oversight oversight;
+    private @Nullable ScheduledExecutorService reloads;
+    private volatile @Nullable MemberNode member;
+
+    /** @throws StartupException if a file cannot be used */
+    OversightHook(ServerSettings settings, Metrics metrics) {
+        OversightFlags flags = settings.oversight();
+        try {
+            this.oversight = new Oversight(
+                    new TopClients(System.nanoTime()),
+                    flags.limits() == null
+                            ? null
+                            : limits(flags.limits(), settings.limits().queues(), metrics),
+                    flags.audit() == null ? null : audit(flags.audit(), metrics),
+                    null);
+        } catch (RuntimeException e) {
+            stopReloads();
+            throw e;
+        }
+    }
+
+    private ClientLimits limits(Path file, QueueLimits queues, Metrics metrics) {
+        ClientLimits limits = new ClientLimits(queues);
+        LimitsReload reload = new LimitsReload(file, limits);
+        metrics.bindLimits(limits.meter(), reload::isCurrent);
+        reloads = Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("akkad-limits", true));
+        var unused = reloads.scheduleWithFixedDelay(reload::poll, 0, LimitsReload.POLL_MILLIS, TimeUnit.MILLISECONDS);
+        return limits;
+    }
+
+    private AuditLog audit(OversightFlags.Audit flags, Metrics metrics) {
+        try {
+            AuditLog log = AuditLog.start(flags.policy(), AuditFile.open(flags.file(), flags.rotation()), this::isUser);
+            metrics.bindAudit(log);
+            return log;
+        } catch (IOException e) {
+            throw StartupException.refused("cannot use --audit-log " + flags.file() + ": " + FileText.of(e));
+        }
+    }
+
+    private boolean isUser(String name) {
+        MemberNode node = member;
+        return node != null && node.hasUser(name);
+    }
+
+    void started(MemberNode node) {
+        member = node;
+        if (oversight.audit() != null) {
+            node.onClusterChange(oversight.audit()::clusterChange);
+        }
+    }
+
+    Oversight oversight() {
+        return oversight;
+    }
+
+    private void stopReloads() {
+        if (reloads != null) {
+            reloads.shutdown();
+        }
+    }
+
+    @Override
+    public void close() {
+        stopReloads();
+        if (oversight.audit() != null) {
+            oversight.audit().close();
+        }
+    }
+}
