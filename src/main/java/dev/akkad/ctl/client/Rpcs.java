@@ -1,5 +1,7 @@
 package dev.akkad.ctl.client;
 
+import dev.akkad.wire.pb.clientspb.AuditResponse;
+import dev.akkad.wire.pb.clientspb.TopResponse;
 import dev.akkad.wire.pb.etcdserverpb.AlarmResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthDisableResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthEnableResponse;
@@ -122,6 +124,14 @@ public final class Rpcs {
                 Rpc.write("/etcdserverpb.Maintenance/Downgrade", DowngradeResponse.parser());
 
         private MaintenanceCalls() {}
+    }
+
+    /** {@code clientspb.Clients}, which only akkad has. */
+    public static final class ClientCalls {
+        public static final Rpc<TopResponse> TOP = Rpc.read("/clientspb.Clients/Top", TopResponse.parser());
+        public static final Rpc<AuditResponse> AUDIT = Rpc.read("/clientspb.Clients/Audit", AuditResponse.parser());
+
+        private ClientCalls() {}
     }
 
     /** {@code standbypb.Standby}, which only akkad has. */

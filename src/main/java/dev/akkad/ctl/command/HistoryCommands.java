@@ -65,7 +65,7 @@ final class HistoryCommands {
                 change(session.io(), value, state);
                 values++;
             } else {
-                deletions = deletions == null ? deletions(session, key, 1) : deletions;
+                deletions = deletions == null ? deletions(session, key, 1, session.deadline()) : deletions;
                 Long deleted = deletions.floor(revision);
                 if (deleted == null) {
                     if (values == 0) {
@@ -85,7 +85,7 @@ final class HistoryCommands {
     }
 
     /** The revisions since the last compaction at which the key was deleted, which only a watch reveals. */
-    private static NavigableSet<Long> deletions(Session session, ByteString key, long from)
+    static NavigableSet<Long> deletions(Session session, ByteString key, long from, Deadline deadline)
             throws Failure, InterruptedException {
         BlockingQueue<Object> received = new LinkedBlockingQueue<>();
         NavigableSet<Long> found = new TreeSet<>();
@@ -95,14 +95,14 @@ final class HistoryCommands {
                     .setStartRevision(from)
                     .addFilters(WatchCreateRequest.FilterType.NOPUT)
                     .build());
-            for (Deadline deadline = session.deadline(); !deadline.isOver(); watch.requestProgress()) {
+            for (; !deadline.isOver(); watch.requestProgress()) {
                 Object next = received.poll(50, TimeUnit.MILLISECONDS);
                 if (next instanceof RpcException failure) {
                     throw Session.failure(Failure.ERROR, failure);
                 }
                 if (next instanceof WatchResponse response) {
                     if (response.getCompactRevision() > from) {
-                        return deletions(session, key, response.getCompactRevision());
+                        return deletions(session, key, response.getCompactRevision(), deadline);
                     }
                     if (response.getCanceled()) {
                         throw new Failure(Failure.ERROR, "watch was canceled (" + response.getCancelReason() + ")");

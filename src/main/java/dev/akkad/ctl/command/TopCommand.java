@@ -34,6 +34,8 @@ import java.util.function.Predicate;
 
 /** top: a live view of members, prefixes, leases and watchers. Its reads need no majority. */
 final class TopCommand {
+    static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
+
     private static final int ROWS = 10;
 
     /** The lines of a 24-line terminal left for members and prefixes after the headings. */
@@ -50,11 +52,16 @@ final class TopCommand {
                     "Shows members, prefixes, leases and watchers, live",
                     TopCommand::top,
                     EndpointCommands.CLUSTER,
+                    Flag.bool("clients", "show the clients that cost most in the last minute; needs root"),
                     Flag.duration("interval", "2s", "refresh interval"),
                     Flag.integer("count", 0, "number of refreshes (0 = until q is pressed; 1 without a terminal)"),
                     Flag.text("separator", "/", "separator between the parts of a key"),
                     Flag.integer("depth", 2, "how many parts of a key make a prefix"))
-            .examples("top --cluster", "lagging members, large and busy prefixes");
+            .examples(
+                    "top --cluster",
+                    "lagging members, large and busy prefixes",
+                    "top --clients --cluster",
+                    "who makes the cluster slow");
 
     private final Session session;
     private final String separator;
@@ -80,7 +87,33 @@ final class TopCommand {
 
     private static void top(Session session) throws Failure, InterruptedException {
         session.requireWords(0, "top command accepts no arguments");
-        new TopCommand(session).run();
+        if (session.flags().isSet("clients")) {
+            showClients(session);
+        } else {
+            new TopCommand(session).run();
+        }
+    }
+
+    private static void showClients(Session session) throws Failure, InterruptedException {
+        TopClientsView view = new TopClientsView(session, EndpointCommands.addresses(session, false));
+        long millis = session.flags().duration("interval").toMillis();
+        try (QuitKey quit = new QuitKey(session.io())) {
+            boolean isComplete = view.show();
+            for (long shown = 1; shown < refreshes(session) && !quit.await(millis); shown++) {
+                isComplete = view.show();
+            }
+            if (!isComplete) {
+                throw new Failure(Failure.ERROR, "not every member has reported its clients");
+            }
+        }
+    }
+
+    private static long refreshes(Session session) {
+        long count = session.flags().number("count");
+        if (count != 0) {
+            return count;
+        }
+        return session.io().isTerminal() ? Long.MAX_VALUE : 1;
     }
 
     private void run() throws Failure, InterruptedException {
@@ -99,8 +132,7 @@ final class TopCommand {
                         keyValue.getKey().size() + keyValue.getValue().size(),
                         0));
         session.client().reportingTo(warning -> {}); // from now on the table shows who is unreachable
-        long refreshes = session.flags().number("count");
-        refreshes = refreshes == 0 && !session.io().isTerminal() ? 1 : refreshes;
+
         long millis = session.flags().duration("interval").toMillis();
         try (WatchStream watch = WatchStream.open(session.client(), this::changed, failure -> {}, warning -> {});
                 QuitKey quit = new QuitKey(session.io())) {
@@ -110,7 +142,7 @@ final class TopCommand {
                     .setStartRevision(revision + 1)
                     .build());
 
-            for (long refresh = 1; (refreshes == 0 || refresh <= refreshes) && !quit.await(millis); refresh++) {
+            for (long refresh = 1; refresh <= refreshes(session) && !quit.await(millis); refresh++) {
 
                 show(addresses, millis);
             }
@@ -156,7 +188,7 @@ final class TopCommand {
     private void show(List<Address> addresses, long millis) throws Failure, InterruptedException {
         PrintStream out = session.io().out();
         if (session.io().isTerminal()) {
-            out.print("\u001b[H\u001b[2J");
+            out.print(CLEAR_SCREEN);
         }
         members(out, addresses);
         out.println("leases " + leases());

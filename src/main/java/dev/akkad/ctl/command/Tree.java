@@ -37,6 +37,7 @@ public final class Tree {
                         MirrorCommand.MAKE_MIRROR,
                         CheckCommands.CHECK,
                         TopCommand.TOP,
+                        AuditCommand.AUDIT,
                         HistoryCommands.HISTORY,
                         HistoryCommands.DIFF,
                         BackupCommand.UNDO,

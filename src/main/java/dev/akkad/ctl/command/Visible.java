@@ -14,6 +14,11 @@ public final class Visible {
         return io.isTerminal() ? escaped(text, "") : text;
     }
 
+    /** For a report, in which a line break would forge a row: escaped in pipes too. */
+    static String line(String text) {
+        return escaped(text, "");
+    }
+
     /** The lines of a value, at least one; tabs stay. */
     static List<String> lines(Io io, ByteString value) {
         String text = io.isTerminal() ? escaped(Arguments.text(value), "\n\t") : Arguments.text(value);

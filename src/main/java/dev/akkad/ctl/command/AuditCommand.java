@@ -1,0 +1,241 @@
+package dev.akkad.ctl.command;
+
+import com.google.protobuf.ByteString;
+import dev.akkad.ctl.cli.Command;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.client.Address;
+import dev.akkad.ctl.client.Client;
+import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.client.Rpcs;
+import dev.akkad.ctl.client.Rpcs.ClientCalls;
+import dev.akkad.input.GoText;
+import dev.akkad.wire.pb.clientspb.AuditChange;
+import dev.akkad.wire.pb.clientspb.AuditRequest;
+import dev.akkad.wire.pb.clientspb.AuditResponse;
+import dev.akkad.wire.pb.etcdserverpb.Member;
+import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
+import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** audit: who changed or deleted a key. Asks every member, because only the one that took a call has its line. */
+final class AuditCommand {
+    private static final int LIMIT_MAX = 1000;
+    /** A member may read a gigabyte. */
+    private static final Duration SEARCH_TIMEOUT = Duration.ofMinutes(2);
+
+    static final Command<Session> AUDIT = Command.<Session>of(
+                    "audit",
+                    "[options] <key>",
+                    "Shows who changed or deleted a key, from the audit logs of all members",
+                    AuditCommand::audit,
+                    Flag.integer("limit", 5, "maximum number of changes, up to " + LIMIT_MAX))
+            .examples("audit foo", "newest first; with -w json, the lines of the log");
+
+    private final Session session;
+    private final Map<Long, AuditResponse> responses = new HashMap<>();
+    private final Set<Long> reached = new HashSet<>();
+    private final Set<String> problems = new LinkedHashSet<>();
+
+    /** @param revision of its last change; 0 = unknown */
+    private record KeyState(boolean isDeleted, long revision) {}
+
+    private AuditCommand(Session session) {
+        this.session = session;
+    }
+
+    private static void audit(Session session) throws Failure, InterruptedException {
+        session.requireWords(1, "audit command needs one argument as key");
+        long limit = session.flags().number("limit");
+        if (limit < 1 || limit > LIMIT_MAX) {
+            throw Failure.arguments("--limit must be between 1 and " + LIMIT_MAX);
+        }
+        new AuditCommand(session).run(session.bytes(0), limit);
+    }
+
+    private void run(ByteString key, long limit) throws Failure, InterruptedException {
+        List<Member> members = MemberCommands.members(session, false).getMembersList();
+        KeyState state = state(key);
+        List<String> missing = askAll(
+                members,
+                AuditRequest.newBuilder()
+                        .setKey(key)
+                        .setRevision(state.revision())
+                        .setLimit(limit)
+                        .build());
+        List<AuditChange> changes = newestFirst(limit);
+        boolean isJson = session.flags().text("write-out").equals("json");
+        changes.forEach(change -> session.io().out().println(isJson ? change.getLine() : text(change)));
+        Optional<AuditChange> last = changes.stream()
+                .filter(change -> state.revision() > 0 && change.getRevision() == state.revision())
+                .findFirst();
+        // Keys of a lease that has ended cannot be restored.
+        if (!isJson
+                && state.isDeleted()
+                && last.isPresent()
+                && last.get().getLease().isEmpty()) {
+            session.io()
+                    .out()
+                    .println("to restore it: akkadctl undo --only-rev " + state.revision() + " -- " + shellWord(key));
+        }
+        session.flush();
+        if (!missing.isEmpty()) {
+            problems.forEach(session::warn);
+            throw new Failure(Failure.ERROR, "no audit log from " + Visible.line(String.join(", ", missing)));
+        }
+        if (state.revision() > 0 && last.isEmpty()) {
+            throw new Failure(
+                    Failure.ERROR,
+                    "the key was " + (state.isDeleted() ? "deleted" : "written") + " at revision " + state.revision()
+                            + ", which is in no audit log");
+        }
+        if (changes.isEmpty()) {
+            throw new Failure(Failure.ERROR, "no audit log has a change of this key");
+        }
+        if (state.revision() == 0) {
+            session.warn("the key's history is not available: a deletion shown may have found it gone,"
+                    + " and one among many keys may be missing");
+        }
+    }
+
+    /** The logs can be read without a majority, though the key cannot. */
+    private KeyState state(ByteString key) throws Failure, InterruptedException {
+        try {
+            RangeResponse now = session.client()
+                    .call(
+                            Rpcs.KvCalls.RANGE,
+                            RangeRequest.newBuilder()
+                                    .setKey(key)
+                                    .setKeysOnly(true)
+                                    .build(),
+                            session.deadline());
+            if (now.getKvsCount() > 0) {
+                return new KeyState(false, now.getKvs(0).getModRevision());
+            }
+        } catch (RpcException e) {
+            if (!e.isTransient()) {
+                throw Session.failure(Failure.ERROR, e);
+            }
+            return new KeyState(false, 0);
+        }
+        NavigableSet<Long> deletions = HistoryCommands.deletions(session, key, 1, searchDeadline());
+        return new KeyState(true, deletions.isEmpty() ? 0 : deletions.last());
+    }
+
+    private Deadline searchDeadline() throws Failure {
+        return session.flags().isGiven("command-timeout") ? session.deadline() : Deadline.after(SEARCH_TIMEOUT);
+    }
+
+    /** Tries the endpoints first: advertised URLs may be unreachable from here. Returns who has not answered. */
+    private List<String> askAll(List<Member> members, AuditRequest request) throws Failure, InterruptedException {
+        for (Address address : session.client().settings().addresses()) {
+            ask(address, request);
+        }
+        List<String> missing = new ArrayList<>();
+        for (Member member : members) {
+            for (String url : member.getClientURLsList()) {
+                if (!reached.contains(member.getID())) {
+                    ask(Address.parse(url), request);
+                }
+            }
+            if (!responses.containsKey(member.getID()) && member.getClientURLsCount() > 0) {
+                missing.add(member.getName());
+            }
+        }
+        return missing;
+    }
+
+    private void ask(Address address, AuditRequest request) throws Failure, InterruptedException {
+        Client client = session.at(address).reportingTo(warning -> {});
+        try {
+            // With the short deadline, so that a dead member does not take the long one.
+            long id = client.call(Rpcs.MaintenanceCalls.STATUS, StatusRequest.getDefaultInstance(), session.deadline())
+                    .getHeader()
+                    .getMemberId();
+            if (reached.add(id)) {
+                AuditResponse response = client.call(ClientCalls.AUDIT, request, searchDeadline());
+                responses.put(id, response);
+                if (response.getDropped() > 0) {
+                    session.warn(address.text() + " has dropped " + response.getDropped() + " lines");
+                }
+                if (response.getBehind()) {
+                    session.warn(address.text() + " cannot write its newest lines");
+                }
+            }
+        } catch (RpcException e) {
+            problems.add(TopClientsView.problem(address, e));
+        }
+    }
+
+    /** By revision, because the members' clocks differ. An attempt without one is placed by its time. */
+    private List<AuditChange> newestFirst(long limit) {
+        // Two leaders may have recorded the same expiry.
+        NavigableMap<Long, AuditChange> byRevision = new TreeMap<>();
+        List<AuditChange> all = responses.values().stream()
+                .flatMap(response -> response.getChangesList().stream())
+                .sorted(Comparator.comparing(AuditChange::getTime))
+                .toList();
+        all.stream()
+                .filter(change -> change.getRevision() > 0)
+                .forEach(change -> byRevision.put(change.getRevision(), change));
+        List<AuditChange> changes = new ArrayList<>(
+                byRevision.descendingMap().values().stream().limit(limit).toList());
+        for (AuditChange attempt : all) {
+            long newer = changes.stream()
+                    .takeWhile(change -> change.getTime().compareTo(attempt.getTime()) > 0)
+                    .count();
+            if (attempt.getRevision() == 0 && newer < limit) {
+                changes.add((int) newer, attempt);
+            }
+        }
+        return changes;
+    }
+
+    private String text(AuditChange change) {
+        String revision = change.getRevision() == 0 ? "result unknown" : "revision " + change.getRevision();
+        StringBuilder what = new StringBuilder(change.getMethod());
+        if (!change.getLease().isEmpty()) {
+            what.append(" (lease ").append(change.getLease()).append(')');
+        }
+        if (!change.getOp().isEmpty()) {
+            what.append(": ").append(change.getOp());
+        }
+        if (!change.getKey().isEmpty()) {
+            what.append(' ')
+                    .append(
+                            change.getEnd().isEmpty()
+                                    ? change.getKey()
+                                    : "[" + change.getKey() + ", " + change.getEnd() + ")");
+        }
+        if (change.getDeleted() > 0) {
+            what.append(", ").append(change.getDeleted()).append(" deleted");
+        }
+        return new Colours(session.io()).bold(revision) + " by " + change.getClient()
+                + (change.getRemote().isEmpty() ? "" : " from " + change.getRemote()) + " at " + change.getTime()
+                + "\n  " + what;
+    }
+
+    private static String shellWord(ByteString key) {
+        String text = Arguments.text(key);
+        if (text.matches("[\\w/.:@=+,-]+")) {
+            return text;
+        }
+        return Visible.line(text).equals(text)
+                ? "'" + text.replace("'", "'\\''") + "'"
+                : "$'" + GoText.hexEscapes(key.toByteArray()) + "'";
+    }
+}
