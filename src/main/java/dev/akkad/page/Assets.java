@@ -22,9 +22,18 @@ final class Assets {
     /** htm with Preact, from the jar in which it is published. */
     private static final String LIBRARY = "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js";
 
-    private static final Pattern NAME = Pattern.compile("/((?:lib/|stories/)?[a-z-]+\\.(html|css|js|jsonl))");
-    private static final Map<String, String> TYPES =
-            Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "jsonl", "application/x-ndjson");
+    private static final Pattern NAME = Pattern.compile("/((?:lib/|stories/)?[a-z-]+\\.(html|css|js|jsonl|svg))");
+    private static final Map<String, String> TYPES = Map.of(
+            "html",
+            "text/html",
+            "css",
+            "text/css",
+            "js",
+            "text/javascript",
+            "jsonl",
+            "application/x-ndjson",
+            "svg",
+            "image/svg+xml");
     private static final int NOT_MODIFIED = 304;
 
     private record Asset(String type, String tag, Buffer plain, Buffer compressed) {}

@@ -7,22 +7,36 @@ import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.meter.Pauses;
 import dev.akkad.member.node.Inspection;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The last things that happened to a member, noted where they happen and so never missed by sampling. Thread-safe. */
+/** Recent events. Elections and stalls are noted as they happen, so sampling cannot miss them. Thread-safe. */
 final class EventLog {
-    private static final int EVENTS_MAX = 500;
+    /** For each kind, so that a frequent one cannot displace the others. */
+    private static final int EVENTS_MAX = 100;
 
     /** Shorter pauses would crowd out what matters. */
     private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
 
+    enum Kind {
+        HEALTH,
+        LEADER,
+        MEMBER,
+        ALARM,
+        COMPACTION,
+        AUTOPILOT,
+        STALL
+    }
+
     /** @param number counts from 1 */
-    record Event(long number, long at, String text) {}
+    record Event(long number, long at, Kind kind, String text) {}
 
     private final Inspection member;
-    private final Deque<Event> events = new ArrayDeque<>();
+    private final Map<Kind, Deque<Event>> events = new EnumMap<>(Kind.class);
 
     private List<AutopilotLog.Line> autopilotLines = List.of();
 
@@ -37,7 +51,7 @@ final class EventLog {
         meters.raft().onLeaderChange(this::onLeader);
         meters.pauses().listen((what, nanos) -> {
             if (nanos >= PAUSE_NANOS_MIN && !what.equals(Pauses.LEADERLESS)) {
-                note("one " + what + " took " + TimeUnit.NANOSECONDS.toMillis(nanos) + " ms");
+                note(Kind.STALL, "One " + what + " took " + TimeUnit.NANOSECONDS.toMillis(nanos) + " ms");
             }
         });
         MemberStatus status = member.member().status();
@@ -51,16 +65,19 @@ final class EventLog {
         String cause = stalls();
         if (leader == 0) {
 
-            note("no leader any more. Before: " + (cause.isEmpty() ? "nothing held this process up" : cause));
+            note(Kind.LEADER, "No leader" + (cause.isEmpty() ? "" : ". Stalls of this member just before: " + cause));
             return;
         }
 
-        note(member.member().members().stream()
-                        .filter(info -> info.id() == leader && !info.name().isEmpty())
-                        .map(MemberInfo::name)
-                        .findFirst()
-                        .orElse(Long.toHexString(leader))
-                + " leads in term " + term);
+        note(
+                Kind.LEADER,
+                member.member().members().stream()
+                                .filter(info ->
+                                        info.id() == leader && !info.name().isEmpty())
+                                .map(MemberInfo::name)
+                                .findFirst()
+                                .orElse(Long.toHexString(leader))
+                        + " is the leader in term " + term);
     }
 
     /** What held this process up while an election could ripen. */
@@ -75,26 +92,34 @@ final class EventLog {
         List<AutopilotLog.Line> recent = member.member().meters().autopilot().recent();
         for (AutopilotLog.Line line : recent) {
             if (!autopilotLines.contains(line)) {
-                note(line.wallMillis(), (line.isWaiting() ? "autopilot waits: " : "autopilot: ") + line.text());
+                note(
+                        line.wallMillis(),
+                        Kind.AUTOPILOT,
+                        (line.isWaiting() ? "autopilot waits: " : "autopilot: ") + line.text());
             }
         }
         autopilotLines = recent;
     }
 
-    void note(String text) {
-        note(member.clock().wallMillis(), text);
+    void note(Kind kind, String text) {
+        note(member.clock().wallMillis(), kind, text);
     }
 
-    private synchronized void note(long at, String text) {
-        if (events.size() == EVENTS_MAX) {
-            events.remove();
+    synchronized void note(long at, Kind kind, String text) {
+        Deque<Event> ofKind = events.computeIfAbsent(kind, unused -> new ArrayDeque<>());
+        if (ofKind.size() == EVENTS_MAX) {
+            ofKind.remove();
         }
-        events.add(new Event(++count, at, text));
+        ofKind.add(new Event(++count, at, kind, text));
     }
 
     synchronized List<Event> after(long number) {
         return number == count
                 ? List.of()
-                : events.stream().filter(event -> event.number() > number).toList();
+                : events.values().stream()
+                        .flatMap(Deque::stream)
+                        .filter(event -> event.number() > number)
+                        .sorted(Comparator.comparingLong(Event::number))
+                        .toList();
     }
 }

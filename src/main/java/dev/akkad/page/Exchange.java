@@ -30,7 +30,7 @@ final class Exchange {
     private static final int OK = 200;
     private static final int GONE = 410;
     private static final int BODY_BYTES_MAX = 4096;
-    private static final int LINES_MISSED_MAX = 30;
+    static final int LINES_MISSED_MAX = 30;
 
     private static final Map<EtcdError, Integer> STATUS = Map.of(
             EtcdError.USER_EMPTY,

@@ -16,19 +16,13 @@ final class FindingLog {
     private final Map<Finding.Kind, Long> since = new EnumMap<>(Finding.Kind.class);
     private List<Finding> findings = List.of();
 
-    /** Returns the findings that did not hold before. */
+    /** Returns all that hold, the worst first. */
     List<Finding> judge(Situation situation) {
         findings = Verdicts.of(situation);
         since.keySet().retainAll(findings.stream().map(Finding::kind).toList());
-        List<Finding> begun = findings.stream()
-                .filter(finding -> !since.containsKey(finding.kind()))
-                .toList();
-        begun.forEach(finding -> since.put(finding.kind(), finding.since() == 0 ? situation.now() : finding.since()));
-        return begun;
-    }
-
-    Finding worst() {
-        return findings.get(0);
+        findings.forEach(
+                finding -> since.putIfAbsent(finding.kind(), finding.since() == 0 ? situation.now() : finding.since()));
+        return findings;
     }
 
     /** @param endpoint this member's client URL */

@@ -2,18 +2,16 @@ package dev.akkad.page;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.Build;
+import dev.akkad.member.MemberInfo;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.member.verdict.Finding;
-import dev.akkad.member.verdict.Sighting;
 import dev.akkad.member.verdict.Situation;
 import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 
 /**
  * Samples a member once a second whether or not anybody looks, because an incident begins before the page is opened.
@@ -21,19 +19,31 @@ import java.util.Map;
  */
 final class Recorder {
     private static final int SAMPLES_MAX = 900;
-    /** Of one second; a viewer who opens the page anew gets the others. */
+
+    /** The rest follow in the next lines. */
     private static final int EVENTS_IN_A_LINE_MAX = 10;
 
-    /** @param leader its name; empty = none */
-    private record Sample(
-            long at, String leader, long term, long revision, long syncMicros, Finding.Severity severity) {}
+    /** Findings that hold at every start, until the peers are connected. They are an incident only if they last. */
+    private static final Set<Finding.Kind> USUAL_AT_START = Set.of(
+            Finding.Kind.NO_MAJORITY,
+            Finding.Kind.NO_LEADER,
+            Finding.Kind.MEMBER_GONE,
+            Finding.Kind.LEARNER_GONE,
+            Finding.Kind.NOT_SERVING,
+            Finding.Kind.LINK_DOWN,
+            Finding.Kind.NOT_JUDGED);
+
+    private static final int STARTING_SAMPLES_MAX = 10;
 
     private final Inspection member;
     private final EventLog events;
-    private final FindingLog findings;
+    private final FindingLog findings = new FindingLog();
     private final Deque<Sample> samples = new ArrayDeque<>();
-    private final Map<Long, Boolean> wasHeard = new HashMap<>();
-    private Situation situation;
+    private Changes.State state;
+    private boolean isStarting = true;
+
+    /** URLs are sent only after a change, for as many lines as a slow viewer may miss. */
+    private int linesWithUrls;
 
     private List<EventLog.Event> news = List.of();
     private long lastEvent;
@@ -41,11 +51,10 @@ final class Recorder {
     Recorder(Inspection member) {
         this.member = member;
         this.events = new EventLog(member);
-        this.findings = new FindingLog();
         events.noteAutopilot();
-        events.note("started");
+        events.note(EventLog.Kind.MEMBER, member.settings().name() + " started, version " + Build.VERSION);
         events.listen();
-        this.situation = member.situation();
+        this.state = new Changes.State(member.situation(), List.of(), List.of());
     }
 
     /** False until the first sample of a member whose state is whole. */
@@ -55,32 +64,29 @@ final class Recorder {
 
     void sample() {
         events.noteAutopilot();
-        situation = member.situation();
-        if (situation.own().role().equals(MemberReport.STARTING)) {
+        Situation situation = member.situation();
+        if (situation.own().starting()) {
             return;
         }
-        situation.peers().forEach(this::noteChange);
-        findings.judge(situation).forEach(begun -> events.note(begun.kind().title + ": " + begun.headline()));
+        List<Finding> found = findings.judge(situation);
+        Finding.Kind worst = found.get(0).kind();
+        isStarting &= samples.size() < STARTING_SAMPLES_MAX && USUAL_AT_START.contains(worst);
+        noteChanges(situation, isStarting ? List.of() : found);
         if (samples.size() == SAMPLES_MAX) {
             samples.remove();
         }
-        MemberReport own = situation.own();
-        samples.add(new Sample(
-                situation.now(),
-                own.leader() == 0 ? "" : situation.name(own.leader()),
-                own.term(),
-                own.revision(),
-                own.syncMicros(),
-                findings.worst().kind().severity));
-        news = events.after(lastEvent);
+        samples.add(Sample.of(situation, isStarting ? "starting" : Json.text(worst.severity)));
+        news = events.after(lastEvent).stream().limit(EVENTS_IN_A_LINE_MAX).toList();
         lastEvent = news.isEmpty() ? lastEvent : news.get(news.size() - 1).number();
     }
 
-    private void noteChange(Sighting peer) {
-        Boolean before = wasHeard.put(peer.id(), peer.isHeard());
-        if (before != null && before != peer.isHeard()) {
-            events.note(peer.name() + (peer.isHeard() ? " answers" : " does not answer"));
-        }
+    private void noteChanges(Situation situation, List<Finding> found) {
+        List<MemberInfo> members = member.member().members();
+        // The members, alarms and compaction that a start loads did not happen now.
+        Changes.State before = hasSample() ? state : new Changes.State(situation, members, List.of());
+        state = new Changes.State(situation, members, found);
+        linesWithUrls = members.equals(before.members()) ? Math.max(0, linesWithUrls - 1) : Exchange.LINES_MISSED_MAX;
+        Changes.between(before, state, (kind, text) -> events.note(situation.now(), kind, text));
     }
 
     /** The last 15 minutes, and the present. */
@@ -90,66 +96,32 @@ final class Recorder {
                 events.after(0).stream()
                         .filter(event -> event.number() <= lastEvent)
                         .toList());
+        MemberJson.writeUrls(state.members(), line);
         return line.put("first", true);
     }
 
     /** What the last {@link #sample} has added. */
     ObjectNode latest() {
-        return present(
-                List.of(samples.getLast()), news.subList(Math.max(0, news.size() - EVENTS_IN_A_LINE_MAX), news.size()));
+        ObjectNode line = present(List.of(samples.getLast()), news);
+        if (linesWithUrls > 0) {
+            MemberJson.writeUrls(state.members(), line);
+        }
+        return line;
     }
 
     private ObjectNode present(Collection<Sample> some, List<EventLog.Event> happened) {
+        Situation situation = state.situation();
         ObjectNode line = Json.object()
                 .put("at", situation.now())
                 .put("self", situation.self().name())
                 .put("cluster", Long.toHexString(member.settings().clusterId()));
         findings.write(line, situation.self().endpoint(), member.member().isAuthEnabled());
-        ArrayNode members = line.putArray("members");
-        situation.all().sorted(Comparator.comparing(Sighting::name)).forEach(each -> write(each, members.addObject()));
+        MemberJson.writeMembers(situation, line);
         ArrayNode rows = line.putArray("samples");
-        some.forEach(each -> rows.addArray()
-                .add(each.at())
-                .add(each.leader())
-                .add(each.term())
-                .add(each.revision())
-                .add(each.syncMicros())
-                .add(each.severity().ordinal()));
+        some.forEach(each -> each.write(rows.addArray()));
         ArrayNode noted = line.putArray("events");
-        happened.forEach(each -> noted.addArray().add(each.at()).add(each.text()));
+        happened.forEach(
+                each -> noted.addArray().add(each.at()).add(each.text()).add(Json.text(each.kind())));
         return line;
-    }
-
-    private void write(Sighting seen, ObjectNode to) {
-        to.put("name", seen.name())
-                .put("voter", seen.isVoter())
-                .put("heard", seen.isHeard())
-                .put("heardAt", seen.heardAt())
-                .put("older", seen.isOlder())
-                .put("roundTripMicros", seen.roundTripMicros())
-                .put("fresh", seen.isFresh())
-                .put("behind", seen.behind());
-        MemberReport report = seen.report();
-        if (report != null) {
-            to.put("role", report.role())
-                    .put("term", report.term())
-                    .put("leader", report.leader() == 0 ? "" : situation.name(report.leader()))
-                    .put("commit", report.committed())
-                    .put("last", report.lastIndex())
-                    .put("size", report.sizeBytes())
-                    .put("quota", report.quotaBytes())
-                    .put("syncMicros", report.syncMicros())
-                    .put("mailbox", report.mailbox())
-                    .put("age", seen.reportAgeMillis())
-                    .put("version", report.version())
-                    .put("priority", report.priority())
-                    .put("replica", report.replica())
-                    .put("lag", report.lag())
-                    .put("reads", report.readsPerSecond())
-                    .put("watchers", report.watchers())
-                    .put("page", report.pageUrl());
-            report.lastTerms().forEach(to.putArray("terms")::add);
-            report.heard().stream().map(situation::name).forEach(to.putArray("hears")::add);
-        }
     }
 }

@@ -5,9 +5,9 @@
  * <p>It has an event loop of its own, so a viewer delays no client. It only reads, except through {@link
  * dev.akkad.member.FaultApi}, which exists only with {@code --lab}.
  *
- * <p>The browser's half is ES modules without a build step; its one library, htm with Preact, comes from a jar. {@code
- * PageIT} and {@code PageKeysIT} leave screenshots in {@code target/screenshots}. The stories are traces of real
- * members, recorded by {@code ./mvnw test -Dtest=StoryTest -Dstories.rewrite=true}.
+ * <p>The browser's half is ES modules without a build step; htm with Preact comes from its jar, and Maven copies
+ * uPlot and jsdiff to {@code lib}. The browser tests leave screenshots in {@code target/screenshots}. The stories are
+ * traces of real members, recorded by {@code ./mvnw test -Dtest=StoryTest -Dstories.rewrite=true}.
  */
 @NullMarked
 package dev.akkad.page;

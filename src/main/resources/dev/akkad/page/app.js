@@ -1,7 +1,9 @@
 // The frame of the page. Views are functions of state, and whatever users wrote reaches the document as text only.
+/** @import { Live, ScreenProps } from './model.js' */
 import { html, render, useEffect, useState } from './preact.js';
 import { useWork } from './api.js';
-import { Watches } from './clients.js';
+import { Clients } from './clients.js';
+import { Icon } from './icons.js';
 import { Help, onKey } from './keyboard.js';
 import { Keys } from './keys.js';
 import { Leases } from './leases.js';
@@ -11,56 +13,85 @@ import { Now } from './now.js';
 import { Raft } from './raft.js';
 import { link, useRoute } from './route.js';
 import { visible } from './text.js';
-import { Starting, Verdict } from './verdict.js';
+import { Disconnected, Findings, Starting, Status } from './verdict.js';
+import { Watches } from './watches.js';
 
+/** Only a member with --lab serves the module. @param {ScreenProps} props */
 function Lab(props) {
   const { data } = useWork([], async (set) => set(await import('./lab.js')));
   return data && html`<${data.Lab} ...${props} />`;
 }
 
-const SCREENS = { Now, Keys, Watches, Leases, Raft };
+const SCREENS = { Now, Keys, Clients, Watches, Leases, Raft };
 const HEALTH_SCREENS = ['Now', 'Raft'];
 const root = document.documentElement;
 
 function changeTheme() {
-  const isDark = root.dataset.theme ? root.dataset.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
+  const { theme } = root.dataset;
+  const isDark = theme ? theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
   root.dataset.theme = isDark ? 'light' : 'dark';
   localStorage.setItem('theme', root.dataset.theme);
 }
 
+/** @param {ScreenProps} props */
 const Restricted = ({ live }) => html`<section aria-labelledby="restricted">
   <h2 id="restricted">This address shows only the cluster's health</h2>
   <p>${live.restriction}</p>
 </section>`;
 
+/** @param {{live: Live, titles: string[], current: string, showsHelp: boolean, onHelp: () => void}} props */
+const Sidebar = ({ live: { now }, titles, current, showsHelp, onHelp }) => html`<aside class="sidebar">
+  <a class="brand" href=${link('now')}><${Icon} name="akkad" />akkad</a>
+  ${now && html`<nav aria-label="Screens">
+      ${titles.map((title) => html`<a href=${link(title.toLowerCase())}
+        aria-current=${title === current ? 'page' : undefined}><${Icon} name=${title} />${title}</a>`)}
+    </nav>
+    <dl>
+      <dt>Served by</dt><dd>${visible(now.self)}</dd>
+      <dt>Cluster ID</dt><dd><code>${now.cluster}</code></dd>
+    </dl>`}
+  <div class="tools">
+    <button data-key="t" aria-label="Theme" title="Dark or light" onClick=${changeTheme}>
+      <${Icon} name="Theme" />
+    </button>
+    <button data-key="?" aria-label="Keyboard" title="Keyboard shortcuts" aria-pressed=${showsHelp} onClick=${onHelp}>
+      <${Icon} name="Keyboard" />
+    </button>
+  </div>
+</aside>`;
+
+/** @param {Live} live */
+function tabTitle({ now, broken, startup }) {
+  if (now) return `${broken ? 'Disconnected' : now.verdict.title} · ${now.self} · akkad`;
+  return startup ? 'Starting · akkad' : 'akkad';
+}
+
 function App() {
   const route = useRoute();
   const [logins, setLogins] = useState(0);
-  const [isHelped, setHelped] = useState(false);
+  const [showsHelp, setShowsHelp] = useState(false);
   const live = useLive(logins);
-  const { now } = live;
+  const { now, broken } = live;
   const screens = Object.entries(live.lab ? { ...SCREENS, Lab } : SCREENS);
   const [title, Chosen] = screens.find(([name]) => name.toLowerCase() === route.screen) ?? screens[0];
   const Screen = live.restriction && !HEALTH_SCREENS.includes(title) ? Restricted : Chosen;
-  const state = live.broken ? 'No news' : now?.verdict.title;
   useEffect(() => {
-    document.title = now ? `${state} · ${now.self} · akkad` : live.startup ? 'Starting · akkad' : 'akkad';
-  }, [state, now?.self, Boolean(live.startup)]);
-  return html`<header>
-      <h1>akkad</h1>
-      ${now && html`<nav aria-label="Screens">${screens.map(([name]) =>
-        html`<a href=${link(name.toLowerCase())} aria-current=${name === title ? 'page' : undefined}>${name}</a>`)}</nav>`}
-      <span class="muted">${now && `asked: ${visible(now.self)}`}</span>
-      <${Account} user=${live.user} />
-      <button data-key="t" onClick=${changeTheme}>Theme</button>
-      <button data-key="?" aria-pressed=${isHelped} onClick=${() => setHelped(!isHelped)}>Keyboard</button>
-    </header>
+    document.title = tabTitle(live);
+  }, [tabTitle(live)]);
+  return html`<${Sidebar} live=${live} titles=${screens.map(([name]) => name)} current=${title}
+      showsHelp=${showsHelp} onHelp=${() => setShowsHelp(!showsHelp)} />
     <main>
-      ${isHelped && html`<${Help} />`}
+      ${now && html`<header>
+        <h1>${title}</h1>
+        ${!broken && html`<${Status} now=${now} />`}
+        <${Account} user=${live.user} />
+      </header>`}
+      ${showsHelp && html`<${Help} />`}
       ${live.startup && html`<${Starting} startup=${live.startup} />`}
-      ${live.broken?.status === 401
+      ${broken?.status === 401
         ? html`<${Login} onDone=${() => setLogins(logins + 1)} />`
-        : (now || live.broken) && html`<${Verdict} live=${live} isWhole=${title === 'Now' || title === 'Lab'} />`}
+        : broken && html`<${Disconnected} now=${now} broken=${broken} />`}
+      ${now && !broken && html`<${Findings} live=${live} isExpanded=${title === 'Now' || title === 'Lab'} />`}
       ${now && html`<${Screen} live=${live} route=${route} />`}
     </main>`;
 }

@@ -1,20 +1,27 @@
 // What the Raft screen plays, from a trace of the simulation or from this cluster. Times are milliseconds.
+/** @import { Frame, ScreenProps } from './model.js' */
+import { momentOf } from './moment.js';
 
 /**
+ * @typedef {{at: number, role: string, term: number, commit: number, last: number, terms: number[]}} State
+ * @typedef {State & {name: string}} NamedState
+ * @typedef {{at: number, arrives: number, from: string, to: string, kind: string, isLost?: boolean}} Message
  * @typedef {object} Film
  * @property {number} begin
  * @property {number} end
- * @property {Map<string, {at: number, role: string, term: number, commit: number, last: number, terms: number[]}[]>} states
- * @property {{at: number, arrives: number, from: string, to: string, kind: string, isLost?: boolean}[]} messages
+ * @property {Map<string, State[]>} states
+ * @property {Message[]} messages
  * @property {{at: number, until: number, from: string, to: string}[]} cuts
  * @property {{at: number, text: string}[]} notes
  */
-const empty = () => ({ states: new Map(), messages: [], cuts: [], notes: [] });
-const BLANK = { term: 0, commit: 0, last: 0, terms: [] };
+
+/** @returns {Film} */
+const empty = () => ({ begin: 0, end: 0, states: new Map(), messages: [], cuts: [], notes: [] });
+const BLANK = { role: '', term: 0, commit: 0, last: 0, terms: [] };
 const TOLD = ['fault', 'crash', 'start', 'leads', 'adopt', 'change', 'ends', 'kill'];
 const MEMBERS_MAX = 16;
 
-/** How many of `sorted` are not after `time`. */
+/** How many of `sorted` are not after `time`. @param {{at: number}[]} sorted @param {number} time */
 export function upTo(sorted, time) {
   let [low, high] = [0, sorted.length];
   while (low < high) {
@@ -25,8 +32,16 @@ export function upTo(sorted, time) {
   return low;
 }
 
+/** @template {{at: number}} T @param {T[]} sorted @param {number} time @returns {T | undefined} */
 export const latest = (sorted, time) => sorted[upTo(sorted, time) - 1];
 
+/** @param {Film} film @param {number} time @returns {NamedState[]} */
+export const membersAt = (film, time) => [...film.states].flatMap(([name, states]) => {
+  const state = latest(states, time);
+  return state?.role ? [{ ...state, name }] : [];
+});
+
+/** @param {Film} film @param {string} name @param {number} at @param {Partial<State>} state */
 function change(film, name, at, state) {
   if (!film.states.has(name) && film.states.size < MEMBERS_MAX) film.states.set(name, []);
   const states = film.states.get(name);
@@ -46,10 +61,17 @@ export function ofTrace(text) {
     if (what === 'state') change(film, who, at, event);
     if (what === 'crash') change(film, who, at, { role: 'down' });
     if (what === 'start') change(film, who, at, { role: 'starting' });
-    if (what === 'send') flying.set(packet, film.messages[film.messages.push({ at, from: who, to, kind: event.kind }) - 1]);
-    if (what === 'receive' && flying.has(packet)) flying.get(packet).arrives ??= at;
+    if (what === 'send') {
+      film.messages.push({ at, arrives: at, from: who, to, kind: event.kind, isLost: true });
+      flying.set(packet, film.messages.at(-1));
+    }
+    if (what === 'receive' && flying.get(packet)?.isLost) {
+      Object.assign(flying.get(packet), { arrives: at, isLost: false });
+    }
     if (what === 'cut') film.cuts.push({ at, until: Infinity, from: who, to });
-    if (what === 'mend') Object.assign(film.cuts.findLast((cut) => cut.from === who && cut.to === to) ?? {}, { until: at });
+    if (what === 'mend') {
+      Object.assign(film.cuts.findLast((cut) => cut.from === who && cut.to === to) ?? {}, { until: at });
+    }
     if (what === 'note') film.notes.push({ at, text: String(event.text) });
     if (what === 'process') film.notes.push({ at, text: `${who} ${event.text}` });
     if (!isStory && TOLD.includes(what)) film.notes.push({ at, text: `${what}: ${who} ${event.text}` });
@@ -57,34 +79,45 @@ export function ofTrace(text) {
   // A lost message flies for as long as the one before it did, and gets halfway.
   let flight = 1;
   for (const message of film.messages) {
-    message.isLost = message.arrives === undefined;
-    message.arrives ??= message.at + flight;
+    if (message.isLost) message.arrives = message.at + flight;
     flight = message.arrives - message.at;
   }
   return { ...film, begin: isStory ? film.notes[0].at : 0, end: events.at(-1).at / 1e6 };
 }
 
-/** A second's messages are not recorded. One dot stands for them, where two members' reports show that they passed. */
-function addMessages(film, before, frame) {
-  for (const { name, fresh, leader, last } of frame.members) {
-    if (fresh && leader && leader !== name) {
-      const kind = last > before.members.find((member) => member.name === name)?.last ? 'AppendRequest' : 'Heartbeat';
-      film.messages.push({ at: before.at, arrives: frame.at, from: leader, to: name, kind });
-    }
-  }
+/**
+ * A second's messages are not recorded. One dot stands for them, where two reports show that they passed.
+ * @param {Frame} before
+ * @param {Frame} frame
+ * @returns {Message[]}
+ */
+function messagesBetween(before, frame) {
+  return frame.members.flatMap(({ name, fresh, report }) => {
+    if (!fresh || !report?.leader || report.leader === name) return [];
+    const earlier = before.members.find((member) => member.name === name)?.report ?? report;
+    const kind = report.last > earlier.last ? 'AppendRequest' : 'Heartbeat';
+    return [{ at: before.at, arrives: frame.at, from: report.leader, to: name, kind }];
+  });
 }
 
-/** @param {import('./live.js').Live} live @returns {Film} */
-export function ofLive({ frames, events }) {
-  const film = { ...empty(), notes: events, begin: frames[0].at, end: frames.at(-1).at };
+/** @param {Frame} frame @param {number} until */
+function cutsOf({ at, members }, until) {
+  return members.filter(({ fresh }) => fresh).flatMap(({ name: to, report }) => members
+    .filter(({ name }) => name !== to && !report?.hears.includes(name))
+    .map(({ name }) => ({ at, until, from: name, to })));
+}
+
+/** @param {ScreenProps['live']} live @returns {Film} */
+export function ofLive({ now, frames, events }) {
+  const begin = (frames[1] ?? frames[0]).at; // the peers are asked only after the first frame
+  const film = { ...empty(), notes: events.filter(({ kind }) => kind !== 'stall'), begin, end: now.at };
   frames.forEach((frame, i) => {
-    const until = frames[i + 1]?.at ?? Infinity;
-    for (const member of frame.members) {
-      change(film, member.name, frame.at, member.fresh ? member : { role: 'unknown' });
-      const unheard = member.fresh ? frame.members.filter(({ name }) => name !== member.name && !member.hears.includes(name)) : [];
-      film.cuts.push(...unheard.map(({ name }) => ({ at: frame.at, until, from: name, to: member.name })));
-    }
-    if (i > 0) addMessages(film, frames[i - 1], frame);
+    const members = momentOf(frame, frames[i - 1], now.self);
+    const removed = [...film.states.keys()].filter((name) => !members.some((member) => member.name === name));
+    members.forEach((member) => change(film, member.name, frame.at, member));
+    removed.forEach((name) => change(film, name, frame.at, BLANK));
+    film.cuts.push(...cutsOf(frame, frames[i + 1]?.at ?? Infinity));
+    if (i > 0) film.messages.push(...messagesBetween(frames[i - 1], frame));
   });
   return film;
 }

@@ -19,7 +19,7 @@ function inForce({ links, disks, paused, points, clockAheadMillis }) {
       ['link', { peer, direction, lossPercent: 0, delayMillis: 0 }],
     ]),
     ...Object.entries(disks).map(([file, { failNext, slowMillis }]) => [
-      `Each write of the ${file} is held for ${slowMillis} ms${failNext ? `; the next ${failNext} fail` : ''}`,
+      `Each write of the ${file} is delayed by ${slowMillis} ms${failNext ? `; the next ${failNext} fail` : ''}`,
       ['disk', { file, failNext: 0, slowMillis: 0 }],
     ]),
     ...Object.entries(paused).map(([actor, left]) => [`${actor} is paused for ${span(left)} more`, ['pause', { actor, millis: 1 }]]),
@@ -33,7 +33,7 @@ function Fault({ label, choices, actions, act }) {
   const [chosen, choose] = useState();
   const choice = chosen ?? choices[0][0];
   return html`<div class="controls">
-    <label>${label} <select value=${choice} onChange=${(event) => choose(event.target.value)}>
+    <label><span>${label}</span><select value=${choice} onChange=${(event) => choose(event.target.value)}>
       ${choices.map(([value, text = value]) => html`<option value=${value}>${visible(text)}</option>`)}
     </select></label>
     ${Object.entries(actions).map(([name, request]) => html`<button onClick=${() => act(request(choice))}>${name}</button>`)}
@@ -50,12 +50,12 @@ function Faults({ now, act }) {
     ${peers.length > 0 && html`<${Fault} act=${act} label="Link to" choices=${[['all', 'all others'], ...peers]} actions=${{
       Cut: (peer) => ['link', { peer, direction: 'both', lossPercent: 100 }],
     }} />`}
-    <${Fault} act=${act} label="Each write" choices=${HOLD_MILLIS.map((millis) => [millis, `for ${millis / 1000} s`])}
-      actions=${{ 'Hold the journal': hold('journal'), 'Hold the store': hold('store') }} />`;
+    <${Fault} act=${act} label="Each write" choices=${HOLD_MILLIS.map((millis) => [millis, `by ${millis / 1000} s`])}
+      actions=${{ 'Delay the journal': hold('journal'), 'Delay the store': hold('store') }} />`;
 }
 
 function InForce({ faults, act }) {
-  return faults.length === 0 ? html`<p class="muted">None.</p>` : html`
+  return faults.length === 0 ? html`<p class="empty">None.</p>` : html`
     <ul class="rows">${faults.map(([text, end]) => html`<li key=${text}><div>
       <span>${visible(text)}</span>
       <button aria-label="End: ${text}" onClick=${() => act(end)}>${end === HEAL ? 'Heal all' : 'End'}</button>
@@ -70,14 +70,14 @@ export function Lab({ live, route }) {
     const text = await post(`lab/${fault}`, body).then(({ done }) => done, ({ message }) => message);
     tell(text);
   };
-  return html`<${Answer} of=${state} denied="Only root may use the lab.">${(faults) => html`<div class="halves">
+  return html`<${Answer} of=${state} denied="Only root may use the lab.">${(faults) => html`<div class="halves lab">
       <section aria-labelledby="make">
-        <h2 id="make">Make a fault in ${visible(live.now.self)}</h2>
+        <h2 id="make">Inject a fault into ${visible(live.now.self)}</h2>
         <${Faults} now=${live.now} act=${act} />
         <p class="muted" role="status">${visible(told) || 'The other members have pages and labs of their own.'}</p>
       </section>
       <section aria-labelledby="force">
-        <h2 id="force">Faults in force</h2>
+        <h2 id="force">Active faults</h2>
         <${InForce} faults=${inForce(faults)} act=${act} />
       </section>
     </div>`}<//>

@@ -1,43 +1,51 @@
 // What the member says once a second, and the last 15 minutes of it.
+/** @import { ClusterEvent, Line, Live, Startup } from './model.js' */
 import { useEffect, useState } from './preact.js';
 import { lines, pause, useWork } from './api.js';
 
 const KEPT = 900;
 const SILENCE_MILLIS_MAX = 4000;
 const RETRY_SECONDS_MAX = 30;
-const SEVERITIES = ['good', 'warning', 'failing'];
+const EVENTS_OF_A_KIND = 100;
 
-/**
- * @typedef {object} Live
- * @property {object} [now] the last line
- * @property {object[]} frames the lines since the page was opened
- * @property {{at: number, leader: string, term: number, revision: number, sync: number, severity: string}[]} samples
- * @property {{at: number, text: string}[]} events
- * @property {{text: string, applied: number, target: number, advice: string}} [startup] in place of all else
- * @property {string} [restriction] why this address shows no data
- * @property {{text: string, status?: number}} [broken] why nothing arrives
- */
-const NOTHING = { frames: [], samples: [], events: [] };
+/** @type {Live} */
+const NOTHING = { urls: {}, frames: [], samples: [], events: [] };
 
+/** The last of each kind, by time. @param {ClusterEvent[]} events */
+function recent(events) {
+  return [...new Set(events.map(({ kind }) => kind))]
+    .flatMap((kind) => events.filter((event) => event.kind === kind).slice(-EVENTS_OF_A_KIND))
+    .sort((one, other) => one.at - other.at);
+}
+
+/** @param {Live} live @param {Line} line @returns {Live} */
 function next(live, line) {
   const { lab, user, restriction } = line;
   const before = line.first ? { ...NOTHING, frames: live.frames, lab, user, restriction } : live;
-  const samples = line.samples.map(([at, leader, term, revision, sync, severity]) => ({
-    at, leader, term, revision, sync, severity: SEVERITIES[severity],
+  const samples = line.samples.map(([at, leader, term, revision, health, size, liveBytes, loads]) => ({
+    at, leader, term, revision, health, size, live: liveBytes, loads: new Map(Object.entries(loads)),
   }));
   return {
     ...before,
     now: line,
+    urls: line.urls ?? before.urls,
     frames: [...before.frames, { at: line.at, members: line.members }].slice(-KEPT),
     samples: [...before.samples, ...samples].slice(-KEPT),
-    events: [...before.events, ...line.events.map(([at, text]) => ({ at, text }))].slice(-500),
+    events: recent([...before.events, ...line.events.map(([at, text, kind]) => ({ at, text, kind }))]),
   };
 }
 
-/** Reads until the stream breaks. A member that is frozen or cut off closes nothing, so silence counts too. */
+/** @typedef {{status?: number, message?: string, startup?: Startup}} Ending */
+
+/**
+ * Reads until the stream breaks. A member that is frozen or cut off closes nothing, so silence counts too.
+ * @param {AbortSignal} signal
+ * @param {(line: Line) => void} onLine
+ * @returns {Promise<Ending>}
+ */
 async function read(signal, onLine) {
   const silence = new AbortController();
-  let timer;
+  let timer = 0;
   const watch = () => {
     clearTimeout(timer);
     timer = setTimeout(() => silence.abort(), SILENCE_MILLIS_MAX);
@@ -50,7 +58,7 @@ async function read(signal, onLine) {
     }
     return {};
   } catch (error) {
-    return error;
+    return /** @type {Ending} */ (error);
   } finally {
     clearTimeout(timer);
     silence.abort();
@@ -66,7 +74,7 @@ export function useLive(logins) {
   useEffect(() => document.addEventListener('visibilitychange', () => setHidden(document.hidden)), []);
   const { data } = useWork([logins, isHidden], async (set, signal) => {
     for (let wait = 1; !isHidden && !signal.aborted; wait = Math.min(RETRY_SECONDS_MAX, 2 * wait)) {
-      const { status, message, startup } = await read(signal, (line) => {
+      const { status, message = '', startup } = await read(signal, (line) => {
         wait = 1;
         remembered = next(remembered, line);
         set(remembered);

@@ -1,17 +1,21 @@
+/** @import { Film } from './film.js' */
+/** @import { ScreenProps } from './model.js' */
 import { html, useEffect, useMemo, useRef, useState } from './preact.js';
 import { useWork } from './api.js';
-import { latest, ofLive, ofTrace } from './film.js';
-import { Answer, Lane, Slider, joined, tint } from './parts.js';
-import { Legend, Logs, Ring } from './ring.js';
+import { latest, membersAt, ofLive, ofTrace } from './film.js';
+import { Lane, Slider, tint } from './lanes.js';
+import { Logs } from './logs.js';
+import { Answer } from './parts.js';
+import { Legend, Ring } from './ring.js';
 import { drift, go, link } from './route.js';
 import { clock, visible } from './text.js';
 
 const STORIES = {
-  election: 'An election',
-  'split-vote': 'A split vote',
-  partition: 'A partition',
-  'stale-read': 'A stale read, prevented',
-  learner: 'A learner',
+  election: 'Election',
+  'split-vote': 'Split vote',
+  partition: 'Partition',
+  'stale-read': 'Stale read prevented',
+  learner: 'Learner',
 };
 const SLOWER = [1, 3, 10, 100, 1000];
 const TRACE_BYTES_MAX = 200 << 20;
@@ -21,12 +25,13 @@ const LIVE_DELAY_MILLIS = 1000;
 
 const wantsStillness = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
-/** Calls `onFrame(elapsedMillis)` for every frame of the screen while `isOn`. */
+/** @param {boolean} isOn @param {(elapsedMillis: number) => void} onFrame is called for every frame of the screen */
 function useFrames(isOn, onFrame) {
-  const current = useRef();
+  const current = useRef(onFrame);
   current.current = onFrame;
   useEffect(() => {
     let [last, request] = [performance.now(), 0];
+    /** @param {number} now */
     const frame = (now) => {
       current.current(Math.max(0, Math.min(100, now - last)));
       [last, request] = [now, requestAnimationFrame(frame)];
@@ -36,13 +41,15 @@ function useFrames(isOn, onFrame) {
   }, [isOn]);
 }
 
-/** Who leads over time, in the colour of the term. */
+/** @param {Film} film */
 function leaderships(film) {
-  return [...film.states.values()].flatMap((states) => joined(states.map(({ at, role, term }, i) => ({
-    from: Math.max(at, film.begin), to: states[i + 1]?.at ?? film.end, tone: role === 'leader' && tint(term),
-  })).filter(({ to }) => to > film.begin)));
+  return [...film.states].flatMap(([name, states]) => states.flatMap(({ at, role, term }, i) => {
+    const [from, to] = [Math.max(at, film.begin), states[i + 1]?.at ?? film.end];
+    return role === 'leader' && to > from ? [{ from, to, tone: tint(term), label: `${name}, term ${term}` }] : [];
+  }));
 }
 
+/** @param {{film: Film, source: string, isLive?: boolean, from: number}} props */
 function Player({ film, source, isLive, from }) {
   const present = isLive ? film.end - LIVE_DELAY_MILLIS : film.begin;
   const [moment, setMoment] = useState(from || present);
@@ -53,7 +60,8 @@ function Player({ film, source, isLive, from }) {
     setMoment(Math.min(film.end, (isLive && slower === 1 ? Math.max(time, present - 500) : time) + elapsed / slower));
     if (time === film.end && !isLive) setPlaying(false);
   });
-  const hold = (at) => {
+  /** @param {number} at */
+  const pause = (at) => {
     setPlaying(false);
     setMoment(at);
     drift(link('raft', source, { at }));
@@ -63,77 +71,98 @@ function Player({ film, source, isLive, from }) {
     setPlaying(true);
     drift(link('raft', source));
   };
-  const say = isLive ? clock : (at) => `${((at - film.begin) / 1000).toFixed(3)} s`;
+  /** @param {{target: HTMLSelectElement}} event */
+  const changeSpeed = ({ target }) => setSlower(Number(target.value));
+  /** @type {(at: number) => string} */
+  const format = isLive ? clock : (at) => `${((at - film.begin) / 1000).toFixed(3)} s`;
+  const axis = { begin: film.begin, end: film.end, at: time, format };
   const marks = useMemo(() => leaderships(film), [film]);
+  const members = membersAt(film, time);
   const note = latest(film.notes, time);
-  return html`<section aria-label="Player">
-    <p class="caption" aria-live=${isLive ? 'off' : 'polite'}>
-      ${note && html`<span class="muted">${say(note.at)} </span>${visible(note.text)}`}
-    </p>
-    <div class="halves">
-      <${Ring} film=${film} time=${time} />
-      <div><${Logs} film=${film} time=${time} /><${Legend} /></div>
-    </div>
-    <div class="lanes">
-      <${Lane} name="a leader" begin=${film.begin} end=${film.end} at=${time} marks=${marks} />
-      <${Slider} begin=${film.begin} end=${film.end} at=${time} onMove=${hold} say=${say} />
-    </div>
-    <div class="controls">
-      <button data-key=" " aria-pressed=${!isPlaying} onClick=${() => (isPlaying ? hold(time) : play())}>Hold</button>
-      <button data-key="[" onClick=${() => hold(film.notes.findLast(({ at }) => at < time)?.at ?? film.begin)}>Step back</button>
-      <button data-key="]" onClick=${() => hold(film.notes.find(({ at }) => at > time)?.at ?? film.end)}>Step on</button>
-      <label>Speed <select value=${slower} onChange=${(event) => setSlower(Number(event.target.value))}>
-        ${SLOWER.map((each) => html`<option value=${each}>${each === 1 ? 'real time' : `1/${each}`}</option>`)}
-      </select></label>
-      <span class="muted">${say(time)}</span>
-    </div>
-  </section>`;
+  const previous = () => pause(film.notes.findLast(({ at }) => at < time)?.at ?? film.begin);
+  const next = () => pause(film.notes.find(({ at }) => at > time)?.at ?? film.end);
+  return html`<section class="player" aria-label="Player">
+      <div class="controls">
+        <button class="primary" data-key=" " onClick=${isPlaying ? () => pause(time) : play}>
+          ${isPlaying ? 'Pause' : 'Play'}
+        </button>
+        <button data-key="[" onClick=${previous}>Previous event</button>
+        <button data-key="]" onClick=${next}>Next event</button>
+        <select aria-label="Speed" value=${slower} onChange=${changeSpeed}>
+          ${SLOWER.map((each) => html`<option value=${each}>${each === 1 ? 'Real time' : `1/${each} speed`}</option>`)}
+        </select>
+        <time>${format(time)}</time>
+      </div>
+      <div class="lanes">
+        <${Lane} ...${axis} name="Leader" marks=${marks} />
+        <${Slider} ...${axis} onMove=${pause} />
+      </div>
+      <p class="caption" aria-live=${isLive ? 'off' : 'polite'}>
+        ${note && html`<time class="muted">${format(note.at)} </time>${visible(note.text)}`}
+      </p>
+    </section>
+    <div class="halves stage">
+      <section aria-labelledby="messages">
+        <h2 id="messages">Messages ${isLive && html`<small>sampled: one dot for each second</small>`}</h2>
+        <${Ring} film=${film} members=${members} time=${time} />
+        <${Legend} />
+      </section>
+      <section aria-labelledby="logs"><h2 id="logs">Logs</h2><${Logs} members=${members} /></section>
+    </div>`;
 }
 
+/** @param {{live: ScreenProps['live'], from: number}} props */
 function Cluster({ live, from }) {
   const film = useMemo(() => ofLive(live), [live]);
-  return html`<p class="muted">
-      This cluster since you opened the page, sampled once a second: one dot stands for all that a follower got in that second.
-    </p>
-    <${Player} film=${film} source="" isLive from=${from} />`;
+  return html`<${Player} film=${film} source="" isLive from=${from} />`;
 }
 
+/** @param {{source: string, file?: File, from: number}} props */
 function Recorded({ source, file, from }) {
   const film = useWork([source, file?.name, file?.lastModified], async (set) => {
-    if (source === 'trace' && !file) throw { status: 404, message: 'Choose a file of akkad sim --trace, or drop it here.' };
-    if (source === 'trace' && file.size > TRACE_BYTES_MAX) throw NOT_A_TRACE;
-    const text = await (source === 'trace' ? file : await fetch(`stories/${source}.jsonl`)).text();
+    const input = source === 'trace' ? file : await (await fetch(`stories/${source}.jsonl`)).blob();
+    if (!input) throw { status: 404, message: 'Choose a file of akkad sim --trace, or drop it here.' };
+    if (input.size > TRACE_BYTES_MAX) throw NOT_A_TRACE;
+    const text = await input.text();
     try {
       set(ofTrace(text));
     } catch {
       throw NOT_A_TRACE;
     }
   });
-  return html`<${Answer} of=${film}>${(data) => html`<${Player} film=${data} source=${source} from=${from} />`}<//>`;
+  return html`<${Answer} of=${film}>
+    ${(/** @type {Film} */ data) => html`<${Player} film=${data} source=${source} from=${from} />`}
+  <//>`;
 }
 
+/** @param {ScreenProps} props */
 export function Raft({ live, route: { path, query } }) {
-  const [file, setFile] = useState();
+  const [file, setFile] = useState(/** @type {File | undefined} */ (undefined));
+  /** @param {File} [chosen] */
   const open = (chosen) => {
     setFile(chosen);
     go(link('raft', 'trace'));
   };
   useEffect(() => {
-    const over = (event) => event.preventDefault();
-    const drop = (event) => (over(event), open(event.dataTransfer.files[0]));
     const listening = new AbortController();
-    addEventListener('dragover', over, { signal: listening.signal });
-    addEventListener('drop', drop, { signal: listening.signal });
+    addEventListener('dragover', (event) => event.preventDefault(), { signal: listening.signal });
+    addEventListener('drop', (event) => {
+      event.preventDefault();
+      open(event.dataTransfer?.files[0]);
+    }, { signal: listening.signal });
     return () => listening.abort();
   }, []);
   const source = path === 'trace' || Object.hasOwn(STORIES, path) ? path : '';
   const from = Number(query.at) || 0;
-  return html`<div class="controls">
-      <nav aria-label="What to play">
+  /** @param {{target: HTMLInputElement}} event */
+  const choose = ({ target }) => open(target.files?.[0]);
+  return html`<div class="controls sources">
+      <nav class="segments" aria-label="What to play">
         ${Object.entries({ '': 'This cluster', ...STORIES }).map(([name, title]) =>
           html`<a href=${link('raft', name)} aria-current=${name === source ? 'page' : undefined}>${title}</a>`)}
       </nav>
-      <label>A trace <input type="file" onChange=${(event) => open(event.target.files[0])} /></label>
+      <label class="button">Open a trace…<input type="file" onChange=${choose} /></label>
+      ${source === 'trace' && file && html`<small>${visible(file.name)}</small>`}
     </div>
     ${source ? html`<${Recorded} key=${source} source=${source} file=${file} from=${from} />`
       : html`<${Cluster} live=${live} from=${from} />`}`;

@@ -2,7 +2,7 @@
 import { useEffect, useState } from './preact.js';
 import { binaryOf, decode, encode, utf8 } from './text.js';
 
-/** Bytes in an address: as text, or after a tilde in base64url. */
+/** Bytes in an address: as text, or after a tilde in base64url. @param {string} binary */
 export function spell(binary) {
   const text = utf8(binary);
   return text === null || text.startsWith('~') ? `~${encode(binary)}` : text;
@@ -16,21 +16,24 @@ export function unspell(text = '') {
   }
 }
 
+/** @param {string} screen @param {string} path @param {object} query */
 export function link(screen, path = '', query = {}) {
   const given = new URLSearchParams(Object.entries(query).filter(([, value]) => value)).toString();
   return `#/${screen}${path && `/${encodeURIComponent(path)}`}${given && `?${given}`}`;
 }
 
+/** @param {string} address */
 export const go = (address) => location.assign(address);
 
-/** Like `go`, for what changes too often to deserve a place in the browser's history. */
+/** Like `go`, for what changes too often to deserve a place in the browser's history. @param {string} address */
 export const drift = (address) => location.replace(address);
 
+/** @returns {import('./model.js').Route} */
 function parse() {
-  const [, screen, path, query] = location.hash.match(/^(?:#\/([a-z]*))?\/?([^?]*)\??(.*)$/s);
+  const [, screen, path, query] = location.hash.match(/^(?:#\/([a-z]*))?\/?([^?]*)\??(.*)$/s) ?? [];
   return {
     screen: screen || 'now',
-    path: new URLSearchParams(`path=${path.replaceAll('&', '%26').replaceAll('+', '%2B')}`).get('path'),
+    path: new URLSearchParams(`path=${path.replaceAll('&', '%26').replaceAll('+', '%2B')}`).get('path') ?? '',
     query: Object.fromEntries(new URLSearchParams(query)),
   };
 }

@@ -2,14 +2,20 @@
 
 /** @param {string} encoded base64url, as the member sends it */
 export const decode = (encoded) => atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
+/** @param {string} binary */
 export const encode = (binary) => btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 
+/** @param {string} binary */
 const bytesOf = (binary) => Uint8Array.from(binary, (char) => char.charCodeAt(0));
-export const binaryOf = (text) => Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join('');
+/** @param {string} text */
+export const binaryOf = (text) =>
+  Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join('');
+/** @param {number} number @param {number} digits */
 const hex = (number, digits) => number.toString(16).padStart(digits, '0');
+/** @param {string} binary */
 export const hexOf = (binary) => Array.from(binary, (char) => hex(char.charCodeAt(0), 2)).join(' ');
 
-/** @returns {string | null} null if the bytes are not UTF-8 */
+/** @param {string} binary @returns {string | null} null if the bytes are not UTF-8 */
 export function utf8(binary) {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytesOf(binary));
@@ -21,7 +27,11 @@ export function utf8(binary) {
 // Characters that would hide themselves, or reorder the text around them.
 const UNSEEN = /[\0-\x1f\x7f-\x9f\xad\u061c\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g;
 
-/** Text in which every character can be seen. @param {string} kept control characters that stay as they are */
+/**
+ * Text in which every character can be seen.
+ * @param {string} text
+ * @param {string} kept control characters that stay as they are
+ */
 export function visible(text, kept = '') {
   return text.replace(UNSEEN, (char) => {
     const code = char.charCodeAt(0);
@@ -30,23 +40,46 @@ export function visible(text, kept = '') {
   });
 }
 
-/** Bytes as they were typed; if they are not UTF-8, those beyond ASCII as \xNN. */
+/** Bytes as they were typed; if they are not UTF-8, those beyond ASCII as \xNN. @param {string} binary */
 export function shown(binary, kept = '') {
   return visible(utf8(binary) ?? binary.replace(/[\x80-\xff]/g, (char) => `\\x${hex(char.charCodeAt(0), 2)}`), kept);
 }
 
-export const number = (value) => value.toLocaleString('en-US');
-export const count = (value, one, many = `${one}s`) => `${number(value)} ${value === 1 ? one : many}`;
-export const clock = (millis) => new Date(millis).toLocaleTimeString('en-GB');
-export const millis = (micros) => `${(micros / 1000).toFixed(micros < 10_000 ? 1 : 0)} ms`;
+const NUMBER = new Intl.NumberFormat('en-US');
+const CLOCK = new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium' });
+/** Swedish dates are those of ISO 8601. */
+const DATE = new Intl.DateTimeFormat('sv-SE');
 
+/** @param {number} value */
+export const number = (value) => NUMBER.format(value);
+/** @param {number} value @param {string} one */
+export const count = (value, one, many = `${one}s`) => `${number(value)} ${value === 1 ? one : many}`;
+/** @param {number[]} values */
+export const sum = (values) => values.reduce((total, value) => total + value, 0);
+/** @param {number | null | undefined} value @param {(value: number) => string} format */
+export const optional = (value, format) => (typeof value === 'number' ? format(value) : '–');
+/** @param {number} millis */
+export const clock = (millis) => CLOCK.format(millis);
+/** @param {number} millis */
+export const dateTime = (millis) => `${DATE.format(millis)} ${clock(millis)}`;
+export const zone = () => CLOCK.resolvedOptions().timeZone;
+
+/** @param {number} micros */
+export function millis(micros) {
+  if (micros >= 1_000_000) return `${(micros / 1_000_000).toFixed(1)} s`;
+  return `${(micros / 1000).toFixed(micros > 0 && micros < 10_000 ? 1 : 0)} ms`;
+}
+
+/** @param {number} bytes */
 export function size(bytes) {
   const unit = Math.min(4, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
   return unit === 0 ? count(bytes, 'byte') : `${(bytes / 1024 ** unit).toFixed(1)} ${' KMGT'[unit]}iB`;
 }
 
+/** @param {number} millis */
 export function span(millis) {
   const seconds = Math.max(0, Math.floor(millis / 1000));
   if (seconds < 120) return `${seconds} s`;
-  return seconds < 7200 ? `${Math.floor(seconds / 60)} min` : `${Math.floor(seconds / 3600)} h`;
+  if (seconds < 7200) return `${Math.floor(seconds / 60)} min`;
+  return seconds < 172_800 ? `${Math.floor(seconds / 3600)} h` : `${number(Math.floor(seconds / 86_400))} days`;
 }

@@ -1,68 +1,110 @@
-import { html } from './preact.js';
+// The cluster's health: a line in the header, and a card for each thing that is wrong.
+/** @import { Disconnection, Finding, Line, ScreenProps, Startup } from './model.js' */
+import { html, useRef, useState } from './preact.js';
 import { useAnswer } from './api.js';
+import { Icon } from './icons.js';
+import { pageOf } from './members.js';
 import { Key } from './parts.js';
-import { clock, decode, number, size, span, visible } from './text.js';
+import { count, dateTime, decode, number, size, span, visible } from './text.js';
 
-const SHAPES = { good: '✓', warning: '▲', failing: '✕' };
-const sentences = (texts) => texts.map((text) => html`<p>${visible(text)}</p>`);
+const SPACE_KINDS = ['no-space', 'near-quota'];
 
-/** The other members' pages. A member chooses that text, so only a web address becomes a link. */
+/** @param {{now: Line}} props */
+export function Status({ now: { verdict, findings } }) {
+  const { severity, title, headline, because } = verdict;
+  return html`<p class="status">
+    <span class="badge ${severity}" aria-live="polite"><${Icon} name=${severity} />${title}</span>
+    <span class="muted">
+      ${severity === 'good' && visible([headline, ...because].join(' '))}
+      ${findings.length > 1 && `and ${count(findings.length - 1, 'more finding')}`}
+    </span>
+  </p>`;
+}
+
+/** @param {{line: string}} props */
+function Command({ line }) {
+  const code = useRef(/** @type {HTMLElement | null} */ (null));
+  const [copied, setCopied] = useState('');
+  // navigator.clipboard does not exist on a plain HTTP page beyond loopback.
+  const copy = () => {
+    if (code.current) getSelection()?.selectAllChildren(code.current);
+    if (document.execCommand('copy')) setCopied(line);
+  };
+  return html`<div class="command">
+    <code ref=${code}>${visible(line)}</code>
+    <button onClick=${copy} onBlur=${() => setCopied('')}>${copied === line ? 'Copied' : 'Copy'}</button>
+  </div>`;
+}
+
+/** @param {{now: Line}} props */
 function OtherPages({ now }) {
-  const others = now.members.filter(({ name, page }) => name !== now.self && /^https?:\/\//.test(page));
+  const others = now.members.filter((member) => member.name !== now.self && pageOf(member));
   return others.length > 0 && html`<dt>Ask the others</dt>
-    <dd>${others.map(({ name, page }) => html`<a href=${page}>${visible(name)}</a> `)}</dd>`;
+    <dd class="links">${others.map((member) => html`<a href=${pageOf(member)}>${visible(member.name)}</a>`)}</dd>`;
 }
 
 function Largest() {
+  /** @type {{data?: {folders: {name: string, bytes: number}[]}}} */
   const { data } = useAnswer('largest', {});
-  return data && html`<dt>Largest</dt>
+  return data && html`<dt>Largest folders</dt>
     <dd>${data.folders.map(({ name, bytes }) =>
-      html`<p>${name ? html`<${Key} bytes=${decode(name)} />` : 'all the rest'} ${size(bytes)}</p>`)}</dd>`;
+      html`<p>${name ? html`<${Key} bytes=${decode(name)} />` : 'all others'} ${size(bytes)}</p>`)}</dd>`;
 }
 
-function Broken({ live: { now, broken } }) {
-  return html`<section class="verdict warning" role="alert">
-    <h2>
-      <span aria-hidden="true">? </span>
-      ${broken.status === 403 ? 'No access' : `No news from ${visible(now?.self ?? 'this member')}`}
-    </h2>
-    <p class="headline">${broken.text || 'It has stopped, or this browser cannot reach it.'}</p>
-    <p>
-      ${now && `What you see below is of ${clock(now.at)}. `}${broken.wait > 0 && `Trying again in ${broken.wait} s.`}
-    </p>
-    ${now && html`<dl><${OtherPages} now=${now} /></dl>`}
-  </section>`;
-}
-
-export function Starting({ startup: { text, applied, target, advice } }) {
-  return html`<section class="verdict warning" aria-label="Verdict">
-    <h2><span aria-hidden="true">… </span>Starting</h2>
-    <p class="headline" aria-live="polite">${visible(text)}</p>
-    ${applied < target && html`<p>
-      <progress aria-label="Applied" value=${applied} max=${target} /> entry ${number(applied)} of ${number(target)}
-    </p>`}
-    <p>It answers no client and shows no data until it has caught up. ${advice}</p>
-  </section>`;
-}
-
-/** @param {{isWhole: boolean}} props whether to show reasons and advice too */
-export function Verdict({ live, isWhole }) {
-  if (live.broken) return html`<${Broken} live=${live} />`;
-  const { at, verdict } = live.now;
-  const isGood = verdict.severity === 'good';
-  return html`<section class="verdict ${verdict.severity}" aria-label="Verdict">
-    <h2>
-      <span aria-hidden="true">${SHAPES[verdict.severity]} </span>
-      <span aria-live="polite">${verdict.title}</span>
-      ${!isGood && ` for ${span(at - verdict.since)}, since ${clock(verdict.since)}`}
-    </h2>
-    <p class="headline">${visible(verdict.headline)} ${isGood && visible(verdict.because.join(' '))}</p>
-    ${isWhole && !isGood && html`<dl>
-      <dt>Why</dt><dd>${sentences(verdict.because)}</dd>
-      ${['no-space', 'near-quota'].includes(verdict.kind) && !live.restriction && html`<${Largest} />`}
-      <dt>What to do</dt><dd>${verdict.advice.map(({ text, commands }) => html`<p>${visible(text)}</p>
-        ${commands.map((line) => html`<pre><code>${visible(line)}</code></pre>`)}`)}</dd>
-      <${OtherPages} now=${live.now} />
+/** @param {{finding: Finding, live: ScreenProps['live'], startsOpen: boolean}} props */
+function Card({ finding, live: { now, restriction }, startsOpen }) {
+  const { kind, severity, title, headline, since, because, advice } = finding;
+  const [choice, setChoice] = useState(/** @type {boolean | null} */ (null));
+  const isOpen = choice ?? startsOpen;
+  return html`<section class="verdict ${severity}" aria-label=${title}>
+    <div class="summary">
+      <h2><${Icon} name=${severity} />${title}</h2>
+      <p>${visible(headline)}</p>
+      <small>for ${span(now.at - since)}</small>
+      <button class="expand" aria-label="Details of ${title}" aria-expanded=${isOpen}
+        onClick=${() => setChoice(!isOpen)}><${Icon} name="expand" /></button>
+    </div>
+    ${isOpen && html`<dl>
+      <dt>Since</dt><dd>${dateTime(since)}</dd>
+      ${because.length > 0 && html`<dt>Why</dt><dd>${because.map((text) => html`<p>${visible(text)}</p>`)}</dd>`}
+      ${SPACE_KINDS.includes(kind) && !restriction && html`<${Largest} />`}
+      ${advice.length > 0 && html`<dt>What to do</dt>
+        <dd>${advice.map(({ text, commands }) => html`<p>${visible(text)}</p>
+          ${commands.map((line) => html`<${Command} line=${line} />`)}`)}</dd>`}
+      <${OtherPages} now=${now} />
     </dl>`}
+  </section>`;
+}
+
+/** @param {{live: ScreenProps['live'], isExpanded: boolean}} props */
+export const Findings = ({ live, isExpanded }) => live.now.findings
+  .filter(({ severity }) => severity !== 'good')
+  .map((finding, i) =>
+    html`<${Card} key=${finding.kind} finding=${finding} live=${live} startsOpen=${isExpanded && i === 0} />`);
+
+/** @param {{now?: Line, broken: Disconnection}} props */
+export function Disconnected({ now, broken: { status, text, wait = 0 } }) {
+  const title = status === 403 ? 'No access' : `No connection to ${visible(now?.self ?? 'this member')}`;
+  return html`<section class="verdict warning" role="alert">
+    <div class="summary">
+      <h2><${Icon} name="warning" />${title}</h2>
+      <p>${text || 'It has stopped, or this browser cannot reach it.'}</p>
+      ${wait > 0 && html`<small>retrying in ${wait} s</small>`}
+    </div>
+    ${now && html`<dl><dt>Last update</dt><dd>${dateTime(now.at)}</dd><${OtherPages} now=${now} /></dl>`}
+  </section>`;
+}
+
+/** @param {{startup: Startup}} props */
+export function Starting({ startup: { text, applied, target, advice } }) {
+  return html`<section class="verdict accent" aria-label="Starting">
+    <div class="summary"><h2>Starting</h2><p aria-live="polite">${visible(text)}</p></div>
+    <dl>
+      ${applied < target && html`<dt>Applied</dt><dd>
+        <progress aria-label="Applied" value=${applied} max=${target} /> entry ${number(applied)} of ${number(target)}
+      </dd>`}
+      <dt>Meanwhile</dt><dd>It answers no client and shows no data until it has caught up.</dd>
+      ${advice && html`<dt>What to do</dt><dd>${advice}</dd>`}
+    </dl>
   </section>`;
 }

@@ -43,7 +43,7 @@ final class EventLogTest {
 
         assertThat(events.after(0))
                 .containsExactly(
-                        new EventLog.Event(1, 10, "autopilot waits: no majority"),
-                        new EventLog.Event(2, 20, "autopilot: add m2"));
+                        new EventLog.Event(1, 10, EventLog.Kind.AUTOPILOT, "autopilot waits: no majority"),
+                        new EventLog.Event(2, 20, EventLog.Kind.AUTOPILOT, "autopilot: add m2"));
     }
 }

@@ -53,7 +53,7 @@ final class PageIT {
                 Browser browser = new Browser()) {
             TestCluster cluster = labs.cluster();
             browser.open(page(0))
-                    .shows("Healthy", "3 of 3 voting members; tolerates 1 failure.", "is the leader", "follows");
+                    .shows("Healthy", "3 of 3 voting members; tolerates 1 failure.", "is the leader", "follower");
             browser.audit("now-healthy");
 
             playRaft(browser, cluster.directory());
@@ -66,7 +66,7 @@ final class PageIT {
             browser.open(page(0)).shows("Cannot write", "m1 hears nobody", "m2 last answered", "--consistency=s");
             browser.press("g", "k").shows("hoard/");
             cluster.member(0).kill();
-            browser.shows("No news from m1", "What you see below is of");
+            browser.shows("No connection to m1", "Last update");
         }
     }
 
@@ -79,18 +79,21 @@ final class PageIT {
             cluster.member(1).kill();
             cluster.member(2).kill();
 
-            browser.open(page(0)).shows("m1 hears nobody", "Ask the others", "silent (last: ");
+            browser.open(page(0)).shows("m1 hears nobody", "Ask the others", "unreachable", "was ");
+            browser.evaluate("document.querySelectorAll('.members .expand').forEach(button => button.click())");
 
             assertThat(browser.audit("now-last-known").text())
                     .containsPattern("(?s)(4711.*){3}")
-                    .containsPattern("ago\\s+\\d+ s ago");
+                    .containsPattern("(?s)seen \\d+ s ago.*Reported\\s+\\d+ s ago");
         }
     }
 
     private void cutOffAFollower(TestCluster cluster, Browser browser) throws IOException {
         int lonely = cluster.follower();
         String name = cluster.name(lonely);
-        browser.open(page(lonely) + "#/lab").shows("Make a fault in " + name).click("Cut");
+        browser.open(page(lonely) + "#/lab")
+                .shows("Inject a fault into " + name)
+                .click("Cut");
         browser.shows("100 % lost", "Cannot write", name + " hears nobody", "look at the network of " + name);
         browser.audit("lab").press("g", "n").shows("Cannot write", "no leader").audit("now-cut-off");
         for (int other : cluster.others(lonely)) {
@@ -101,8 +104,8 @@ final class PageIT {
     }
 
     private void holdADisk(TestCluster cluster, Browser browser) {
-        browser.open(page(0) + "#/lab").shows("Make a fault in m1").click("Hold the journal");
-        browser.shows("Each write of the journal is held for 300 ms");
+        browser.open(page(0) + "#/lab").shows("Inject a fault into m1").click("Delay the journal");
+        browser.shows("Each write of the journal is delayed by 300 ms");
         Stream.of("a", "b", "c")
                 .forEach(key -> cluster.etcdctl(0).run("put", key, "v").ok());
         browser.shows("Slow disk", "The disk of m1 is slow").click("End").shows("None.");
@@ -110,11 +113,9 @@ final class PageIT {
     }
 
     private void playRaft(Browser browser, Path directory) throws IOException {
-        browser.press("g", "r")
-                .shows("This cluster since you opened the page", "leads")
-                .audit("raft-live");
+        browser.press("g", "r").shows("one dot for each second", "leader").audit("raft-live");
         LAST_WORDS.forEach((story, words) -> {
-            browser.press("g", "n").shows("The last minutes");
+            browser.press("g", "n").shows("Metrics");
             browser.open(page(0) + "#/raft/" + story + "?at=1").shows("0.000 s");
             Eventually.holds(
                     story + " is stepped through",

@@ -93,14 +93,14 @@ final class PageKeysIT {
             put("app/web/config", "{\"image\":\"web:1.4\",\"replicas\":" + version + ",\"ports\":[80,443]}");
         }
         put("app/web/owner", "team blue");
-        browser.press("g", "n").shows("The last minutes");
+        browser.press("g", "n").shows("Metrics");
         browser.press("g", "k").shows("app/").press("/").type("app/web/").press("Enter", "Escape");
         browser.shows("config", "owner").press("j", "Enter").shows("\"replicas\": 12", "version 1,");
         browser.press("jjjjjjjjjjjj".split("", 12)).press("Enter").shows("\"replicas\": 2", "Changed since");
         browser.press("w").shows("None yet.");
         put("app/web/state", "ready");
         browser.shows("app/web/state").press("b").shows("in 3 keys.").audit("keys");
-        browser.press("g", "n").shows("The last minutes");
+        browser.press("g", "n").shows("Metrics");
     }
 
     @SuppressWarnings("try") // they only have to run

@@ -67,7 +67,8 @@ final class PagePortIT {
 
     @Test
     void refusesOtherSitesAndHoldsNothingThatWrites() {
-        try (ClusterMember member = start("--host-whitelist=listed.test,127.0.0.1")) {
+        // Without syncs, so that a slow disk adds no finding to the line that is measured.
+        try (ClusterMember member = start("--host-whitelist=listed.test,127.0.0.1", "--unsafe-no-fsync")) {
             assertThat(List.of("localhost:9000", "127.0.0.1", "[::1]:80", "LISTED.test"))
                     .allMatch(host -> status("/api/folders", "Host: " + host) == 200);
             assertThat(List.of("other.test", "localhost.other.test", "127.0.0.1.other.test"))
@@ -167,15 +168,15 @@ final class PagePortIT {
             assertThat(post("/api/lab/heal", "{}")).isEqualTo(403);
             assertThat(List.of("/debug/vars", "/v3/kv/range", "/api/folders"))
                     .allMatch(path -> HttpPage.get(metrics + path).status() == 404);
-            browser.open(page).shows("1 of 1 voting members", "The last minutes");
+            browser.open(page).shows("1 of 1 voting members", "Metrics");
             browser.press("g", "k").shows("the client port demands a certificate", "https --listen-page-url");
-            browser.audit("keys-restricted").press("g", "n").shows("The last minutes");
+            browser.audit("keys-restricted").press("g", "n").shows("Metrics");
 
             // A password does not replace the certificate, and cannot be tried without it.
             Stream.of("user add root:secret", "user grant-role root root", "auth enable")
                     .forEach(command -> etcdctl.apply(command).ok());
             browser.shows("No access", "the client port demands a certificate");
-            assertThat(browser.text()).doesNotContain("The last minutes", "Log in");
+            assertThat(browser.text()).doesNotContain("Metrics", "Log in");
             assertThat(post("/api/login", "{\"name\":\"root\",\"password\":\"secret\"}"))
                     .isEqualTo(403);
             assertThat(member.server().termination()).isNotDone();

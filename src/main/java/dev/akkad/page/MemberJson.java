@@ -1,0 +1,84 @@
+package dev.akkad.page;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.verdict.Sighting;
+import dev.akkad.member.verdict.Situation;
+import java.util.Comparator;
+import java.util.List;
+
+/** The members in a line of {@code /api/now}; {@code model.d.ts} has the types. */
+final class MemberJson {
+    private MemberJson() {}
+
+    static void writeUrls(List<MemberInfo> members, ObjectNode line) {
+        ObjectNode byId = line.putObject("urls");
+        for (MemberInfo member : members) {
+            ObjectNode urls = byId.putObject(Long.toHexString(member.id()));
+            member.clientUrls().forEach(urls.putArray("client")::add);
+            member.peerUrls().forEach(urls.putArray("peer")::add);
+        }
+    }
+
+    static void writeMembers(Situation situation, ObjectNode line) {
+        ArrayNode members = line.putArray("members");
+        situation
+                .all()
+                .sorted(Comparator.comparing(Sighting::name))
+                .forEach(member -> writeMember(situation, member, members.addObject()));
+    }
+
+    private static void writeMember(Situation situation, Sighting member, ObjectNode to) {
+        to.put("id", Long.toHexString(member.id()))
+                .put("name", member.name())
+                .put("voter", member.isVoter())
+                .put("heard", member.isHeard())
+                .put("fresh", member.isFresh())
+                .put("behind", member.behind());
+        if (member.id() != situation.self().id()) {
+            to.put("heardAt", member.heardAt())
+                    .put("older", member.isOlder())
+                    .put("roundTripMicros", member.roundTripMicros());
+        }
+        MemberReport report = member.report();
+        if (report != null) {
+            writeReport(situation, report, to.putObject("report").put("age", member.reportAgeMillis()));
+        }
+    }
+
+    private static void writeReport(Situation situation, MemberReport report, ObjectNode to) {
+        to.put("role", report.replica() && !report.starting() ? "replica" : report.role())
+                .put("term", report.term())
+                .put("leader", report.leader() == 0 ? "" : situation.name(report.leader()))
+                .put("commit", report.committed())
+                .put("last", report.lastIndex())
+                .put("size", report.sizeBytes())
+                .put("quota", report.quotaBytes())
+                .put("syncMicros", report.syncMicros())
+                .put("mailbox", report.mailbox())
+                .put("page", report.pageUrl());
+        report.lastTerms().forEach(to.putArray("terms")::add);
+        report.heard().stream().map(situation::name).forEach(to.putArray("hears")::add);
+        if (!report.version().isEmpty()) {
+            to.put("version", report.version())
+                    .put("priority", report.priority())
+                    .put("reads", report.readsPerSecond())
+                    .put("watchers", report.watchers());
+        }
+        if (report.complete()) {
+            to.put("uptime", report.uptimeMillis())
+                    .put("calls", report.callsPerSecond())
+                    .put("errors", report.errorsPerSecond())
+                    .put("latencyMicros", report.latencyMicros())
+                    .put("keys", report.keys())
+                    .put("live", liveBytes(report));
+        }
+    }
+
+    /** A write counts as live before it reaches the store. */
+    static long liveBytes(MemberReport report) {
+        return Math.min(report.liveBytes(), report.sizeBytes());
+    }
+}

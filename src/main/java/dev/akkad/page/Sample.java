@@ -1,0 +1,74 @@
+package dev.akkad.page;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.verdict.Sighting;
+import dev.akkad.member.verdict.Situation;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One second of the charts.
+ *
+ * @param leader its name; empty = none
+ * @param health a severity, or {@code starting}
+ * @param loads of the members whose reports are current
+ */
+record Sample(
+        long at,
+        String leader,
+        long term,
+        long revision,
+        String health,
+        long sizeBytes,
+        long liveBytes,
+        List<Load> loads) {
+    /** Null leaves a gap in a chart: nothing was timed, or an older release does not tell. */
+    record Load(
+            String member,
+            @Nullable Long calls,
+            @Nullable Long errors,
+            @Nullable Long latencyMicros,
+            @Nullable Long syncMicros) {
+        static Load of(Sighting member) {
+            MemberReport report = Objects.requireNonNull(member.report());
+            return new Load(
+                    member.name(),
+                    report.complete() ? report.callsPerSecond() : null,
+                    report.complete() ? report.errorsPerSecond() : null,
+                    report.latencyMicros() > 0 ? report.latencyMicros() : null,
+                    report.syncMicros() > 0 ? report.syncMicros() : null);
+        }
+    }
+
+    static Sample of(Situation situation, String health) {
+        MemberReport own = situation.own();
+        return new Sample(
+                situation.now(),
+                own.leader() == 0 ? "" : situation.name(own.leader()),
+                own.term(),
+                own.revision(),
+                health,
+                own.sizeBytes(),
+                MemberJson.liveBytes(own),
+                situation.all().filter(Sighting::isCurrent).map(Load::of).toList());
+    }
+
+    void write(ArrayNode row) {
+        row.add(at)
+                .add(leader)
+                .add(term)
+                .add(revision)
+                .add(health)
+                .add(sizeBytes)
+                .add(liveBytes);
+        ObjectNode byMember = row.addObject();
+        loads.forEach(load -> byMember.putArray(load.member())
+                .add(load.calls())
+                .add(load.errors())
+                .add(load.latencyMicros())
+                .add(load.syncMicros()));
+    }
+}

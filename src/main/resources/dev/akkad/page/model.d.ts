@@ -1,0 +1,137 @@
+// What GET /api/now sends, and what live.js keeps of it. Times are milliseconds of the serving member's clock.
+export type Severity = 'good' | 'warning' | 'failing';
+
+export interface Finding {
+  kind: string;
+  severity: Severity;
+  title: string;
+  headline: string;
+  since: number;
+  because: string[];
+  advice: { text: string; commands: string[] }[];
+  members: string[];
+}
+
+/** A member's last report, however old. An older release sends fewer figures. */
+export interface Report {
+  age: number;
+  role: string;
+  term: number;
+  leader: string;
+  commit: number;
+  last: number;
+  terms: number[];
+  hears: string[];
+  size: number;
+  quota: number;
+  syncMicros: number;
+  mailbox: number;
+  page: string;
+  version?: string;
+  priority?: number;
+  reads?: number;
+  watchers?: number;
+  uptime?: number;
+  calls?: number;
+  errors?: number;
+  latencyMicros?: number;
+  keys?: number;
+  live?: number;
+}
+
+export interface Member {
+  id: string;
+  name: string;
+  voter: boolean;
+  heard: boolean;
+  heardAt?: number;
+  /** Its release sends no reports. */
+  older?: boolean;
+  /** Its report is of the last two rounds. */
+  fresh: boolean;
+  roundTripMicros?: number;
+  behind: number;
+  report?: Report;
+}
+
+export type Urls = Record<string, { client: string[]; peer: string[] } | undefined>;
+
+/** Requests and errors per second, then latency and disk sync in microseconds. */
+export type Load = (number | null)[];
+
+export interface Sample {
+  at: number;
+  leader: string;
+  term: number;
+  revision: number;
+  health: Severity | 'starting';
+  size: number;
+  live: number;
+  loads: Map<string, Load>;
+}
+
+export interface ClusterEvent {
+  at: number;
+  text: string;
+  kind: string;
+}
+
+export interface Line {
+  at: number;
+  self: string;
+  cluster: string;
+  verdict: Finding;
+  findings: Finding[];
+  members: Member[];
+  /** By member ID. Sent first, and when it changes. */
+  urls?: Urls;
+  samples: [number, string, number, number, Sample['health'], number, number, Record<string, Load>][];
+  events: [number, string, string][];
+  first?: boolean;
+  lab?: boolean;
+  user?: string;
+  restriction?: string;
+}
+
+export type Frame = Pick<Line, 'at' | 'members'>;
+
+export interface Startup {
+  text: string;
+  applied: number;
+  target: number;
+  advice: string;
+}
+
+export interface Disconnection {
+  status?: number;
+  text?: string;
+  /** Seconds until the next attempt. */
+  wait?: number;
+}
+
+export interface Live {
+  now?: Line;
+  urls: Urls;
+  /** Since the page was opened. */
+  frames: Frame[];
+  samples: Sample[];
+  events: ClusterEvent[];
+  lab?: boolean;
+  user?: string;
+  /** Why this address shows no data. */
+  restriction?: string;
+  /** In place of all else. */
+  startup?: Startup;
+  broken?: Disconnection;
+}
+
+export interface Route {
+  screen: string;
+  path: string;
+  query: Record<string, string>;
+}
+
+export interface ScreenProps {
+  live: Live & { now: Line };
+  route: Route;
+}
