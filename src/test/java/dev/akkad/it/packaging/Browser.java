@@ -107,7 +107,9 @@ final class Browser implements AutoCloseable {
     }
 
     JsonNode evaluate(String script) {
-        JsonNode result = call("Runtime.evaluate", Map.of("expression", script, "returnByValue", true));
+        JsonNode result = call(
+                "Runtime.evaluate",
+                Map.of("expression", script, "returnByValue", true, "awaitPromise", true, "userGesture", true));
         assertThat(result.has("exceptionDetails")).as("%s: %s", script, result).isFalse();
         return result.at("/result/value");
     }
@@ -166,6 +168,17 @@ final class Browser implements AutoCloseable {
         return this;
     }
 
+    /** Moves the pointer to the middle of an element. */
+    Browser hover(String selector) {
+        String element = "document.querySelector(%s)".formatted(quoted(selector));
+        evaluate(element + ".scrollIntoView({ block: 'center' })");
+        JsonNode box = evaluate(element + ".getBoundingClientRect().toJSON()");
+        double x = box.path("x").asDouble() + box.path("width").asDouble() / 2;
+        double y = box.path("y").asDouble() + box.path("height").asDouble() / 2;
+        call("Input.dispatchMouseEvent", Map.of("type", "mouseMoved", "x", x, "y", y));
+        return this;
+    }
+
     /** Gives a file to the page's only file input. */
     Browser choose(Path file) {
         JsonNode input = call("Runtime.evaluate", Map.of("expression", "document.querySelector('[type=file]')"));
@@ -195,7 +208,7 @@ final class Browser implements AutoCloseable {
         return this;
     }
 
-    private void show(String scheme, int width) {
+    void show(String scheme, int width) {
         call(
                 "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
