@@ -34,7 +34,9 @@ public enum Protocol {
      */
     FIFTH("3.7.0"),
     /** Adds the standby's state and entries. It is recorded only in a cluster that has used them. */
-    SIXTH("3.7.0");
+    SIXTH("3.7.0"),
+    /** Adds the request for the leader's order of leases. */
+    SEVENTH("3.7.0");
 
     /** The protocol of this release. */
     public static final Protocol CURRENT = values()[values().length - 1];

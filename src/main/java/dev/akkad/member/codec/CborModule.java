@@ -58,6 +58,8 @@ final class CborModule extends SimpleModule {
             Map.entry(PeerMessage.TimeToLiveRequest.class, "timeToLive"),
             Map.entry(PeerMessage.TimeToLiveResponse.class, "timeLeft"),
             Map.entry(PeerMessage.LeaseCallRefused.class, "leaseCallRefused"),
+            Map.entry(PeerMessage.LeaseOrderRequest.class, "leaseOrder"),
+            Map.entry(PeerMessage.LeaseOrderResponse.class, "leasesOrdered"),
             Map.entry(PeerMessage.ChangeAsked.class, "change"),
             Map.entry(PeerMessage.ChangeRefused.class, "changeRefused"),
             Map.entry(PeerMessage.YouAreRemoved.class, "removed"),

@@ -7,6 +7,8 @@ import dev.akkad.machine.Principal;
 import dev.akkad.member.codec.PeerMessage.AmIKnown;
 import dev.akkad.member.codec.PeerMessage.KeepAliveRequest;
 import dev.akkad.member.codec.PeerMessage.KeepAliveResponse;
+import dev.akkad.member.codec.PeerMessage.LeaseOrderRequest;
+import dev.akkad.member.codec.PeerMessage.LeaseOrderResponse;
 import dev.akkad.member.codec.PeerMessage.RaftBatch;
 import dev.akkad.member.codec.PeerMessage.ReportRequest;
 import dev.akkad.member.codec.PeerMessage.ReportResponse;
@@ -29,6 +31,8 @@ final class DirectPeerMessages {
             Map.entry(KeepAliveResponse.class, "keptAlive"),
             Map.entry(TimeToLiveRequest.class, "timeToLive"),
             Map.entry(TimeToLiveResponse.class, "timeLeft"),
+            Map.entry(LeaseOrderRequest.class, "leaseOrder"),
+            Map.entry(LeaseOrderResponse.class, "leasesOrdered"),
             Map.entry(SnapshotAck.class, "chunkAck"),
             Map.entry(ReportRequest.class, "picture"),
             Map.entry(AmIKnown.class, "amIKnown"),
@@ -65,6 +69,10 @@ final class DirectPeerMessages {
         } else if (message instanceof TimeToLiveResponse m) {
             out.kind("timeLeft").number(m.correlation()).bool(m.leads()).number(m.ttlSeconds());
             out.number(m.grantedTtlSeconds()).list(m.keys(), CborWriter::bytes);
+        } else if (message instanceof LeaseOrderRequest m) {
+            out.kind("leaseOrder").number(m.correlation()).number(m.skip()).number(m.limit());
+        } else if (message instanceof LeaseOrderResponse m) {
+            out.kind("leasesOrdered").number(m.correlation()).bool(m.leads()).list(m.ids(), CborWriter::number);
         } else if (message instanceof SnapshotAck m) {
             out.kind("chunkAck").number(m.index()).number(m.nextOffset()).bool(m.rejected());
             out.number(m.transfer()).number(m.gapIn());
@@ -125,6 +133,8 @@ final class DirectPeerMessages {
             case "timeToLive" -> new TimeToLiveRequest(in.number(), in.number(), in.bool(), readCaller(in));
             case "timeLeft" ->
                 new TimeToLiveResponse(in.number(), in.bool(), in.number(), in.number(), in.list(CborReader::bytes));
+            case "leaseOrder" -> new LeaseOrderRequest(in.number(), in.number(), in.smallNumber());
+            case "leasesOrdered" -> new LeaseOrderResponse(in.number(), in.bool(), in.list(CborReader::number));
             case "chunk" -> readWithoutTokens(in);
             case "chunkAck" ->
                 new SnapshotAck(

@@ -53,6 +53,12 @@ public sealed interface PeerMessage {
         }
     }
 
+    /** Asks the leader for a page of its leases, soonest to expire first. Needs the seventh protocol. */
+    record LeaseOrderRequest(long correlation, long skip, int limit) implements PeerMessage {}
+
+    /** @param leads whether the responder runs the leases' timers; if not, there are no ids */
+    record LeaseOrderResponse(long correlation, boolean leads, List<Long> ids) implements PeerMessage {}
+
     /**
      * One piece of the machine's state at ({@code index}, {@code term}), from a leader to a follower that is behind.
      *

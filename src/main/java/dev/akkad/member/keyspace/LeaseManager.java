@@ -30,6 +30,7 @@ import dev.akkad.member.protocol.LeaseCommand.Facts;
 import dev.akkad.member.protocol.LeaseCommand.FromPeer;
 import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
 import dev.akkad.member.protocol.LeaseCommand.LeadershipChanged;
+import dev.akkad.member.protocol.LeaseCommand.ListByExpiry;
 import dev.akkad.member.protocol.LeaseCommand.ListLeases;
 import dev.akkad.member.protocol.LeaseCommand.TimeToLive;
 import dev.akkad.member.protocol.RaftCommand;
@@ -112,6 +113,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private final InFlight inFlight;
     private final LeaseReplies replies;
     private final LeaseForwarder forwarder;
+    private final LeaseOrder order;
     private final ActorRef<RaftCommand> raft;
     private final LeaseWork unfinished;
     private final HeardTime time;
@@ -151,6 +153,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         LeaseMessages messages = new LeaseMessages(env, shared.peerState());
         this.replies = new LeaseReplies(shared, messages);
         this.forwarder = new LeaseForwarder(shared, messages, replies);
+        this.order = new LeaseOrder(shared, messages);
         this.raft = raft;
         this.timers = timers;
         this.unfinished = shared.leaseWork();
@@ -166,6 +169,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
                 .onMessage(KeepAlive.class, this::onOwnClient)
                 .onMessage(TimeToLive.class, this::onOwnClient)
                 .onMessage(ListLeases.class, this::onListLeases)
+                .onMessage(ListByExpiry.class, this::onListByExpiry)
                 .onMessage(Confirmed.class, this::onConfirmed)
                 .onMessage(FromPeer.class, this::onFromPeer)
                 .onMessage(Changed.class, this::onChanged)
@@ -434,6 +438,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
             confirmLeadership(
                     peer.from(),
                     new TimeToLive(request.correlation(), request.caller(), request.leaseId(), request.keys()));
+        } else if (peer.message() instanceof PeerMessage.LeaseOrderRequest request) {
+            order.onRequest(peer.from(), request, clock);
+        } else if (peer.message() instanceof PeerMessage.LeaseOrderResponse response) {
+            order.onResponse(response);
         } else {
             forwarder.onResponse(peer.message());
         }
@@ -446,6 +454,11 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         } else {
             unfinished.lists.add(query);
         }
+        return this;
+    }
+
+    private Behavior<LeaseCommand> onListByExpiry(ListByExpiry query) {
+        order.list(query, clock);
         return this;
     }
 

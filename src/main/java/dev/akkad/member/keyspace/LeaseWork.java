@@ -80,6 +80,9 @@ public final class LeaseWork {
         if (command instanceof ListLeases list) {
             return list.id();
         }
+        if (command instanceof LeaseCommand.ListByExpiry list) {
+            return list.id();
+        }
         return command instanceof KeepAlive keepAlive ? keepAlive.id() : ((TimeToLive) command).id();
     }
 }

@@ -386,6 +386,13 @@ public final class MemberNode implements Member {
         }
     }
 
+    void leasesByExpiry(long skip, int limit, Reply<Outcome> reply) {
+        long id = register(PendingRequests.Kind.LEASE, reply);
+        if (id != 0) {
+            member.leaseWork().ask(new LeaseCommand.ListByExpiry(id, skip, limit));
+        }
+    }
+
     @Override
     public void hashKv(long revision, Reply<Outcome> reply) {
         long id = register(PendingRequests.Kind.READ, reply);

@@ -31,6 +31,9 @@ public sealed interface LeaseCommand {
     /** All leases known here, soonest to expire first. */
     record ListLeases(long id) implements LeaseCommand {}
 
+    /** A page of the leader's leases, soonest to expire first. */
+    record ListByExpiry(long id, long skip, int limit) implements LeaseCommand {}
+
     /** A lease message of a peer. */
     record FromPeer(long from, PeerMessage message) implements LeaseCommand {}
 

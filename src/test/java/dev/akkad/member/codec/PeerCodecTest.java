@@ -67,6 +67,10 @@ class PeerCodecTest {
         GOLDEN.put(
                 new PeerMessage.LeaseCallRefused(1, EtcdError.USER_EMPTY),
                 "9f706c6561736543616c6c526566757365649f016a555345525f454d505459ffff");
+        GOLDEN.put(new PeerMessage.LeaseOrderRequest(1, 2, 3), "9f6a6c656173654f726465729f010203ffff");
+        GOLDEN.put(
+                new PeerMessage.LeaseOrderResponse(1, true, List.of(9L, 8L)),
+                "9f6d6c65617365734f7264657265649f01f5820908ffff");
         GOLDEN.put(new PeerMessage.KeepAliveResponse(1, 60), "9f696b657074416c6976659f01183cffff");
         GOLDEN.put(
                 new PeerMessage.TimeToLiveRequest(2, 9, true, CALLER), "9f6a74696d65546f4c6976659f0209f582417503ffff");

@@ -17,6 +17,7 @@ import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Principal;
+import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.machine.StandbyState;
@@ -156,6 +157,40 @@ final class LeaseManagerTest {
         raft.expectNoMessage();
         pass(Duration.ofSeconds(2));
         isRevoked();
+    }
+
+    private void listByExpiry() {
+        member.leaseWork().servedBy(leases);
+        member.leaseWork().ask(new LeaseCommand.ListByExpiry(register(client), 1, 2));
+        listed();
+    }
+
+    @Test
+    void onlyTheLeaderTellsTheOrderOfLeases() {
+        leases.tell(new LeaseCommand.Facts(
+                List.of(new Lease(1, 40, 0), new Lease(2, 30, 0), new Lease(3, 20, 0), new Lease(4, 10, 0)),
+                StandbyState.INITIAL));
+        leases.tell(new LeaseCommand.FromPeer(8, new PeerMessage.LeaseOrderRequest(5, 1, 2)));
+        listed();
+        leads(true);
+        leases.tell(new LeaseCommand.FromPeer(8, new PeerMessage.LeaseOrderRequest(6, 1, 2)));
+        listed();
+
+        assertThat(sent)
+                .containsExactly(
+                        new PeerMessage.LeaseOrderResponse(5, false, List.of()),
+                        new PeerMessage.LeaseOrderResponse(6, true, List.of(3L, 2L)));
+    }
+
+    @Test
+    void aLeaderOfAnOlderReleaseIsNotAskedForTheOrder() {
+        knowsALease(3);
+        member.raftState().publishView(new RaftView(TERM, 8, 0, 0, 0, false));
+        member.peerState().protocols.told(8, Protocol.SIXTH.number());
+        listByExpiry();
+
+        client.expectMessage(new Outcome.Refused(EtcdError.NO_LEADER));
+        assertThat(sent).isEmpty();
     }
 
     @Test
