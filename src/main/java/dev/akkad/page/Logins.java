@@ -70,6 +70,12 @@ final class Logins {
         });
     }
 
+    /** {@code POST /api/logout}. The login's streams end at their next check, within a second. */
+    void logout(Exchange exchange) {
+        Login ended = logins.remove(exchange.request().getHeader("Authorization"));
+        exchange.answer(Json.object().put("ended", ended != null));
+    }
+
     private String issue(String user, Response.AuthStatus users) {
         byte[] secret = new byte[TOKEN_BYTES];
         random.nextBytes(secret);

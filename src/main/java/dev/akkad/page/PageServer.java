@@ -74,6 +74,7 @@ public final class PageServer {
         this.viewers = new Viewers(member, recorder, settings.lab() != null, restriction);
         KeyRoutes keys = new KeyRoutes(member, workers);
         routes.put("POST /api/login", logins::login);
+        routes.put("POST /api/logout", logins::logout);
         route(NOW, Privilege.AUTHENTICATED, this::now);
         route("GET /api/follow", Privilege.AUTHENTICATED, viewers::follow);
         route("GET /api/folders", Privilege.AUTHENTICATED, keys::folders);

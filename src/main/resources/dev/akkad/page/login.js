@@ -1,21 +1,35 @@
 import { html, useState } from './preact.js';
-import { logIn } from './api.js';
+import { hasLogin, logIn, logOut } from './api.js';
+import { withFields } from './form.js';
 import { visible } from './text.js';
 
+/** @param {{onDone: () => void}} props */
 export function Login({ onDone }) {
   const [failure, setFailure] = useState('');
-  const submit = (event) => {
-    event.preventDefault();
-    const { user, password } = event.target.elements;
-    logIn(user.value, password.value).then(onDone, ({ message }) => setFailure(message));
-  };
-  return html`<form class="login" onSubmit=${submit} aria-labelledby="login">
-    <h2 id="login">Log in as a user of this cluster</h2>
-    <label>Name <input name="user" autocomplete="username" required /></label>
-    <label>Password <input name="password" type="password" autocomplete="current-password" required /></label>
-    <button>Log in</button>
+  const submit = withFields(({ user, password }) => logIn(user, password).then(
+    onDone,
+    ({ status, message }) => setFailure(status ? message : 'This member does not answer.'),
+  ));
+  return html`<section class="login" aria-labelledby="login">
+    <h2 id="login">Log in</h2>
+    <p class="muted">This cluster has authentication enabled.</p>
+    <form onSubmit=${submit}>
+      <label>User <input name="user" autocomplete="username" required /></label>
+      <label>Password <input name="password" type="password" autocomplete="current-password" required /></label>
+      <button class="primary">Log in</button>
+    </form>
     <p class="failing" role="alert">${failure}</p>
-  </form>`;
+  </section>`;
 }
 
-export const Account = ({ user }) => user && html`<span class="account">as ${visible(user)}</span>`;
+/** @param {{user?: string}} props */
+export function Account({ user }) {
+  const [hasFailed, setFailed] = useState(false);
+  // Loading the page anew leaves nothing of this user in its memory.
+  const leave = () => logOut().then(() => location.replace(location.pathname), () => setFailed(true));
+  return user && html`<span class="account">
+    <strong title="User">${visible(user)}</strong>
+    ${hasLogin() && html`<button onClick=${leave}>Log out</button>`}
+    ${hasFailed && html`<span class="failing" role="alert">Log-out failed. Try again, or close this tab.</span>`}
+  </span>`;
+}
