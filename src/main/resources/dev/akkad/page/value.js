@@ -1,151 +1,183 @@
-import { html, useState } from './preact.js';
-import { download, useAnswer } from './api.js';
+// One key: its value, what changed in it, and its history.
+import { html, useEffect, useMemo, useState } from './preact.js';
+import { ask, download, useAnswer, useWork } from './api.js';
+import { Diff } from './diff.js';
+import { formatsOf, formatted } from './formats.js';
+import { encryptionOf, objectOf } from './kubernetes.js';
 import { Answer, Key } from './parts.js';
 import { link } from './route.js';
-import { clock, decode, encode, hexOf, number, shown, size, utf8, visible } from './text.js';
+import { clock, decode, encode, hexOf, number, size, utf8, visible } from './text.js';
 
-const DEPTH_MAX = 12;
-const KUBERNETES_MAGIC = 'k8s\0';
-const CHANGED_LINES_SHOWN = 20;
+/**
+ * @typedef {import('./formats.js').Content} Content
+ * @typedef {{revision: number, version: number}} Change a deletion has version 0
+ * @typedef {Content & Change & {created: number, lease: string, size: number, readAt: number}} Version
+ * @typedef {{changes: Change[], more: boolean, compacted: number}} Changes
+ * @typedef {{at: number, revision: number}} Sample
+ * @typedef {{path: string, query: Record<string, string>, samples: Sample[]}} Place
+ */
 
-/** Indents JSON without parsing its numbers, which would round the large ones. */
-function json(binary) {
-  const text = utf8(binary) ?? '';
-  JSON.parse(text);
-  let depth = 0;
-  const line = () => `\n${'  '.repeat(Math.min(depth, 40))}`;
-  return visible(text.replace(/"(?:[^"\\]|\\.)*"|\{\s*\}|\[\s*\]|[{}[\],:]|\s+/g, (token) => {
-    if (token === '{' || token === '[') return depth++, token + line();
-    if (token === '}' || token === ']') return depth--, line() + token;
-    return token === ',' ? token + line() : token === ':' ? ': ' : token.trim();
-  }), '\n');
+const LABELS_SHOWN = 20;
+
+/**
+ * A key's last value up to a revision, also if it was deleted since, and the value before that.
+ * @param {string} name
+ * @param {string} rev
+ * @param {AbortSignal} signal
+ * @returns {Promise<{value?: Version, previous?: Version, deletedAt?: number}>}
+ */
+async function lastValues(name, rev, signal) {
+  const key = encode(name);
+  /** @type {Changes} */
+  const { changes, compacted } = await ask('history', { key, rev }, signal);
+  // A version can be read until the next change, unless that is compacted or in the same transaction.
+  const revisions = changes.flatMap(({ revision, version }, i) => {
+    const at = Math.max(revision, compacted);
+    return version > 0 && (i === 0 || at < changes[i - 1].revision) ? [at] : [];
+  });
+  const [value, previous] = await Promise.all(revisions.slice(0, 2).map(async (at) => {
+    const answer = await ask('value', { key, rev: at }, signal);
+    const binary = decode(answer.value);
+    return { ...answer, binary, isCut: binary.length < answer.size, readAt: at };
+  }));
+  return { value, previous, deletedAt: changes[0]?.version === 0 ? changes[0].revision : undefined };
 }
 
-/** The fields of a protobuf message by number; throws if the bytes are none. */
-function fields(binary, depth) {
-  let at = 0;
-  const take = (length) => {
-    if (at + length > binary.length) throw new Error('cut short');
-    return binary.slice(at, (at += length));
-  };
-  const varint = () => {
-    for (let value = 0n, shift = 0n; shift < 70n; shift += 7n) {
-      const byte = take(1).charCodeAt(0);
-      value |= BigInt(byte & 0x7f) << shift;
-      if (byte < 0x80) return value;
-    }
-    throw new Error('too long');
-  };
-  const readers = {
-    0: varint, 1: () => hexOf(take(8)), 2: () => nested(take(Number(varint())), depth), 5: () => hexOf(take(4)),
-  };
-  let text = '';
-  while (at < binary.length) {
-    const tag = varint();
-    if (tag < 8n) throw new Error('no field 0');
-    text += `${'  '.repeat(depth)}${tag >> 3n}: ${readers[tag & 7n]()}\n`;
-  }
-  return text;
-}
-
-function nested(binary, depth) {
-  const isText = utf8(binary) !== null && !/[\0-\x1f]/.test(binary);
-  const message = isText || depth >= DEPTH_MAX ? null : attempt(() => fields(binary, depth + 1));
-  return message === null ? `"${shown(binary)}"` : `{\n${message}${'  '.repeat(depth)}}`;
-}
-
-function attempt(work) {
-  try {
-    return work();
-  } catch {
-    return null;
-  }
-}
-
-const FORMS = {
-  text: (binary) => shown(binary, '\n\t'),
-  JSON: json,
-  hex: (binary) => (binary.match(/.{1,16}/gs) ?? []).map(hexOf).join('\n'),
-  protobuf: (binary) => fields(binary.startsWith(KUBERNETES_MAGIC) ? binary.slice(KUBERNETES_MAGIC.length) : binary, 0),
-};
-
-function likelyForm(binary) {
-  if (binary.startsWith(KUBERNETES_MAGIC)) return 'protobuf';
-  return /^\s*[{[]/.test(binary) && attempt(() => json(binary)) ? 'JSON' : 'text';
-}
-
-async function save(name, revision) {
-  const href = URL.createObjectURL(await download('download', { key: encode(name), rev: revision }));
+/** @param {string} name @param {Version} value */
+async function save(name, { revision, readAt }) {
+  const href = URL.createObjectURL(await download('download', { key: encode(name), rev: readAt }));
   Object.assign(document.createElement('a'), { href, download: `value-${revision}` }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
-/** The lines that only one of two versions has. */
-function Difference({ name, value, text, form }) {
-  const { data } = useAnswer('value', { key: encode(name), rev: value.revision - 1 });
-  const before = data && attempt(() => FORMS[form](decode(data.value)));
-  if (typeof before !== 'string') return null;
-  const only = (mine, theirs) => {
-    const others = new Set(theirs.split('\n'));
-    return mine.split('\n').filter((line) => !others.has(line));
-  };
-  const [gone, come] = [only(before, text), only(text, before)];
-  const list = (texts, sign, tone) =>
-    texts.slice(0, CHANGED_LINES_SHOWN).map((line) => html`<div class=${tone}>${sign} ${line.slice(0, 300)}</div>`);
-  return html`<h3>Changed since revision ${number(data.revision)}: +${come.length} −${gone.length} lines</h3>
-    <pre tabindex="0">${list(gone, '−', 'failing')}${list(come, '+', 'good')}</pre>`;
+/** Leaves out the empty ones. @param {{facts: Record<string, unknown>}} props */
+const Facts = ({ facts }) => html`<dl class="properties">
+  ${Object.entries(facts).map(([name, fact]) => fact && html`<div><dt>${name}</dt><dd>${fact}</dd></div>`)}
+</dl>`;
+
+/** Any client can store JSON that only resembles an object. @param {unknown} field */
+const textOf = (field) => (typeof field === 'string' ? visible(field) : '');
+
+/** @param {{value: Content}} props */
+function KubernetesSummary({ value }) {
+  const object = useMemo(() => objectOf(value.binary, value.isCut), [value]);
+  const encryption = encryptionOf(value.binary);
+  if (encryption) {
+    return html`<div class="object">
+      <span class="badge warning">Encrypted</span> Only kube-apiserver can decrypt this value.
+      <${Facts} facts=${{ Provider: encryption.provider, Name: encryption.name }} />
+    </div>`;
+  }
+  if (!object) return null;
+  const { apiVersion, kind, metadata } = object;
+  const owner = metadata.ownerReferences?.[0];
+  const labels = Object.entries(metadata.labels ?? {});
+  return html`<div class="object">
+    <span class="badge accent">${textOf(kind)}</span> <strong>${textOf(metadata.name)}</strong>
+    <${Facts} facts=${{
+      'API version': textOf(apiVersion),
+      Namespace: textOf(metadata.namespace),
+      Owner: owner && `${textOf(owner.kind)} ${textOf(owner.name)}`,
+      Created: textOf(metadata.creationTimestamp),
+      Deletion: textOf(metadata.deletionTimestamp),
+    }} />
+    ${labels.slice(0, LABELS_SHOWN).map(([key, text]) => html`<code class="tag">${textOf(key)}=${textOf(text)}</code>`)}
+    ${labels.length > LABELS_SHOWN && html`<small>and ${number(labels.length - LABELS_SHOWN)} more</small>`}
+  </div>`;
 }
 
-function Content({ name, value }) {
-  const binary = decode(value.value);
-  const [form, setForm] = useState(() => likelyForm(binary));
-  const text = attempt(() => FORMS[form](binary));
-  return html`<p class="muted">
-      revision ${number(value.revision)}, version ${number(value.version)}, ${size(value.size)},
-      ${value.lease ? ` lease ${value.lease}` : ' no lease'}
-    </p>
-    <div class="controls">
-      ${Object.keys(FORMS).map((each) =>
-        html`<button aria-pressed=${each === form} onClick=${() => setForm(each)}>${each}</button>`)}
-      <button data-key="c" onClick=${() => navigator.clipboard?.writeText(utf8(binary) ?? hexOf(binary))}>Copy</button>
-      <button onClick=${() => save(name, value.revision)}>Download</button>
+/** @param {{previous: Version, value: Version, format: string}} props */
+function Comparison({ previous, value, format }) {
+  // A format may not fit the previous value, or may hide the change, as JSON does with white space.
+  const found = useMemo(() => {
+    for (const each of [format, 'Text', 'Hex']) {
+      const [before, after] = [formatted(previous, each), formatted(value, each)];
+      if (before !== null && before !== after) return { before, after };
+    }
+    return null;
+  }, [previous, value, format]);
+  const cut = [previous, value].find(({ isCut }) => isCut);
+  return html`<h3>Changes since revision ${number(previous.revision)}</h3>
+    ${cut && html`<p class="warning">Only the first ${size(cut.binary.length)} are compared.</p>`}
+    ${found ? html`<${Diff} ...${found} />` : html`<p class="muted">The bytes are the same.</p>`}`;
+}
+
+/** @param {{name: string, value: Version, previous?: Version}} props */
+function Details({ name, value, previous }) {
+  const formats = useMemo(() => formatsOf(value), [value]);
+  const [format, setFormat] = useState(formats[0]);
+  const [failure, setFailure] = useState('');
+  const text = useMemo(() => formatted(value, format), [value, format]);
+  /** @param {Error} error */
+  const report = ({ message }) => setFailure(message);
+  const copy = () => navigator.clipboard.writeText(utf8(value.binary) ?? hexOf(value.binary)).catch(report);
+  return html`<${Facts} facts=${{
+      Revision: number(value.revision),
+      'Create revision': number(value.created),
+      Version: number(value.version),
+      'Value size': size(value.size),
+      Lease: value.lease ? html`<a href=${link('leases', '', { search: value.lease })}>${value.lease}</a>` : 'none',
+    }} />
+    <${KubernetesSummary} value=${value} />
+    <div class="heading">
+      <div class="segments">${formats.map((each) =>
+        html`<button aria-pressed=${each === format} onClick=${() => setFormat(each)}>${each}</button>`)}</div>
+      ${navigator.clipboard && html`<button data-key="c" onClick=${copy}>Copy</button>`}
+      <button onClick=${() => save(name, value).catch(report)}>Download</button>
     </div>
-    <pre id="value" tabindex="0">${text ?? `This is not ${form}.`}</pre>
-    ${binary.length < value.size && html`<p class="warning">Only the first ${size(binary.length)} are shown.</p>`}
-    ${value.version > 1 && text !== null && html`<${Difference} name=${name} value=${value} text=${text} form=${form} />`}`;
+    ${failure && html`<p class="failing" role="alert">${failure}</p>`}
+    <pre id="value" tabindex="0">${text}</pre>
+    ${value.isCut && html`<p class="warning">Only the first ${size(value.binary.length)} are shown.</p>`}
+    ${previous && html`<${Comparison} previous=${previous} value=${value} format=${format} />`}`;
 }
 
-/** The store keeps no times; this member's samples tell them for the last 15 minutes. */
+/** @param {{name: string} & Awaited<ReturnType<typeof lastValues>>} props */
+function LastValue({ name, value, previous, deletedAt }) {
+  if (!value && !deletedAt) return html`<p class="empty">There is no such key at this revision.</p>`;
+  return html`${deletedAt && html`<p class="deletion failing">
+      Deleted at revision ${number(deletedAt)}. ${value ? 'This was its last value.' : 'Its last value is not kept.'}
+    </p>`}
+    ${value && html`<${Details} key=${value.revision} name=${name} value=${value} previous=${previous} />`}`;
+}
+
+/**
+ * The store keeps no times; this member's samples tell them for the last 15 minutes.
+ * @param {number} revision
+ * @param {Sample[]} samples
+ */
 function timeOf(revision, samples) {
   const sample = revision > samples[0]?.revision && samples.find((each) => each.revision >= revision);
   return sample ? `, about ${clock(sample.at)}` : '';
 }
 
-function History({ history: { changes, more, compacted }, path, query, samples }) {
-  const address = (of, upTo = query.upTo) => link('keys', path, { ...query, of, upTo });
-  const row = ({ revision, version }) => html`<span>revision ${number(revision)}</span>
-    <span class="muted">${version ? `version ${number(version)}` : 'deleted'}${timeOf(revision, samples)}</span>`;
+/** @param {Changes & Place & {current?: number}} props */
+function History({ changes, more, compacted, path, query, samples, current }) {
   // The oldest version that a compaction has kept is read at the compaction's revision.
-  return html`<ul class="rows long" aria-label="History">
-      ${changes.map((change) => html`<li key=${change.revision}>${change.version
-        ? html`<a data-row href=${address(Math.max(change.revision, compacted))}
-            aria-current=${String(change.revision) === query.of ? 'true' : undefined}>${row(change)}</a>`
-        : html`<div>${row(change)}</div>`}</li>`)}
-    </ul>
-    <p class="muted">${more
-      ? html`<a href=${address(query.of, changes.at(-1).revision - 1)}>Older changes</a>`
-      : compacted > 0 ? `What came before revision ${number(compacted)} is compacted.` : 'That is its whole history.'}</p>`;
+  const rows = changes.map(({ revision, version }) => html`<li key=${revision}>
+    <a data-row href=${link('keys', path, { ...query, of: Math.max(revision, compacted) })}
+      aria-current=${revision === current ? 'true' : undefined}>
+      <span>Revision ${number(revision)}</span>
+      <span class="muted">${version ? `version ${number(version)}` : 'deleted'}${timeOf(revision, samples)}</span>
+    </a>
+  </li>`);
+  const older = more && link('keys', path, { ...query, upTo: changes[changes.length - 1].revision - 1 });
+  return html`<h3>History</h3>
+    <ul class="rows long" aria-label="History">${rows}</ul>
+    ${older && html`<p><a href=${older}>Older changes</a></p>`}
+    ${!older && compacted > 0 && html`<p class="muted">Compacted up to revision ${number(compacted)}.</p>`}`;
 }
 
-export function Value({ name, path, query, samples }) {
-  const value = useAnswer('value', { key: encode(name), rev: query.of || query.rev });
+/** @param {Place & {name: string, back: string}} props */
+export function Value({ name, back, path, query, samples }) {
+  const rev = query.of || query.rev;
+  const last = useWork([name, rev], async (set, signal) => set(await lastValues(name, rev, signal)));
   const history = useAnswer('history', { key: encode(name), rev: query.upTo || query.rev });
+  useEffect(() => document.getElementById('key')?.scrollIntoView({ block: 'nearest' }), [name]);
   return html`<section aria-label="Value">
-    <h2><${Key} bytes=${name} /></h2>
-    <${Answer} of=${value}>${(data) => html`<${Content} key=${data.revision} name=${name} value=${data} />`}<//>
-    <h3>History</h3>
-    <${Answer} of=${history}>
-      ${(data) => html`<${History} history=${data} path=${path} query=${query} samples=${samples} />`}
-    <//>
+    <a class="back" href=${back}>‹ Back to the list</a>
+    <h2 id="key"><${Key} bytes=${name} /></h2>
+    <${Answer} of=${last}>${() => html`<${LastValue} name=${name} ...${last.data} />`}<//>
+    ${!last.error && html`<${Answer} of=${history}>${() => html`<${History} ...${history.data} path=${path}
+      query=${query} samples=${samples} current=${last.data?.deletedAt ?? last.data?.value?.revision} />`}<//>`}
   </section>`;
 }
