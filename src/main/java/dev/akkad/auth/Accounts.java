@@ -90,6 +90,17 @@ public final class Accounts {
                 && (wanted.equals(Permission.Type.READ) || rights.write().covers(key, end));
     }
 
+    /** What the permissions of a user's roles let it read: disjoint, in key order. Root needs none of them. */
+    public List<Permission> readable(String userName) {
+        User user = users.get(userName);
+        return user == null
+                ? List.of()
+                : rightsOfUser
+                        .computeIfAbsent(userName, name -> rights(user))
+                        .read()
+                        .asPermissions(Permission.Type.READ);
+    }
+
     private Rights rights(User user) {
         List<Permission> all = new ArrayList<>();
         for (String name : user.roles()) {

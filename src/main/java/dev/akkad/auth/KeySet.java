@@ -2,7 +2,10 @@ package dev.akkad.auth;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.KeyUnion;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The keys that a set of permissions covers. Immutable. */
@@ -29,6 +32,16 @@ final class KeySet {
             return key.successor();
         }
         return end.equals(OPEN_END) ? null : end;
+    }
+
+    /** The same keys as disjoint permissions of one type, in key order. */
+    List<Permission> asPermissions(Permission.Type type) {
+        List<Permission> merged = new ArrayList<>();
+        keys.forEach((key, end) -> {
+            boolean isSingle = key.successor().equals(end);
+            merged.add(new Permission(type, key, isSingle ? Bytes.EMPTY : Objects.requireNonNullElse(end, OPEN_END)));
+        });
+        return merged;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.akkad.base;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,11 @@ public final class KeyUnion {
 
     public void addAll(KeyUnion other) {
         other.endOfStart.forEach(this::add);
+    }
+
+    /** Visits the merged intervals in key order. */
+    public void forEach(BiConsumer<Bytes, @Nullable Bytes> visitor) {
+        endOfStart.forEach(visitor);
     }
 
     public boolean contains(Bytes key) {

@@ -116,6 +116,11 @@ public final class Leases {
         return all;
     }
 
+    /** Their ids without a copy; it changes with the leases. */
+    public Set<Long> idsView() {
+        return Collections.unmodifiableSet(holders.keySet());
+    }
+
     /** The keys attached to a lease, in key order; empty for an unknown lease. */
     public List<Bytes> keys(long id) {
         Holder holder = holders.get(id);

@@ -2,6 +2,7 @@ package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
@@ -87,6 +88,13 @@ final class KeyIndex {
         within(range, history -> {
             KeyVersion version = history.versionAt(atMain);
             return version == null || visitor.visit(version);
+        });
+    }
+
+    void visitWithDeleted(KeyRange range, long atMain, VersionVisitor visitor) {
+        within(range, history -> {
+            List<KeyVersion> last = history.changes(atMain, 1);
+            return last.isEmpty() || visitor.visit(last.get(0));
         });
     }
 

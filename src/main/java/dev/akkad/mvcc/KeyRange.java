@@ -2,6 +2,7 @@ package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * A key interval as in etcd's requests: an empty {@code end} means the single key, one zero byte means all keys from
@@ -37,6 +38,19 @@ public record KeyRange(Bytes key, Bytes end) {
 
     public boolean isEmpty() {
         return !isSingle() && !isOpenEnded() && key.compareTo(end) >= 0;
+    }
+
+    /** The keys that are in both; empty if there are none. */
+    public Optional<KeyRange> intersection(KeyRange other) {
+        Bytes first = key.compareTo(other.key) >= 0 ? key : other.key;
+        if (!contains(first) || !other.contains(first)) {
+            return Optional.empty();
+        }
+        if (isSingle() || other.isSingle()) {
+            return Optional.of(single(first));
+        }
+        boolean endsFirst = other.isOpenEnded() || !isOpenEnded() && end.compareTo(other.end) < 0;
+        return Optional.of(new KeyRange(first, endsFirst ? end : other.end));
     }
 
     public boolean contains(Bytes candidate) {

@@ -106,6 +106,11 @@ public final class Keyspace {
         index.visit(range, revision, visitor);
     }
 
+    /** Like {@link #visit}, and gives a deleted key as its deletion, with version 0, until that is compacted. */
+    public void visitWithDeleted(KeyRange range, long revision, VersionVisitor visitor) {
+        index.visitWithDeleted(range, revision, visitor);
+    }
+
     public long count(KeyRange range, long revision) {
         if (range.equals(EVERYTHING)) {
             Published now = published;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Folders;
 import dev.akkad.machine.KeyBrowser;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
@@ -12,14 +13,14 @@ import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyVersion;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The screen Keys. Every read is serializable and needs the permission that a range of those keys would need. */
+/** The screen Keys. Every read is serializable, and reveals only keys that the caller may read. */
 final class KeyRoutes {
     private static final int VALUE_BYTES_MAX = 256 * 1024;
     private static final int CHANGES_MAX = 50;
+    private static final int RANGES_MAX = 50;
     private static final int LARGEST = 3;
     private static final long LARGEST_KEPT_MILLIS = 60_000;
     private static final long PROGRESS_MILLIS = 250;
@@ -36,54 +37,87 @@ final class KeyRoutes {
         this.workers = workers;
     }
 
+    /** @param ranges the parts of the requested range that the caller may read */
+    private record View(KeyBrowser keys, List<KeyRange> ranges, long revision) {
+        Folders folders(boolean includesDeleted) {
+            return keys.folders(ranges, revision, includesDeleted);
+        }
+    }
+
     /** Calls {@code read} with the revision that was asked for, on a worker's thread. */
-    private void browse(Exchange exchange, KeyRange range, BiConsumer<KeyBrowser, Long> read) {
+    private void browse(Exchange exchange, KeyRange range, Consumer<View> read) {
         long asked = exchange.number("rev");
-        member.browse(
+        member.browseReadable(
                 exchange.caller(),
                 range,
                 exchange.then(done -> {}),
-                keys -> workers.brief(exchange, () -> {
+                (keys, ranges) -> workers.brief(exchange, () -> {
                     if (asked > keys.revision()) {
                         exchange.refuse(EtcdError.FUTURE_REVISION);
                     } else if (asked != 0 && asked < keys.compactRevision()) {
                         exchange.refuse(EtcdError.COMPACTED);
                     } else {
-                        read.accept(keys, asked == 0 ? keys.revision() : asked);
+                        read.accept(new View(keys, ranges, asked == 0 ? keys.revision() : asked));
                     }
                 }));
     }
 
     /** Answers unless a compaction has overtaken the read, which may then have missed keys. */
-    private static void answer(Exchange exchange, KeyBrowser keys, long revision, ObjectNode json) {
-        if (keys.compactRevision() > revision) {
+    private static void answer(Exchange exchange, View view, ObjectNode json) {
+        long compacted = view.keys().compactRevision();
+        if (compacted > view.revision()) {
             exchange.refuse(EtcdError.COMPACTED);
         } else {
-            exchange.answer(json.put("revision", revision).put("compacted", keys.compactRevision()));
+            exchange.answer(json.put("revision", view.revision()).put("compacted", compacted));
         }
     }
 
     void folders(Exchange exchange) {
         Bytes prefix = exchange.bytes("prefix");
         Bytes from = exchange.bytes("from");
-        browse(exchange, KeyRange.prefixed(prefix), (keys, revision) -> {
-            KeyBrowser.Page page = keys.list(prefix, from, revision);
+        boolean includesDeleted = exchange.number("deleted") != 0;
+        KeyRange range = KeyRange.prefixed(prefix);
+        browse(exchange, range, view -> {
+            Folders.Page page = view.folders(includesDeleted).list(prefix, from);
             ObjectNode json = Json.object().put("next", page.next() == null ? null : Json.key(page.next()));
-            ArrayNode rows = json.putArray("rows");
-            page.rows()
-                    .forEach(row -> rows.addObject()
-                            .put("name", Json.key(row.name()))
-                            .put("cut", Json.isCut(row.name()))
-                            .put("keys", row.keys())
-                            .put("more", row.hasMore()));
-            answer(exchange, keys, revision, json);
+            json.putArray("rows")
+                    .addAll(page.rows().stream().map(KeyRoutes::json).toList());
+            if (!view.ranges().equals(List.of(range))) {
+                json.putObject("readable")
+                        .put("total", view.ranges().size())
+                        .putArray("ranges")
+                        .addAll(view.ranges().stream()
+                                .limit(RANGES_MAX)
+                                .map(KeyRoutes::json)
+                                .toList());
+            }
+            answer(exchange, view, json);
         });
+    }
+
+    private static ObjectNode json(Folders.Row row) {
+        return Json.object()
+                .put("name", Json.key(row.name()))
+                .put("cut", Json.isCut(row.name()))
+                .put("folder", row.isFolder())
+                .put("keys", row.isFolder() ? row.keys() : 0)
+                .put("deleted", row.deleted())
+                .put("more", row.hasMore())
+                .put("bytes", row.bytes())
+                .put("moreBytes", row.hasMoreBytes());
+    }
+
+    private static ObjectNode json(KeyRange range) {
+        return Json.object()
+                .put("key", Json.key(range.key()))
+                .put("end", Json.key(range.end()))
+                .put("prefix", range.equals(KeyRange.prefixed(range.key())));
     }
 
     void history(Exchange exchange) {
         Bytes key = exchange.bytes("key");
-        browse(exchange, KeyRange.single(key), (keys, revision) -> {
-            List<KeyVersion> changes = keys.history(key, revision, CHANGES_MAX + 1);
+        browse(exchange, KeyRange.single(key), view -> {
+            List<KeyVersion> changes = view.keys().history(key, view.revision(), CHANGES_MAX + 1);
             ObjectNode json = Json.object().put("more", changes.size() > CHANGES_MAX);
             ArrayNode rows = json.putArray("changes");
             changes.stream()
@@ -91,7 +125,7 @@ final class KeyRoutes {
                     .forEach(change -> rows.addObject()
                             .put("revision", change.modRevision())
                             .put("version", change.version()));
-            answer(exchange, keys, revision, json);
+            answer(exchange, view, json);
         });
     }
 
@@ -130,37 +164,38 @@ final class KeyRoutes {
         browse(
                 exchange,
                 KeyRange.prefixed(prefix),
-                (keys, revision) -> sum(exchange, keys, prefix, revision, new KeyBrowser.Size(0, 0, Bytes.EMPTY)));
+                view -> sum(exchange, view, prefix, new Folders.Size(0, 0, Bytes.EMPTY)));
     }
 
     /** In turns, so that two viewers share the thread. */
-    private void sum(Exchange exchange, KeyBrowser keys, Bytes prefix, long revision, KeyBrowser.Size before) {
+    private void sum(Exchange exchange, View view, Bytes prefix, Folders.Size before) {
         workers.lengthy(exchange, () -> {
             long until = member.clock().monotonicMillis() + PROGRESS_MILLIS;
-            KeyBrowser.Size total = before;
+            Folders.Size total = before;
             while (total.next() != null && member.clock().monotonicMillis() < until) {
-                KeyBrowser.Size step = keys.size(prefix, total.next(), revision);
-                total = new KeyBrowser.Size(total.keys() + step.keys(), total.bytes() + step.bytes(), step.next());
+                Folders.Size step = view.folders(false).size(prefix, total.next());
+                total = new Folders.Size(total.keys() + step.keys(), total.bytes() + step.bytes(), step.next());
             }
             ObjectNode json = Json.object()
                     .put("keys", total.keys())
                     .put("bytes", total.bytes())
                     .put("done", total.next() == null);
             if (total.next() == null) {
-                answer(exchange, keys, revision, json);
+                answer(exchange, view, json);
             } else {
                 exchange.later(() -> exchange.line(json.toString()));
-                sum(exchange, keys, prefix, revision, total);
+                sum(exchange, view, prefix, total);
             }
         });
     }
 
     /** What fills the store. The pass is slow, so its result serves all viewers for a minute. */
     void largest(Exchange exchange) {
-        browse(
-                exchange,
+        member.browse(
+                exchange.caller(),
                 KeyRange.prefixed(Bytes.EMPTY),
-                (keys, revision) -> workers.lengthy(exchange, () -> {
+                exchange.then(done -> {}),
+                keys -> workers.lengthy(exchange, () -> {
                     if (largest == null || member.clock().monotonicMillis() - largestMillis > LARGEST_KEPT_MILLIS) {
                         long compacted = keys.compactRevision();
                         ObjectNode json = Json.object();

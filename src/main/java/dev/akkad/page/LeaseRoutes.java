@@ -4,43 +4,39 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
-import dev.akkad.machine.KeyBrowser;
+import dev.akkad.machine.LeaseBrowser;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
-import dev.akkad.member.Member;
+import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyVersion;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * The screen Leases: 50 leases at a time, and the locks and elections in which they have seats. Only root gets here.
- */
+/** The screen Leases: locks and elections, and 50 leases at a time. Only root gets here. */
 final class LeaseRoutes {
     private static final int LEASES_SHOWN = 50;
     private static final int KEYS_SHOWN = 5;
-    private static final int SEATS_SHOWN = 20;
-    /** Only the leader knows the time left. Without one the leases are shown without it. */
-    private static final long LEADER_MILLIS = 500;
+    private static final int QUEUES_SHOWN = 50;
+    private static final int CANDIDATES_SHOWN = 20;
+    private static final int PROPOSAL_BYTES_SHOWN = 256;
+    private static final int VISITS_MAX = 200_000;
 
-    private static final long UNKNOWN = -2;
-    private static final int LEASES_PER_MILLI_KEPT = 5;
+    /** Only the leader knows the time left. Without its answer the leases are shown by id. */
+    private static final long LEADER_MILLIS = 1000;
+
+    private static final long UNKNOWN = -1;
 
     private final Inspection member;
     private final Workers workers;
-    private List<Long> sorted = List.of();
-    private long sortedMillis;
 
     LeaseRoutes(Inspection member, Workers workers) {
         this.member = member;
@@ -49,85 +45,106 @@ final class LeaseRoutes {
 
     void leases(Exchange exchange) {
         long skip = exchange.number("skip");
-        // As the member itself: the caller is root, and checking it against every leased key would read them all.
-        Member root = member.member();
-        withIds(exchange, all -> {
-            Map<Long, CompletableFuture<Long>> left = new LinkedHashMap<>();
-            all.stream().skip(skip).limit(LEASES_SHOWN).forEach(id -> left.put(id, secondsLeft(root, id)));
-            var unused = CompletableFuture.allOf(left.values().toArray(CompletableFuture<?>[]::new))
-                    .thenRun(() -> member.browse(
-                            Credentials.SELF,
-                            KeyRange.prefixed(Bytes.EMPTY),
-                            exchange.then(done -> {}),
-                            keys -> workers.brief(
-                                    exchange,
-                                    () -> exchange.answer(json(keys, left).put("total", all.size())))));
-        });
-    }
-
-    /** Sorting takes the actor that renews leases some time, so the more there are, the longer their order is kept. */
-    private void withIds(Exchange exchange, Consumer<List<Long>> then) {
-        if (member.clock().monotonicMillis() - sortedMillis < sorted.size() / LEASES_PER_MILLI_KEPT) {
-            then.accept(sorted);
-            return;
-        }
-        member.member().leases(exchange.then(response -> {
-            sorted = ((Response.LeaseLeases) response).ids();
-            sortedMillis = member.clock().monotonicMillis();
-            then.accept(sorted);
+        Bytes search = exchange.bytes("search");
+        CompletableFuture<Optional<Response>> order = search.isEmpty()
+                ? askLeader(reply -> member.leasesByExpiry(skip, LEASES_SHOWN, reply))
+                : CompletableFuture.completedFuture(Optional.empty());
+        var unused = order.thenAccept(page -> browse(exchange, leases -> {
+            LeaseBrowser.Found found = leases.search(search, VISITS_MAX);
+            List<Long> ids = page.map(response -> ((Response.LeaseLeases) response).ids())
+                    .orElseGet(() ->
+                            found.ids().stream().skip(skip).limit(LEASES_SHOWN).toList());
+            answer(exchange, found, ids, page.isPresent());
         }));
     }
 
-    private static CompletableFuture<Long> secondsLeft(Member root, long id) {
-        CompletableFuture<Long> left = new CompletableFuture<>();
-        if (root.status().leaderId() != 0) {
-            root.timeToLive(
-                    id,
-                    false,
-                    outcome -> left.complete(
-                            outcome instanceof Outcome.Done done
-                                    ? ((Response.LeaseTimeToLive) done.response()).ttlSeconds()
-                                    : UNKNOWN));
-        }
-        return left.completeOnTimeout(UNKNOWN, LEADER_MILLIS, TimeUnit.MILLISECONDS);
+    /** As the member itself: the caller is root, and checking it against every leased key would read them all. */
+    private void browse(Exchange exchange, Consumer<LeaseBrowser> read) {
+        member.browse(
+                Credentials.SELF,
+                KeyRange.prefixed(Bytes.EMPTY),
+                exchange.then(done -> {}),
+                keys -> workers.brief(exchange, () -> read.accept(keys.leases())));
     }
 
-    private static ObjectNode json(KeyBrowser keys, Map<Long, CompletableFuture<Long>> left) {
-        ObjectNode json = Json.object();
-        ArrayNode rows = json.putArray("leases");
-        Set<Bytes> queues = new TreeSet<>();
-        for (long id : left.keySet().stream()
-                .sorted(Comparator.comparing(
-                        id -> Objects.requireNonNull(left.get(id)).join()))
-                .toList()) {
-            Lease lease = keys.lease(id);
-            if (lease != null) {
-                Set<Bytes> attached = keys.leaseKeys(id);
-                long seconds = Objects.requireNonNull(left.get(id)).join();
-                ArrayNode shown = rows.addObject()
-                        .put("id", Long.toHexString(id))
-                        .put("granted", lease.ttlSeconds())
-                        .put("left", seconds < 0 ? null : Long.valueOf(seconds))
-                        .put("count", attached.size())
-                        .putArray("keys");
-                for (Bytes key : attached.stream().limit(KEYS_SHOWN).toList()) {
-                    shown.add(Json.key(key));
-                    Optional.ofNullable(KeyBrowser.queueOf(key, id)).ifPresent(queues::add);
-                }
+    private record TimeLeft(long id, long seconds) {}
+
+    private void answer(Exchange exchange, LeaseBrowser.Found found, List<Long> ids, boolean isLeadersPage) {
+        List<CompletableFuture<TimeLeft>> asked =
+                ids.stream().map(this::timeLeft).toList();
+        CompletableFuture<Void> answered = CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new));
+        var unused = answered.thenRun(() -> browse(exchange, leases -> {
+            List<TimeLeft> times =
+                    new ArrayList<>(asked.stream().map(CompletableFuture::join).toList());
+            boolean areKnown = times.stream().allMatch(time -> time.seconds() != UNKNOWN);
+            boolean isOrdered = isLeadersPage || areKnown && found.ids().size() <= LEASES_SHOWN;
+            if (isOrdered && areKnown) {
+                times.sort(Comparator.comparingLong(TimeLeft::seconds));
             }
+            exchange.answer(json(leases, found, times).put("ordered", isOrdered));
+        }));
+    }
+
+    private CompletableFuture<TimeLeft> timeLeft(long id) {
+        return askLeader(reply -> member.member().timeToLive(id, false, reply))
+                .thenApply(answer -> answer.map(response -> ((Response.LeaseTimeToLive) response).ttlSeconds()))
+                .thenApply(seconds ->
+                        new TimeLeft(id, seconds.map(left -> Math.max(0, left)).orElse(UNKNOWN)));
+    }
+
+    private CompletableFuture<Optional<Response>> askLeader(Consumer<Reply<Outcome>> call) {
+        if (member.member().status().leaderId() == 0) {
+            return CompletableFuture.completedFuture(Optional.empty());
         }
-        ArrayNode named = json.putArray("queues");
-        for (Bytes queue : queues) {
-            List<KeyVersion> seats = Objects.requireNonNullElse(keys.seats(queue, queues.size()), List.of());
-            ArrayNode shown = named.addObject()
-                    .put("name", Json.key(queue))
-                    .put("count", seats.size())
-                    .putArray("seats");
-            seats.stream()
-                    .limit(SEATS_SHOWN)
-                    .forEach(seat ->
-                            shown.addObject().put("key", Json.key(seat.key())).put("since", seat.createRevision()));
-        }
+        CompletableFuture<Optional<Response>> answer = new CompletableFuture<>();
+        call.accept(outcome -> answer.complete(
+                outcome instanceof Outcome.Done done ? Optional.of(done.response()) : Optional.empty()));
+        return answer.completeOnTimeout(Optional.empty(), LEADER_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private static ObjectNode json(LeaseBrowser leases, LeaseBrowser.Found found, List<TimeLeft> times) {
+        ObjectNode json = Json.object()
+                .put("total", found.ids().size())
+                .put("totalQueues", found.queues().size())
+                .put("partial", found.isPartial());
+        ArrayNode rows = json.putArray("leases");
+        times.forEach(time -> addLease(rows, leases, time));
+        ArrayNode queues = json.putArray("queues");
+        List<Bytes> names = found.queues().stream().limit(QUEUES_SHOWN).toList();
+        names.forEach(name -> addQueue(queues, leases, name, VISITS_MAX / names.size()));
         return json;
+    }
+
+    private static void addLease(ArrayNode rows, LeaseBrowser leases, TimeLeft time) {
+        Lease lease = leases.lease(time.id());
+        if (lease == null) {
+            return;
+        }
+        Set<Bytes> attached = leases.keys(lease.id());
+        ArrayNode keys = rows.addObject()
+                .put("id", Long.toHexString(lease.id()))
+                .put("granted", lease.ttlSeconds())
+                .put("left", time.seconds() == UNKNOWN ? null : Long.valueOf(time.seconds()))
+                .put("count", attached.size())
+                .putArray("keys");
+        attached.stream().limit(KEYS_SHOWN).map(Json::key).forEach(keys::add);
+    }
+
+    /** A count of 0 means that there are too many candidates to tell the holder. */
+    private static void addQueue(ArrayNode rows, LeaseBrowser leases, Bytes name, int visitsMax) {
+        List<KeyVersion> candidates = leases.candidates(name, visitsMax);
+        if (candidates == null) {
+            rows.addObject().put("name", Json.key(name)).put("count", 0).putArray("seats");
+        } else if (!candidates.isEmpty()) {
+            ArrayNode shown = rows.addObject()
+                    .put("name", Json.key(name))
+                    .put("count", candidates.size())
+                    .put("proposal", Json.bytes(leases.proposal(candidates.get(0)), PROPOSAL_BYTES_SHOWN))
+                    .putArray("seats");
+            candidates.stream()
+                    .limit(CANDIDATES_SHOWN)
+                    .forEach(each ->
+                            shown.addObject().put("key", Json.key(each.key())).put("since", each.createRevision()));
+        }
     }
 }

@@ -6,7 +6,7 @@ const HELP = [
   ['j, k, Enter', 'next row, previous row, open it'],
   ['Escape', 'leave a field, close a key, go up a folder'],
   ['/, n, r', 'find keys, next page, refresh'],
-  ['b, w, c', 'count bytes, follow changes, copy the value'],
+  ['b, w, c', 'total size, watch the folder, copy the value'],
   ['Space, [, ]', 'pause or resume, previous event, next event'],
   ['t, ?', 'dark or light, this list'],
 ];

@@ -1,118 +1,184 @@
+// The screen Keys: one folder, beside the value of the selected key.
 import { html, useState } from './preact.js';
 import { lines, useAnswer, useWork } from './api.js';
+import { withFields } from './form.js';
 import { Answer, Key, folderOf, keyLink } from './parts.js';
 import { go, link, spell, unspell } from './route.js';
-import { binaryOf, count, decode, encode, number, size } from './text.js';
+import { binaryOf, count, decode, encode, number, shown, size } from './text.js';
 import { Value } from './value.js';
 
-const FOLLOWED_KEPT = 100;
-const DENIED = 'You may not read all of these keys. Enter a prefix that you may read.';
+/**
+ * @typedef {Record<string, string>} Query
+ * @typedef {{prefix: string, query: Query}} Place
+ * @typedef {{keys: number, deleted: number, more: boolean, bytes: number, moreBytes: boolean}} Counts
+ * @typedef {Counts & {name: string, cut: boolean, folder: boolean}} Entry
+ * @typedef {{key: string, end: string, prefix: boolean}} KeyRange
+ * @typedef {{key: string, revision: number, deleted: boolean, size: number} | {more: number}} Change
+ */
 
-function Crumbs({ prefix, rev }) {
+const WATCHED_KEPT = 100;
+const DENIED = 'Your roles do not let you read these keys.';
+
+/** Keeps the settings that hold for all folders. @type {(prefix: string, query: Query, more?: Query) => string} */
+const folderLink = (prefix, { rev, deleted }, more) => link('keys', spell(prefix), { rev, deleted, ...more });
+
+/** @param {Place} props */
+function Crumbs({ prefix, query }) {
   const parts = prefix.match(/[^/]*\/|[^/]+/gs) ?? [];
   return html`<h2>
-    <a href=${link('keys', '', { rev })}>All keys</a>
-    ${parts.map((part, i) => html` › <a href=${link('keys', spell(parts.slice(0, i + 1).join('')), { rev })}>
-      <${Key} bytes=${part} /></a>`)}
+    <a href=${folderLink('', query)}>All keys</a>
+    ${parts.map((part, i) => html`<span class="muted"> › </span>
+      <a href=${folderLink(parts.slice(0, i + 1).join(''), query)}><${Key} bytes=${part} /></a>`)}
   </h2>`;
 }
 
-function Find({ rev }) {
-  const find = (event) => {
-    event.preventDefault();
-    const { prefix, revision } = event.target.elements;
-    go(link('keys', spell(binaryOf(prefix.value)), { rev: revision.value }));
-  };
-  return html`<form class="controls" onSubmit=${find}>
-    <label>Begins with <input name="prefix" data-key="/" size="12" autocomplete="off" spellcheck=${false} /></label>
-    <label>at revision <input name="revision" size="5" inputmode="numeric" pattern="[0-9]*" placeholder="now"
-      key=${rev} defaultValue=${rev} /></label>
+/** @param {Place} props */
+function Find({ prefix, query }) {
+  const folder = folderOf(prefix);
+  const typed = shown(prefix.slice(folder.length));
+  const find = withFields(({ start, rev }) => go(start === typed
+    ? folderLink(prefix, query, { rev, key: query.key })
+    : folderLink(folder + binaryOf(start), query, { rev })));
+  const label = folder ? 'Prefix in this folder' : 'Prefix';
+  return html`<form class="search" onSubmit=${find}>
+    <input name="start" aria-label=${label} placeholder=${label} data-key="/" autocomplete="off" spellcheck=${false}
+      defaultValue=${typed} />
+    <input name="rev" aria-label="Revision" placeholder="Revision" size="7" inputmode="numeric" pattern="[0-9]*"
+      defaultValue=${query.rev} />
     <button>Find</button>
   </form>`;
 }
 
-function Row({ row, prefix, query }) {
-  const name = decode(row.name);
-  const label = html`<${Key} bytes=${name.slice(folderOf(prefix).length) || name} />`;
-  if (row.cut) return html`<li><div>${label}<span class="muted">too long to open here</span></div></li>`;
-  if (row.keys === 0 && !row.more) {
-    const key = spell(name);
-    return html`<li><a data-row href=${link('keys', spell(prefix), { ...query, key, of: '', upTo: '' })}
-      aria-current=${key === query.key ? 'true' : undefined}>${label}</a></li>`;
-  }
-  return html`<li><a data-row href=${link('keys', spell(name), { rev: query.rev })}>
-    ${label}<span class="muted">${row.more ? `${number(row.keys)}+ keys` : count(row.keys, 'key')}</span>
-  </a></li>`;
+/** @param {{range: KeyRange, query: Query}} props */
+function RangeLink({ range: { key, end, prefix: isPrefix }, query }) {
+  const [from, to] = [decode(key), decode(end)];
+  const name = html`<${Key} bytes=${from} />`;
+  if (isPrefix) return html`<a class="tag" href=${folderLink(from, query)}>${name}…</a>`;
+  if (!to) return html`<a class="tag" href=${folderLink(folderOf(from), query, { key: spell(from) })}>${name}</a>`;
+  return html`<a class="tag" href=${folderLink(folderOf(from), query, { from: spell(from) })}>
+    ${name} ${to === '\0' ? 'and after' : html`to before <${Key} bytes=${to} />`}
+  </a>`;
 }
 
-function Rows({ page, prefix, query }) {
-  const next = page.next && link('keys', spell(prefix), { rev: query.rev, from: spell(decode(page.next)) });
-  return html`<ul class="rows long" aria-label="Keys and folders">
-      ${page.rows.map((row) => html`<${Row} key=${row.name} row=${row} prefix=${prefix} query=${query} />`)}
+/** @param {{ranges: KeyRange[], total: number, query: Query}} props */
+const Readable = ({ ranges, total, query }) => html`<div class="readable">
+  <p class="muted">Your roles let you read</p>
+  ${ranges.map((range) => html`<${RangeLink} range=${range} query=${query} />`)}
+  ${total > ranges.length && html`<small>and ${number(total - ranges.length)} more</small>`}
+</div>`;
+
+/** @param {Entry} entry */
+function sizeOf({ bytes, moreBytes }) {
+  if (bytes === 0) return moreBytes ? 'not read' : '';
+  return size(bytes) + (moreBytes ? '+' : '');
+}
+
+/** @param {Place & {entry: Entry}} props */
+function Row({ entry, prefix, query }) {
+  const name = decode(entry.name);
+  const key = spell(name);
+  const plus = entry.more ? '+' : '';
+  const deleted = entry.folder ? `${number(entry.deleted)}${plus} deleted` : 'deleted';
+  const cells = html`<span class=${entry.folder ? 'folder' : 'leaf'}>
+      <${Key} bytes=${name.slice(folderOf(prefix).length) || name} />
+      ${entry.deleted > 0 && html` <span class="badge failing">${deleted}</span>`}
+      ${entry.cut && html` <small>too long to open here</small>`}
+    </span>
+    <span class="muted">${entry.folder && (plus ? `${number(entry.keys)}+ keys` : count(entry.keys, 'key'))}</span>
+    <span class="muted size" title="Size of keys and values">${sizeOf(entry)}</span>`;
+  if (entry.cut) return html`<li><div>${cells}</div></li>`;
+  if (entry.folder) return html`<li><a data-row href=${folderLink(name, query)}>${cells}</a></li>`;
+  return html`<li><a data-row href=${folderLink(prefix, query, { from: query.from, key })}
+    aria-current=${key === query.key ? 'true' : undefined}>${cells}</a></li>`;
+}
+
+/** @param {Place & {rows: Entry[], next: string | null, revision: number}} props */
+function Rows({ rows, next, revision, prefix, query }) {
+  return html`<ul class="rows long entries" aria-label="Keys and folders">
+      ${rows.map((entry) => html`<${Row} key=${entry.name} entry=${entry} prefix=${prefix} query=${query} />`)}
     </ul>
-    <p class="muted">
-      ${count(page.rows.length, 'row')} at revision ${number(page.revision)}${query.from && ', after earlier ones'};
-      ${next ? html` more follow: <a data-key="n" href=${next}>next page</a>` : ' no more follow.'}
-    </p>`;
+    ${rows.length === 0 && html`<p class="empty">No keys.</p>`}
+    <div class="pager">
+      <span class="muted">${count(rows.length, 'row')} at revision ${number(revision)}</span>
+      ${query.from && html`<a href=${folderLink(prefix, query)}>First page</a>`}
+      ${next && html`<a data-key="n" href=${folderLink(prefix, query, { from: spell(decode(next)) })}>Next page</a>`}
+    </div>`;
 }
 
-function Bytes({ prefix, rev }) {
+/** @param {Place} props */
+function TotalSize({ prefix, query: { rev } }) {
   const sum = useWork([prefix, rev], async (set, signal) => {
     for await (const line of lines('size', { prefix: encode(prefix), rev }, signal)) set(line);
   });
-  return html`<${Answer} of=${sum} denied=${DENIED}>${({ keys, bytes, done }) =>
-    html`<p>${size(bytes)} in ${count(keys, 'key')}${done ? '.' : ' so far…'}</p>`}<//>`;
+  return html`<${Answer} of=${sum} denied=${DENIED}>${() =>
+    html`<p>${size(sum.data.bytes)} in ${count(sum.data.keys, 'key')}${sum.data.done ? '.' : ' so far…'}</p>`}<//>`;
 }
 
-function Follow({ prefix }) {
-  const followed = useWork([prefix], async (set, signal) => {
-    let rows = [];
+/** @param {Change} change */
+function changeRow(change) {
+  if ('more' in change) return html`<li><div class="muted">and ${number(change.more)} more</div></li>`;
+  const key = decode(change.key);
+  return html`<li><a href=${keyLink(key)}>
+    <${Key} bytes=${key} />
+    <span class="muted">${change.deleted ? 'deleted' : size(change.size)} at ${number(change.revision)}</span>
+  </a></li>`;
+}
+
+/** @param {{prefix: string}} props */
+function Watch({ prefix }) {
+  const watched = useWork([prefix], async (set, signal) => {
+    /** @type {Change[]} */
+    let changes = [];
     for await (const { events, more } of lines('follow', { prefix: encode(prefix) }, signal)) {
-      rows = [...(more ? [{ more }] : []), ...events.reverse(), ...rows].slice(0, FOLLOWED_KEPT);
-      set(rows);
+      changes = [...(more ? [{ more }] : []), ...events.reverse(), ...changes].slice(0, WATCHED_KEPT);
+      set(changes);
     }
     throw new Error('ended');
   });
-  const row = ({ more, key, revision, deleted, size: bytes }) => more
-    ? html`<li><div class="muted">and ${number(more)} more</div></li>`
-    : html`<li><a href=${keyLink(decode(key))}><${Key} bytes=${decode(key)} />
-        <span class="muted">${deleted ? 'deleted' : size(bytes)} at ${number(revision)}</span></a></li>`;
-  return html`<h3>Changes, newest first</h3>
-    <${Answer} of=${followed} denied=${DENIED}>${(rows) => rows.length === 0
-      ? html`<p class="muted">None yet.</p>`
-      : html`<ul class="rows long">${rows.map(row)}</ul>`}<//>`;
+  return html`<h3>Events, newest first</h3>
+    <${Answer} of=${watched} denied="To watch a folder, you need to be able to read all of it.">
+      ${() => watched.data.length === 0
+        ? html`<p class="muted">None yet.</p>`
+        : html`<ul class="rows long">${watched.data.map(changeRow)}</ul>`}
+    <//>`;
 }
 
-function Folder({ prefix, query }) {
+/** @param {Place & {turn: number, onRefresh: () => void}} props */
+function Folder({ prefix, query, turn, onRefresh }) {
   const [isSummed, setSummed] = useState(false);
-  const [isFollowed, setFollowed] = useState(false);
-  const [turn, setTurn] = useState(0);
-  const page = useAnswer('folders', { prefix: encode(prefix), from: encode(unspell(query.from)), rev: query.rev, turn });
-  return html`<${Answer} of=${page} denied=${DENIED}>
-      ${(data) => html`<${Rows} page=${data} prefix=${prefix} query=${query} />`}
-    <//>
+  const [isWatched, setWatched] = useState(false);
+  const { rev, deleted } = query;
+  const page = useAnswer('folders', { prefix: encode(prefix), from: encode(unspell(query.from)), rev, deleted, turn });
+  const toggleDeleted = () => go(link('keys', spell(prefix), { ...query, deleted: deleted ? '' : '1' }));
+  return html`<${Find} key=${rev} prefix=${prefix} query=${query} />
     <div class="controls">
-      <button data-key="r" onClick=${() => setTurn(turn + 1)}>Refresh</button>
-      <button data-key="b" aria-pressed=${isSummed} onClick=${() => setSummed(!isSummed)}>Count bytes</button>
-      <button data-key="w" aria-pressed=${isFollowed} onClick=${() => setFollowed(!isFollowed)}>Follow changes</button>
+      <button data-key="r" onClick=${onRefresh}>Refresh</button>
+      <button aria-pressed=${Boolean(deleted)} onClick=${toggleDeleted}>Show deleted</button>
+      <button data-key="b" aria-pressed=${isSummed} onClick=${() => setSummed(!isSummed)}>Total size</button>
+      <button data-key="w" aria-pressed=${isWatched} onClick=${() => setWatched(!isWatched)}>Watch</button>
     </div>
-    ${isSummed && html`<${Bytes} prefix=${prefix} rev=${query.rev} />`}
-    ${isFollowed && html`<${Follow} prefix=${prefix} />`}`;
+    ${isSummed && html`<${TotalSize} prefix=${prefix} query=${query} />`}
+    ${page.data?.readable && html`<${Readable} ...${page.data.readable} query=${query} />`}
+    <${Answer} of=${page} denied=${DENIED}>
+      ${() => html`<${Rows} ...${page.data} prefix=${prefix} query=${query} />`}
+    <//>
+    ${isWatched && html`<${Watch} prefix=${prefix} />`}`;
 }
 
+/** @param {{live: {samples: import('./value.js').Sample[]}, route: {path: string, query: Query}}} props */
 export function Keys({ live, route: { path, query } }) {
+  const [turn, setTurn] = useState(0);
   const prefix = unspell(path);
-  const up = query.key ? link('keys', path, { ...query, key: '', of: '', upTo: '' })
-    : link('keys', spell(folderOf(prefix.slice(0, -1))), { rev: query.rev });
-  return html`<div class="halves">
+  const up = query.key
+    ? folderLink(prefix, query, { from: query.from })
+    : folderLink(folderOf(prefix.slice(0, -1)), query);
+  return html`<div class="browser ${query.key ? 'with-value' : ''}">
     <section aria-label="Keys" data-escape=${up}>
-      <${Crumbs} prefix=${prefix} rev=${query.rev} />
-      <${Find} rev=${query.rev} />
-      <${Folder} key=${prefix} prefix=${prefix} query=${query} />
+      <${Crumbs} prefix=${prefix} query=${query} />
+      <${Folder} key=${prefix} prefix=${prefix} query=${query} turn=${turn} onRefresh=${() => setTurn(turn + 1)} />
+      <small>From this member's local copy, which may be behind.</small>
     </section>
-    ${query.key
-      ? html`<${Value} key=${query.key} name=${unspell(query.key)} path=${path} query=${query} samples=${live.samples} />`
-      : html`<section><p class="muted">Choose a key to see its value and history. This member answers from its own
-          copy, which may be behind.</p></section>`}
+    ${query.key && html`<${Value} key="${turn} ${query.key}" name=${unspell(query.key)} back=${up} path=${path}
+      query=${query} samples=${live.samples} />`}
   </div>`;
 }

@@ -4,7 +4,7 @@ import { ask, download, useAnswer, useWork } from './api.js';
 import { Diff } from './diff.js';
 import { formatsOf, formatted } from './formats.js';
 import { encryptionOf, objectOf } from './kubernetes.js';
-import { Answer, Key } from './parts.js';
+import { Answer, Key, Segments } from './parts.js';
 import { link } from './route.js';
 import { clock, decode, encode, hexOf, number, size, utf8, visible } from './text.js';
 
@@ -120,8 +120,8 @@ function Details({ name, value, previous }) {
     }} />
     <${KubernetesSummary} value=${value} />
     <div class="heading">
-      <div class="segments">${formats.map((each) =>
-        html`<button aria-pressed=${each === format} onClick=${() => setFormat(each)}>${each}</button>`)}</div>
+      <${Segments} label="Format" choices=${formats.map((each) => [each, each])} chosen=${format}
+        onChoose=${setFormat} />
       ${navigator.clipboard && html`<button data-key="c" onClick=${copy}>Copy</button>`}
       <button onClick=${() => save(name, value).catch(report)}>Download</button>
     </div>

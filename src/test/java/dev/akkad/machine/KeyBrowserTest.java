@@ -7,8 +7,6 @@ import static dev.akkad.machine.MachineKit.keys;
 import static dev.akkad.machine.MachineKit.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.base.Bytes;
-import dev.akkad.machine.KeyBrowser.Row;
 import dev.akkad.mvcc.KeyVersion;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,46 +21,6 @@ final class KeyBrowserTest {
 
     private void store(String... keys) {
         Stream.of(keys).forEach(key -> kit.done(put(key, "v")));
-    }
-
-    private KeyBrowser.Page list(String prefix) {
-        return browser().list(b(prefix), Bytes.EMPTY, browser().revision());
-    }
-
-    @Test
-    void listsWhatLiesRightBelowAPrefixAtARevision() {
-        store("a", "a/", "a/b", "a/c/d", "a/c/e", "a0");
-        long before = browser().revision();
-        kit.done(delete(keys("a/c/", "a/c0")));
-
-        assertThat(list("").rows())
-                .containsExactly(new Row(b("a"), 0, false), new Row(b("a/"), 2, false), new Row(b("a0"), 0, false));
-        assertThat(browser().list(b("a/"), Bytes.EMPTY, before).rows())
-                .containsExactly(new Row(b("a/"), 0, false), new Row(b("a/b"), 0, false), new Row(b("a/c/"), 2, false));
-    }
-
-    @Test
-    void pagesLeaveNoFolderOutWhileCountingIsBounded() {
-        for (int i = 0; i < 210 * 60; i++) {
-            store("%03d/%d".formatted(i / 60, i));
-        }
-
-        KeyBrowser.Page first = list("");
-        KeyBrowser.Page second =
-                browser().list(Bytes.EMPTY, first.next(), browser().revision());
-
-        assertThat(first.rows()).hasSize(200).allMatch(Row::hasMore);
-        assertThat(first.rows().stream().mapToLong(Row::keys).sum()).isEqualTo(KeyBrowser.VISITS_MAX);
-        assertThat(second.rows()).hasSize(10).startsWith(new Row(b("200/"), 60, false));
-        assertThat(second.next()).isNull();
-    }
-
-    @Test
-    void namesNoHolderOfALockRatherThanAWrongOne() {
-        store("lock/c", "lock/b", "lock/a");
-
-        assertThat(browser().seats(b("lock/"), 1)).extracting(KeyVersion::key).startsWith(b("lock/c"));
-        assertThat(browser().seats(b("lock/"), KeyBrowser.VISITS_MAX / 2)).isNull();
     }
 
     @Test

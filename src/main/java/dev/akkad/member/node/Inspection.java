@@ -14,11 +14,14 @@ import dev.akkad.member.verdict.Situation;
 import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.StreamSummary;
 import dev.akkad.mvcc.KeyRange;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * What the page may see of a member beyond {@link Member}. Nothing here needs a leader, and nothing changes the
- * cluster. Thread-safe.
+ * What the page may see of a member beyond {@link Member}. Only {@link #leasesByExpiry} needs a leader, and nothing
+ * changes the cluster. Thread-safe.
  */
 public final class Inspection {
     private final MemberContext member;
@@ -75,6 +78,32 @@ public final class Inspection {
                 refusal.complete(new Outcome.Refused(error));
             }
         });
+    }
+
+    /** Gives the keys to {@code then} with the parts of {@code range} that the caller may read; refuses if none. */
+    public void browseReadable(
+            Credentials caller, KeyRange range, Reply<Outcome> refusal, BiConsumer<KeyBrowser, List<KeyRange>> then) {
+        node.identified(caller, refusal, (machine, principal) -> {
+            EtcdError error = machine.watchRefusal(principal, range);
+            if (error == null) {
+                then.accept(machine.browser(), List.of(range));
+                return;
+            }
+            List<KeyRange> parts = machine.accounts().readable(principal.user()).stream()
+                    .map(permission -> range.intersection(new KeyRange(permission.key(), permission.end())))
+                    .flatMap(Optional::stream)
+                    .toList();
+            if (error == EtcdError.PERMISSION_DENIED && !parts.isEmpty()) {
+                then.accept(machine.browser(), parts);
+            } else {
+                refusal.complete(new Outcome.Refused(error));
+            }
+        });
+    }
+
+    /** A page of the leader's leases, soonest to expire first: {@code Response.LeaseLeases}. For root's eyes only. */
+    public void leasesByExpiry(long skip, int limit, Reply<Outcome> reply) {
+        node.leasesByExpiry(skip, limit, reply);
     }
 
     /** Has every watch stream describe itself, each on its own thread. For root's eyes only. */

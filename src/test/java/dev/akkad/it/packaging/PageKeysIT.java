@@ -96,7 +96,7 @@ final class PageKeysIT {
         browser.press("g", "n").shows("Metrics");
         browser.press("g", "k").shows("app/").press("/").type("app/web/").press("Enter", "Escape");
         browser.shows("config", "owner").press("j", "Enter").shows("\"replicas\": 12", "version 1,");
-        browser.press("jjjjjjjjjjjj".split("", 12)).press("Enter").shows("\"replicas\": 2", "Changed since");
+        browser.press("jjjjjjjjjjjj".split("", 12)).press("Enter").shows("\"replicas\": 2", "Changes since");
         browser.press("w").shows("None yet.");
         put("app/web/state", "ready");
         browser.shows("app/web/state").press("b").shows("in 3 keys.").audit("keys");
@@ -109,7 +109,7 @@ final class PageKeysIT {
                 Etcdctl.Running one = etcdctl.start("lock", "deploy");
                 Etcdctl.Running other = etcdctl.start("lock", "deploy")) {
             browser.press("g", "l")
-                    .shows("2 leases", "deploy: 1 waiting", "holds")
+                    .shows("2 leases", "deploy", "1 waiting", "Holder")
                     .audit("leases");
             browser.press("g", "w")
                     .shows("2 watchers on 2 streams", "app/…", "127.0.0.1:")
@@ -123,8 +123,8 @@ final class PageKeysIT {
             bulk.putAll(IntStream.range(0, 4000).mapToObj(i -> prefix + i).toList());
         }
         browser.press("g", "k").shows("many/", "+ keys");
-        browser.open(page + "/#/keys/many%2F").shows("200 rows", "199/", "more follow");
-        browser.press("n").shows("50 rows", "249/", "no more follow");
+        browser.open(page + "/#/keys/many%2F").shows("200 rows", "199/", "Next page");
+        assertThat(browser.press("n").shows("50 rows", "249/").text()).doesNotContain("Next page");
         browser.open(page + "/#/keys/many%2F249%2F3999").shows("1 row");
         assertThat(browser.heapBytes()).isLessThan(100 << 20);
     }
@@ -145,7 +145,7 @@ final class PageKeysIT {
         browser.evaluate("document.querySelector('[name=user]').focus()");
         browser.type("reader").press("Tab").type("wrong").press("Enter").shows("authentication failed");
         browser.evaluate("document.querySelector('[name=password]').select()");
-        browser.type("open").press("Enter").shows("as reader", "You may not read all of these keys");
+        browser.type("open").press("Enter").shows("reader", "Your roles do not let you read these keys");
         browser.open(page + "/#/keys/app%2Fweb%2F?key=app%2Fweb%2Fowner").shows("team blue");
         browser.open(page + "/#/keys/app%2F?key=many%2F000%2F1").shows("permission denied");
         browser.press("g", "w").shows("Only root may see this");
