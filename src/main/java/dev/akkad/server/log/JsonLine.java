@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +80,7 @@ public final class JsonLine {
             line.append(value);
         } else if (value instanceof Duration duration) {
             appendText(GoText.duration(duration));
-        } else if (value instanceof Iterable<?> items) {
+        } else if (value instanceof Collection<?> items) {
             appendArray(items);
         } else if (value instanceof Map<?, ?> map) {
             appendMap(map);
