@@ -14,7 +14,7 @@ import (
 // An operation is one step of a client on one key. It returns the revision of the answer.
 type operation func(c *client, ctx context.Context, key string) (int64, error)
 
-const workloadNames = "put, range, srange (serializable), mixed (put or range), txn (compare and put), " +
+const workloadNames = "put, range, srange (serializable), list (all keys), mixed (put or range), txn (compare and put), " +
 	"watch (put, then await the events), fill (put every key once), gateway (put as JSON over HTTP), " +
 	"fan-out (--total puts to --watchers of one key) or kubernetes (pods and secrets, at an API server)"
 
@@ -22,6 +22,7 @@ var workloads = map[string]operation{
 	"put":     (*client).put,
 	"range":   (*client).linearizableRange,
 	"srange":  (*client).serializableRange,
+	"list":    (*client).list,
 	"mixed":   (*client).putOrRange,
 	"txn":     (*client).compareAndPut,
 	"watch":   (*client).putAndAwaitEvents,
@@ -101,6 +102,14 @@ func (c *client) step(due time.Time) {
 	if c.workload != "watch" { // there the watchers count events
 		c.tally.succeeded(time.Since(due))
 	}
+}
+
+func (c *client) list(ctx context.Context, _ string) (int64, error) {
+	response, err := c.conn.Get(ctx, keyPrefix(c.keySize), clientv3.WithPrefix())
+	if err != nil {
+		return 0, err
+	}
+	return response.Header.Revision, nil
 }
 
 func (c *client) put(ctx context.Context, key string) (int64, error) {

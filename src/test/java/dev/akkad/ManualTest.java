@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** The manual stays short, its links resolve, and the errors that it quotes exist. */
 final class ManualTest {
-    /** A new capability may add one short page. So far: backups, migration, autopilot. */
-    private static final int WORDS_MAX = 17_000 + 3 * 1_000;
+    /** A new capability may add one short page. So far: backups, migration, autopilot, clients. */
+    private static final int WORDS_MAX = 17_000 + 4 * 1_000;
 
     private static final Pattern WORD = Pattern.compile("(\\S+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");

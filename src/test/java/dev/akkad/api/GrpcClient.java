@@ -27,7 +27,7 @@ public final class GrpcClient implements AutoCloseable {
     private final ManagedChannel channel;
     private final Metadata metadata = new Metadata();
 
-    GrpcClient(int port) {
+    public GrpcClient(int port) {
         channel = ManagedChannelBuilder.forAddress("127.0.0.1", port)
                 .usePlaintext()
                 .maxInboundMessageSize(INBOUND_BYTES_MAX)

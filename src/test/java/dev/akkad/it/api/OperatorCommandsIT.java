@@ -6,10 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
-import dev.akkad.ctl.Akkadctl;
 import dev.akkad.ctl.Akkadutl;
 import dev.akkad.ctl.command.Io;
-import dev.akkad.it.cluster.Etcdctl;
+import dev.akkad.it.cluster.LocalAkkadctl;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
@@ -21,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,24 +43,7 @@ final class OperatorCommandsIT {
     }
 
     private static Shell.Result run(String line) {
-        return run(cluster.endpoints(), false, line);
-    }
-
-    private static Shell.Result run(String endpoints, boolean isTerminal, String line) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        Io io = new Io(
-                InputStream.nullInputStream(),
-                new PrintStream(out, true, UTF_8),
-                new PrintStream(err, true, UTF_8),
-                isTerminal);
-        List<String> words = List.of((Etcdctl.PATIENT + " " + line).split(" ", -1));
-        try {
-            int exit = Akkadctl.run("akkadctl", words, Map.of("ETCDCTL_ENDPOINTS", endpoints), io);
-            return new Shell.Result(words, exit, out.toString(UTF_8), err.toString(UTF_8), Duration.ZERO);
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
+        return LocalAkkadctl.run(cluster.endpoints(), false, line);
     }
 
     private static String revisionOf(String write) {
@@ -102,7 +83,7 @@ final class OperatorCommandsIT {
 
         for (String line :
                 List.of("history c" + stored, "diff c --rev=" + before, "tree c", "top --count=1 --interval=1ms")) {
-            assertThat(run(cluster.endpoints(), true, line).ok())
+            assertThat(LocalAkkadctl.run(cluster.endpoints(), true, line).ok())
                     .contains("␛]0;␇␍⟨U+009B⟩⟨U+202E⟩\\xffä")
                     .doesNotContain("\u001b]");
             assertThat(run(line).ok()).contains("\u001b]0;\u0007");
@@ -176,20 +157,22 @@ final class OperatorCommandsIT {
         try (TestCluster three = TestCluster.of(3, "--strict-reconfig-check=false")) {
             int follower = three.follower();
             String name = three.name(follower);
-            run(three.endpoints(), false, "move-leader " + name).ok();
+            LocalAkkadctl.run(three.endpoints(), false, "move-leader " + name).ok();
             Eventually.holds("it leads", LIMIT, () -> three.leader() == follower);
             String leader = three.member(follower).clientUrl();
             String other = three.name(three.follower());
 
-            run(
+            LocalAkkadctl.run(
                             leader,
                             false,
                             "member update " + name + " --peer-urls="
                                     + three.member(follower).peerUrl())
                     .ok();
-            assertThat(run(leader, false, "member promote " + name).stderr()).contains("can only promote a learner");
-            run(leader, false, "member remove " + other).ok();
-            assertThat(run(leader, false, "member list").lines())
+            assertThat(LocalAkkadctl.run(leader, false, "member promote " + name)
+                            .stderr())
+                    .contains("can only promote a learner");
+            LocalAkkadctl.run(leader, false, "member remove " + other).ok();
+            assertThat(LocalAkkadctl.run(leader, false, "member list").lines())
                     .hasSize(2)
                     .noneMatch(row -> row.contains(", " + other + ", "));
         }
@@ -200,20 +183,20 @@ final class OperatorCommandsIT {
     void withoutAMajorityTopWorksAndASnapshotWarns() {
         try (TestCluster two = TestCluster.of(2)) {
             String left = two.member(0).clientUrl();
-            run(left, false, "put app/a 1").ok();
+            LocalAkkadctl.run(left, false, "put app/a 1").ok();
             two.member(1).kill();
             Eventually.holds(
                     "no leader",
                     LIMIT,
-                    () -> run(left, false, "endpoint status").ok().contains("no leader"));
+                    () -> LocalAkkadctl.run(left, false, "endpoint status").ok().contains("no leader"));
 
-            assertThat(run(left, false, "top --cluster --interval=1ms --command-timeout=3s")
+            assertThat(LocalAkkadctl.run(left, false, "top --cluster --interval=1ms --command-timeout=3s")
                             .ok())
                     .contains(left + " has no leader", "connection refused", "app/");
-            assertThat(run(left, false, "top --user=root:pw --command-timeout=3s")
+            assertThat(LocalAkkadctl.run(left, false, "top --user=root:pw --command-timeout=3s")
                             .stderr())
                     .contains("needs a majority");
-            Shell.Result saved = run(left, false, "snapshot save " + directory.resolve("b.db"));
+            Shell.Result saved = LocalAkkadctl.run(left, false, "snapshot save " + directory.resolve("b.db"));
             assertThat(saved.exit()).isZero();
             assertThat(saved.stderr()).contains("at revision 2", "has no leader");
         }
@@ -224,7 +207,8 @@ final class OperatorCommandsIT {
     void theLogNamesWhoDeletedAKey() throws InterruptedException {
         try (TestCluster own = TestCluster.of(Program.AKKAD, 1)) {
             Stream.of("put k v", "user add root:pw", "auth enable", "del k --user=root:pw")
-                    .forEach(line -> run(own.endpoints(), false, line).ok());
+                    .forEach(line ->
+                            LocalAkkadctl.run(own.endpoints(), false, line).ok());
             own.member(0).kill();
             ByteArrayOutputStream dump = new ByteArrayOutputStream();
             Io io = new Io(InputStream.nullInputStream(), new PrintStream(dump, true, UTF_8), System.err, false);

@@ -28,7 +28,14 @@ final class GuideIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"docs/BACKUP.md", "docs/CLI.md", "docs/KUBERNETES.md", "docs/MIGRATION.md", "docs/SECURITY.md"})
+            strings = {
+                "docs/BACKUP.md",
+                "docs/CLI.md",
+                "docs/CLIENTS.md",
+                "docs/KUBERNETES.md",
+                "docs/MIGRATION.md",
+                "docs/SECURITY.md"
+            })
     @Tier.Packaging
     void theCommandsOfThePageWork(String page) throws IOException {
         GuideRun.run(page, Files.readAllLines(Program.CHECKOUT.resolve(page)), directory);

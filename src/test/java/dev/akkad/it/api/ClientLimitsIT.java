@@ -1,0 +1,162 @@
+package dev.akkad.it.api;
+
+import static dev.akkad.it.cluster.EtcdClient.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.Eventually;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.api.GrpcClient;
+import dev.akkad.it.cluster.Curl;
+import dev.akkad.it.cluster.HttpPage;
+import dev.akkad.it.cluster.LocalAkkadctl;
+import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
+import dev.akkad.wire.pb.clientspb.TopRequest;
+import dev.akkad.wire.pb.clientspb.TopResponse;
+import dev.akkad.wire.pb.etcdserverpb.WatchCancelRequest;
+import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
+import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code --client-limits} and {@code akkadctl top --clients} on a real member. */
+@Timeout(180)
+@SharesTheMachine
+final class ClientLimitsIT {
+    @TempDir
+    Path directory;
+
+    private TestCluster cluster;
+
+    private void start(String rules) throws IOException {
+        cluster = TestCluster.of(1, "--bcrypt-cost=4", "--client-limits=" + save(rules));
+    }
+
+    private Path save(String rules) throws IOException {
+        return Files.writeString(directory.resolve("limits.yaml"), rules);
+    }
+
+    private Shell.Result run(String line) {
+        return LocalAkkadctl.run(cluster.endpoints(), false, line);
+    }
+
+    private double limited(String action) {
+        return HttpPage.get(cluster.member(0).clientUrl() + "/metrics").lines("akkad_client_limited_total").stream()
+                .filter(line -> line.contains("action=\"" + action))
+                .mapToDouble(line -> Double.parseDouble(line.replaceAll(".* ", "")))
+                .sum();
+    }
+
+    @Test
+    void aBlockedClientWritesNothingButKeepsItsLeaseAndItsHealthChecks() throws IOException {
+        start("- {client: 127.0.0.1, calls-per-second: 0, dry-run: true}");
+        String lease = run("lease grant 600").ok().split(" ", -1)[1];
+        assertThat(limited("dry-run")).isOne();
+
+        save("- {client: 127.0.0.1, calls-per-second: 0}");
+        Eventually.holds(
+                "the rule is loaded", () -> cluster.etcdctl().run("get", "k").exit() != 0);
+
+        assertThat(cluster.etcdctl().run("put", "k", "v").stderr()).contains("Error: etcdserver: too many requests");
+        assertThat(new Curl(cluster.member(0).clientUrl())
+                        .post("/v3/kv/put", "{\"key\":\"aw==\"}")
+                        .body())
+                .contains("too many requests");
+        Stream.of(
+                        "lease keep-alive --once " + lease,
+                        "endpoint health",
+                        "compaction 1",
+                        "defrag",
+                        "top --clients",
+                        "lease revoke " + lease)
+                .forEach(line -> run(line).ok());
+        assertThat(cluster.client(0).status().getHeader().getRevision()).isOne();
+        assertThat(limited("refused")).isEqualTo(3);
+    }
+
+    @Test
+    void aCallIsDelayedBeforeItIsRefused() throws IOException {
+        start("- {prefix: /slow/, writes-per-second: 2}");
+
+        Eventually.holds("a put is delayed", () -> run("put /slow/k v").ok().equals("OK") && limited("delayed") > 0);
+
+        assertThat(limited("refused")).isZero();
+    }
+
+    @Test
+    void aWatchBeyondTheLimitIsCancelledAndItsStreamLivesOn() throws Exception {
+        start("- {client: '*', watches: 1}");
+        WatchRequest create = WatchRequest.newBuilder()
+                .setCreateRequest(WatchCreateRequest.newBuilder().setKey(bytes("k")))
+                .build();
+        try (GrpcClient client = new GrpcClient(cluster.member(0).clientPort())) {
+            var stream = client.stream("etcdserverpb.Watch/Watch", create, WatchResponse.getDefaultInstance());
+            stream.send(create);
+            stream.send(create);
+            assertThat(stream.next().getCanceled()).isFalse();
+            assertThat(stream.next().getCancelReason()).startsWith("akkad: too many watches");
+            assertThat(cluster.etcdctl().run("watch", "k").stderr()).contains("too many watches");
+            assertThat(watches(client)).isOne();
+
+            run("put k v").ok();
+            assertThat(stream.next().getEventsCount()).isOne();
+
+            stream.send(WatchRequest.newBuilder()
+                    .setCancelRequest(WatchCancelRequest.getDefaultInstance())
+                    .build());
+            stream.send(create);
+            assertThat(List.of(stream.next(), stream.next()))
+                    .extracting(WatchResponse::getCanceled)
+                    .containsExactly(true, false);
+
+            stream.cancel();
+            Eventually.holds("its watch is closed", () -> watches(client) == 0);
+            assertThat(run("history k").exit())
+                    .as("a command that opens a watch")
+                    .isZero();
+        }
+    }
+
+    private static long watches(GrpcClient client) {
+        return client.unary("clientspb.Clients/Top", TopRequest.getDefaultInstance(), TopResponse.getDefaultInstance())
+                .getClients(0)
+                .getWatches();
+    }
+
+    @Test
+    void topNamesTheUserWhoListsAndALimitHoldsOnlyThatUser() throws IOException {
+        start("- {client: batch, bytes-per-second: 1KiB}");
+        for (String user : List.of("root", "batch")) {
+            run("user add " + user + ":p").ok();
+            run("user grant-role " + user + " root").ok();
+        }
+        IntStream.range(0, 10)
+                .forEach(key ->
+                        run("put /big/pods/" + key + " " + "v".repeat(100_000)).ok());
+        run("auth enable").ok();
+
+        run("--user=batch:p get /big/pods/ --prefix").ok();
+        assertThat(cluster.etcdctl()
+                        .run("--user=batch:p", "get", "/big/pods/", "--prefix")
+                        .stderr())
+                .contains("too many requests");
+        IntStream.range(0, 9)
+                .forEach(list -> run("--user=root:p get /big/pods/ --prefix").ok());
+
+        List<String> top = run("--user=root:p top --clients --cluster").lines();
+        assertThat(top).allMatch(line -> line.length() <= 80);
+        assertThat(top.get(2)).endsWith("  root");
+        assertThat(top.get(3)).endsWith("    /big/pods/");
+        assertThat(top)
+                .as("one error, one call over the limit, and its delay")
+                .anyMatch(line -> line.matches(".*B +1 .* 1 +\\S+s  batch"));
+    }
+}
