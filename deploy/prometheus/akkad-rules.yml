@@ -246,3 +246,15 @@ groups:
           severity: critical
         annotations:
           summary: "clients of {{ $labels.instance }} wait: run akkadctl follow with --cut-over or --abort"
+      - alert: CertificateExpiresSoon
+        expr: (akkad_certificate_renewal_timestamp_seconds{job="akkad"} > 0) < time()
+        labels:
+          severity: warning
+        annotations:
+          summary: "renew the {{ $labels.port }} certificate of {{ $labels.instance }}; its log names the file"
+      - alert: CertificateExpired
+        expr: (akkad_certificate_expiry_timestamp_seconds{job="akkad"} > 0) < time()
+        labels:
+          severity: critical
+        annotations:
+          summary: "new connections to the {{ $labels.port }} port of {{ $labels.instance }} fail"

@@ -206,6 +206,7 @@ public final class ActorMember implements RunningMember {
     }
 
     private void serve(ApiSettings api, Metrics metrics, Oversight oversight) {
+        certificates.monitor(vertx, member.node().meters().ports());
         var unused = member.whenReady()
                 .thenRun(() -> vertx.executeBlocking(() -> {
                     metrics.listenToCollector(member.node());

@@ -1,5 +1,6 @@
 package dev.akkad.server;
 
+import dev.akkad.member.meter.PortMeters;
 import dev.akkad.member.system.FreshThread;
 import dev.akkad.server.config.StartupException;
 import dev.akkad.server.config.TransportSecurity;
@@ -8,10 +9,12 @@ import dev.akkad.tls.TlsContext;
 import dev.akkad.tls.TlsException;
 import dev.akkad.tls.TlsFiles;
 import dev.akkad.tls.TlsSettings;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -24,6 +27,8 @@ import org.slf4j.LoggerFactory;
  */
 public record Certificates(
         @Nullable TlsContext client, @Nullable TlsContext peer) {
+    private static final long CHECK_MILLIS = 15_000;
+
     /** @throws StartupException when a file cannot be used, or a self-signed certificate cannot be generated */
     public static Certificates open(TransportSecurity security) {
         long years = security.selfSignedYears();
@@ -50,6 +55,28 @@ public record Certificates(
 
     void reload() {
         Stream.of(client, peer).filter(Objects::nonNull).forEach(TlsContext::forceReload);
+        checkExpiry();
+    }
+
+    /** On a timer, because otherwise only a new connection reads a renewed file. */
+    void monitor(Vertx vertx, PortMeters meters) {
+        bind(meters, PortMeters.Port.CLIENT, client);
+        bind(meters, PortMeters.Port.PEER, peer);
+        if (client != null || peer != null) {
+            vertx.setPeriodic(1, CHECK_MILLIS, timer -> {
+                var unused = vertx.executeBlocking(Executors.callable(this::checkExpiry));
+            });
+        }
+    }
+
+    private static void bind(PortMeters meters, PortMeters.Port port, @Nullable TlsContext tls) {
+        if (tls != null) {
+            meters.bindCertificate(port, () -> tls.validity(Instant.now()));
+        }
+    }
+
+    private void checkExpiry() {
+        Stream.of(client, peer).filter(Objects::nonNull).forEach(tls -> tls.checkExpiry(Instant.now()));
     }
 
     private static @Nullable TlsContext unusable(TransportSecurity.Side side, String reason) {

@@ -13,10 +13,12 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509CRLEntry;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -27,11 +29,13 @@ final class Material {
     private final @Nullable OwnKey serverKey;
     private final @Nullable OwnKey clientKey;
     private final PeerCheck trust;
+    private final List<Expiry> expiries;
 
-    private Material(@Nullable OwnKey serverKey, @Nullable OwnKey clientKey, PeerCheck trust) {
+    private Material(@Nullable OwnKey serverKey, @Nullable OwnKey clientKey, PeerCheck trust, List<Expiry> expiries) {
         this.serverKey = serverKey;
         this.clientKey = clientKey;
         this.trust = trust;
+        this.expiries = expiries;
     }
 
     static Material read(TlsSettings settings, PeerCheck.Legacy legacy) throws TlsException {
@@ -45,10 +49,23 @@ final class Material {
         if (authority != null && authorities.isEmpty()) {
             throw new TlsException("failed to find any certificate in " + authority);
         }
+        OwnKey dialing = client == null || clientKey == null ? own : ownKey(client, clientKey);
+        List<Expiry> expiries = new ArrayList<>();
+        if (own != null) {
+            expiries.addAll(Expiry.of(files.certificate(), own.chain(), authority, authorities));
+        }
+        if (client != null && dialing != null) {
+            expiries.addAll(Expiry.of(client, dialing.chain(), authority, authorities));
+        }
         return new Material(
                 own,
-                client == null || clientKey == null ? own : ownKey(client, clientKey),
-                PeerCheck.of(settings, legacy, authorities, revoked == null ? Set.of() : serials(revoked)));
+                dialing,
+                PeerCheck.of(settings, legacy, authorities, revoked == null ? Set.of() : serials(revoked)),
+                expiries);
+    }
+
+    Optional<Expiry> expiry(Instant now) {
+        return Expiry.mostUrgent(expiries, now);
     }
 
     /**

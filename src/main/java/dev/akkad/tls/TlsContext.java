@@ -2,8 +2,10 @@ package dev.akkad.tls;
 
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLContext;
@@ -30,6 +32,7 @@ public final class TlsContext {
     private volatile Loaded loaded;
     private volatile Executor background = Runnable::run;
     private String lastFailure = "";
+    private String lastExpiryWarning = "";
 
     private record Loaded(FileMarks marks, Material material) {}
 
@@ -152,6 +155,26 @@ public final class TlsContext {
                 lastFailure = e.text();
                 LOG.error("cannot reload the certificates, keeping the previous ones: {}", lastFailure);
             }
+        }
+    }
+
+    /** Of the certificate that must be renewed first, as last read. */
+    public Optional<Validity> validity(Instant now) {
+        return material().expiry(now).map(Expiry::validity);
+    }
+
+    /** Reads changed files, and warns once a day of a certificate that is due for renewal. */
+    public void checkExpiry(Instant now) {
+        String warning = current()
+                .expiry(now)
+                .filter(expiry -> expiry.isDue(now))
+                .map(expiry -> expiry.warning(now))
+                .orElse("");
+        synchronized (reading) {
+            if (!warning.isEmpty() && !warning.equals(lastExpiryWarning)) {
+                LOG.warn(warning);
+            }
+            lastExpiryWarning = warning;
         }
     }
 

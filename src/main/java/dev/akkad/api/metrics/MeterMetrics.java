@@ -7,10 +7,13 @@ import static dev.akkad.api.metrics.MetricFamilies.UNSCALED;
 import dev.akkad.member.meter.KeyMeters;
 import dev.akkad.member.meter.LeaseMeters;
 import dev.akkad.member.meter.MemberMeters;
+import dev.akkad.member.meter.PortMeters;
 import dev.akkad.member.meter.RaftMeters;
 import dev.akkad.member.meter.ReadMeters;
 import dev.akkad.member.meter.StoreMeters;
 import dev.akkad.member.meter.WatchMeters;
+import dev.akkad.tls.Validity;
+import java.time.Instant;
 import java.util.Map;
 
 /** The member's meters under etcd's metric names, or under {@code akkad_*} where etcd has no equivalent. */
@@ -30,6 +33,7 @@ final class MeterMetrics {
         watches(meters.watches());
         raft(meters.raft());
         store(meters.store());
+        certificates(meters.ports());
         families.counters(
                 "akkad_autopilot_steps_total",
                 "Steps that the autopilot has taken.",
@@ -40,6 +44,18 @@ final class MeterMetrics {
                 "Reasons for waiting, each once a minute.",
                 "rule",
                 meters.autopilot().waits.all());
+    }
+
+    private void certificates(PortMeters ports) {
+        for (PortMeters.Port port : PortMeters.Port.values()) {
+            Validity validity = ports.certificate(port).orElse(new Validity(Instant.EPOCH, Instant.EPOCH));
+            families.gauges(
+                            "akkad_certificate_expiry_timestamp_seconds",
+                            "When the certificate that must be renewed first expires; 0 without TLS.")
+                    .add(validity.notAfter().getEpochSecond(), "port", port.text());
+            families.gauges("akkad_certificate_renewal_timestamp_seconds", "When its renewal is due; 0 without TLS.")
+                    .add(validity.renewalDue().getEpochSecond(), "port", port.text());
+        }
     }
 
     private void keys(KeyMeters keys) {

@@ -33,8 +33,8 @@ final class ExpiryRules {
                 areExpired ? Kind.CERTIFICATE_EXPIRED : Kind.CERTIFICATE_EXPIRING,
                 "New TLS connections to " + Words.names(members) + (areExpired ? " fail." : " will soon fail."),
                 member -> String.join(" ", expiries(member, areExpired)),
-                Advice.of("Replace the file that the member's log names. It is reloaded without a restart,"
-                        + " except under --auto-tls.")));
+                Advice.of("Replace the file that the member's log names. It is reloaded without a restart."
+                        + " Under --auto-tls, delete it and restart.")));
     }
 
     /** A silent member's last report counts too: the expiry may be the reason for its silence. */

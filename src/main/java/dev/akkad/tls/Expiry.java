@@ -1,0 +1,58 @@
+package dev.akkad.tls;
+
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
+
+/** A certificate that an endpoint depends on, and its file. */
+record Expiry(Path file, Validity validity) {
+    private static final Comparator<X509Certificate> BY_END = Comparator.comparing(X509Certificate::getNotAfter);
+
+    /**
+     * The candidates of one chain. A bundle of authorities may keep expired ones, so of those only the newest issuer
+     * counts.
+     */
+    static List<Expiry> of(
+            Path file, List<X509Certificate> chain, @Nullable Path bundle, List<X509Certificate> authorities) {
+        List<Expiry> all = new ArrayList<>();
+        chain.forEach(certificate -> all.add(new Expiry(file, Validity.of(certificate))));
+        if (bundle != null) {
+            X500Principal issuer = chain.get(chain.size() - 1).getIssuerX500Principal();
+            authorities.stream()
+                    .max(Comparator.comparing((X509Certificate each) ->
+                                    each.getSubjectX500Principal().equals(issuer))
+                            .thenComparing(BY_END))
+                    .ifPresent(authority -> all.add(new Expiry(bundle, Validity.of(authority))));
+        }
+        return all;
+    }
+
+    /** Of those that are due, the first to expire; if none is, the first to be due. */
+    static Optional<Expiry> mostUrgent(List<Expiry> all, Instant now) {
+        return all.stream()
+                .filter(each -> each.isDue(now))
+                .min(Comparator.comparing(each -> each.validity().notAfter()))
+                .or(() -> all.stream()
+                        .min(Comparator.comparing(each -> each.validity().renewalDue())));
+    }
+
+    boolean isDue(Instant now) {
+        return !now.isBefore(validity.renewalDue());
+    }
+
+    /** The text changes once a day, and at the expiry. */
+    String warning(Instant now) {
+        long days = Duration.between(now, validity.notAfter()).abs().toDays();
+        return now.isAfter(validity.notAfter())
+                ? "a certificate in %s expired at %s, %d days ago; new connections fail"
+                        .formatted(file, validity.notAfter(), days)
+                : "a certificate in %s expires at %s, in %d days".formatted(file, validity.notAfter(), days);
+    }
+}
