@@ -23,6 +23,7 @@ import dev.akkad.api.service.ObserveCall;
 import dev.akkad.api.service.RangeStreamCall;
 import dev.akkad.api.service.SnapshotCall;
 import dev.akkad.api.service.StandbyCalls;
+import dev.akkad.api.service.VerdictCalls;
 import dev.akkad.api.service.WatchCall;
 import java.util.Map;
 
@@ -91,6 +92,8 @@ public final class Services {
                         Map.entry("clientspb.Clients/Audit", new Unary(ClientCalls::audit, Learners.SERVE)),
                         Map.entry("standbypb.Standby/Status", new Unary(StandbyCalls::status, Learners.SERVE)),
                         unary("standbypb.Standby/Change", StandbyCalls::change),
+                        Map.entry("verdictpb.Verdict/Get", new Unary(VerdictCalls::get, Learners.SERVE)),
+                        unary("verdictpb.Verdict/ReportBackup", VerdictCalls::reportBackup),
                         unary("grpc.health.v1.Health/Check", HealthCalls::check),
                         unary("grpc.health.v1.Health/List", (call, message) -> HealthCalls.list(call)),
                         Map.entry("grpc.health.v1.Health/Watch", new ServerStream(HealthCalls::watch))));

@@ -88,6 +88,8 @@ public interface Member {
     /** Memory accounting for responses. The receiver of a large one must reserve for it at once, on the same thread. */
     AnswerMemory answers();
 
+    Diagnosis diagnosis();
+
     /** The member's metrics. */
     MemberMeters meters();
 

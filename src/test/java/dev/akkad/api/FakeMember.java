@@ -10,6 +10,7 @@ import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.machine.StandbyState;
 import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
@@ -173,6 +174,11 @@ public final class FakeMember implements Member, AutoCloseable {
     public void moveLeader(long memberId, Reply<Outcome> reply) {
         thread.execute(() -> reply.complete(
                 memberId == MEMBER_ID ? done(new Response.Done(REVISION)) : refused(EtcdError.BAD_TRANSFEREE)));
+    }
+
+    @Override
+    public Diagnosis diagnosis() {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.akkad.machine.ReadBudget;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
@@ -326,6 +327,11 @@ public final class MachineMember implements Member, AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+    }
+
+    @Override
+    public Diagnosis diagnosis() {
+        throw new UnsupportedOperationException();
     }
 
     @Override

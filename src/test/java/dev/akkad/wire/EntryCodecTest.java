@@ -10,6 +10,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.lease.Checkpoint;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.Downgrade;
+import dev.akkad.machine.LastBackup;
 import dev.akkad.machine.NewerProtocolException;
 import dev.akkad.machine.Principal;
 import dev.akkad.machine.Protocol;
@@ -66,6 +67,8 @@ final class EntryCodecTest {
                 new Request.SetClusterVersion("3.7.0", Protocol.SECOND),
                 new Request.SetDowngrade(Downgrade.to("3.6")),
                 new Request.SetDowngrade(Downgrade.CANCELLED),
+                new Request.ReportBackup(new LastBackup(5, 7)),
+                new Request.ReportBackup(LastBackup.NONE),
                 new StandbyRequest.Transition(-1, StandbyState.Mode.SERVING, 2, 3, 4),
                 new StandbyRequest.CopyCompaction(1, 2),
                 new StandbyRequest.Replay(

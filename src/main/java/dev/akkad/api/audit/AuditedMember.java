@@ -9,6 +9,7 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
 import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
@@ -206,6 +207,11 @@ public final class AuditedMember implements Member {
     @Override
     public AnswerMemory answers() {
         return member.answers();
+    }
+
+    @Override
+    public Diagnosis diagnosis() {
+        return member.diagnosis();
     }
 
     @Override

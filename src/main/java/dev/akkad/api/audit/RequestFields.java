@@ -39,6 +39,8 @@ final class RequestFields {
                     .id("member", alarm.memberId());
         } else if (request instanceof Request.SetDowngrade change) {
             to.text("version", change.downgrade().targetVersion());
+        } else if (request instanceof Request.ReportBackup report) {
+            to.text("action", report.backup().isExpected() ? "report" : "forget");
         } else if (request instanceof AuthRequest auth) {
             describeAuth(to, auth);
         } else if (request instanceof StandbyRequest.Transition transition) {

@@ -17,6 +17,7 @@ import dev.akkad.wire.pb.health.HealthProto;
 import dev.akkad.wire.pb.standbypb.StandbyProto;
 import dev.akkad.wire.pb.v3electionpb.V3ElectionProto;
 import dev.akkad.wire.pb.v3lockpb.V3LockProto;
+import dev.akkad.wire.pb.verdictpb.VerdictProto;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +36,7 @@ public final class MethodTable {
             V3ElectionProto.getDescriptor(),
             HealthProto.getDescriptor(),
             ClientsProto.getDescriptor(),
+            VerdictProto.getDescriptor(),
             StandbyProto.getDescriptor());
 
     private final Map<String, GrpcMethod> methods = new HashMap<>();

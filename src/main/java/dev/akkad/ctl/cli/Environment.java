@@ -11,6 +11,10 @@ import java.util.TreeMap;
 public final class Environment {
     private Environment() {}
 
+    public static String variable(String prefix, String flag) {
+        return prefix + flag.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
     /**
      * Sets the flags that have a variable.
      *
@@ -26,7 +30,7 @@ public final class Environment {
         unknown.keySet().removeIf(name -> !name.startsWith(prefix) || others.contains(name));
         List<String> warnings = new ArrayList<>();
         for (Flag flag : flags) {
-            String variable = prefix + flag.name().toUpperCase(Locale.ROOT).replace('-', '_');
+            String variable = variable(prefix, flag.name());
             unknown.remove(variable);
             String value = environment.getOrDefault(variable, "");
             if (value.isEmpty()) {

@@ -12,6 +12,8 @@ public final class Failure extends Exception {
     public static final int BAD_FEATURE = 4;
     public static final int INTERRUPTED = 5;
     public static final int IO = 6;
+    public static final int CLUSTER_WARNING = 7;
+    public static final int CLUSTER_FAILING = 8;
     public static final int BAD_ARGUMENTS = 128;
     public static final int BROKEN_PIPE = 141;
 

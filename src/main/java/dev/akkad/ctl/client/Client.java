@@ -34,6 +34,7 @@ public final class Client implements AutoCloseable {
     private final Dialer dialer;
     private @Nullable Connection pinned;
     private String token;
+    private boolean dialsOnce;
     private Consumer<String> warnings = warning -> {};
     private String reported = "";
 
@@ -76,6 +77,12 @@ public final class Client implements AutoCloseable {
     /** Makes this client, but not its copies, warn as soon as no endpoint can be reached; returns it. */
     public Client reportingTo(Consumer<String> listener) {
         warnings = listener;
+        return this;
+    }
+
+    /** Makes this client, but not its copies, fail as soon as no endpoint can be reached; returns it. */
+    public Client dialingOnce() {
+        dialsOnce = true;
         return this;
     }
 
@@ -216,7 +223,7 @@ public final class Client implements AutoCloseable {
                 }
                 return connection;
             }
-            if (deadline.isOver()) {
+            if (dialsOnce || deadline.isOver()) {
                 throw RpcException.timedOut(dialer.tried());
             }
             if (reported.isEmpty()) {

@@ -44,6 +44,8 @@ import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.wire.pb.standbypb.StandbyStatus;
+import dev.akkad.wire.pb.verdictpb.BackupReportResponse;
+import dev.akkad.wire.pb.verdictpb.VerdictResponse;
 
 /**
  * The methods of etcd's API, in one class per service so that a command loads only what it needs. Which methods may be
@@ -140,6 +142,15 @@ public final class Rpcs {
         public static final Rpc<StandbyStatus> CHANGE = Rpc.read("/standbypb.Standby/Change", StandbyStatus.parser());
 
         private StandbyCalls() {}
+    }
+
+    /** {@code verdictpb.Verdict}, which only akkad has. */
+    public static final class VerdictCalls {
+        public static final Rpc<VerdictResponse> GET = Rpc.read("/verdictpb.Verdict/Get", VerdictResponse.parser());
+        public static final Rpc<BackupReportResponse> REPORT_BACKUP =
+                Rpc.read("/verdictpb.Verdict/ReportBackup", BackupReportResponse.parser());
+
+        private VerdictCalls() {}
     }
 
     /** {@code etcdserverpb.Auth}. */

@@ -3,32 +3,46 @@ package dev.akkad.ctl.command;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
+import dev.akkad.ctl.client.Rpcs.VerdictCalls;
+import dev.akkad.wire.pb.verdictpb.BackupReport;
 import java.util.List;
 
-/** Declares {@code backup run} and {@code undo}, whose actions need the whole class path. */
+/** Declares {@code backup run} and {@code undo}, whose actions need the whole class path, and {@code forget}. */
 final class BackupCommand {
     static final Command<Session> BACKUP = Command.group(
             "backup",
             "Backs up continuously; akkadutl lists, verifies and restores",
-            List.of(Command.<Session>of(
-                            "run",
-                            "<directory or s3://bucket/prefix>",
-                            "Stores snapshots and every change between them, until stopped",
-                            BackupCommand::withoutLauncher,
-                            Flag.bool("once", "catch up, do what is due, and exit"),
-                            Flag.duration("changes-interval", "5s", "how long a change waits before its upload"),
-                            Flag.duration("full-interval", "1h", "longest time between snapshots"),
-                            Flag.duration("verify-interval", "24h", "time between verifications"),
-                            Flag.duration("keep-changes", "48h", "how long every revision stays restorable"),
-                            Flag.integer("keep-daily", 30, "number of days whose last snapshot is kept"),
-                            Flag.text("listen-metrics-url", "", "serve /metrics at http://HOST:PORT"),
-                            BackupFlags.WORK_DIR)
-                    .with(BackupFlags.STORAGE)
-                    .examples(
-                            "backup run s3://bucket/prod",
-                            "credentials as for the AWS CLI",
-                            "backup run /mnt/backup --once",
-                            "for a cron job")));
+            List.of(
+                    Command.<Session>of(
+                                    "run",
+                                    "<directory or s3://bucket/prefix>",
+                                    "Stores snapshots and every change between them, until stopped",
+                                    BackupCommand::withoutLauncher,
+                                    Flag.bool("once", "catch up, do what is due, and exit"),
+                                    Flag.duration(
+                                            "changes-interval", "5s", "how long a change waits before its upload"),
+                                    Flag.duration("full-interval", "1h", "longest time between snapshots"),
+                                    Flag.duration("verify-interval", "24h", "time between verifications"),
+                                    Flag.duration("keep-changes", "48h", "how long every revision stays restorable"),
+                                    Flag.integer("keep-daily", 30, "number of days whose last snapshot is kept"),
+                                    Flag.duration(
+                                            "stale-after",
+                                            "15m",
+                                            "akkad warns when the backup is this old; 25h with --once, 0 = report nothing"),
+                                    Flag.text("listen-metrics-url", "", "serve /metrics at http://HOST:PORT"),
+                                    BackupFlags.WORK_DIR)
+                            .with(BackupFlags.STORAGE)
+                            .examples(
+                                    "backup run s3://bucket/prod",
+                                    "credentials as for the AWS CLI",
+                                    "backup run /mnt/backup --once",
+                                    "for a cron job"),
+                    Command.<Session>of(
+                                    "forget",
+                                    "",
+                                    "Ends the warning about a stale backup; deletes nothing",
+                                    BackupCommand::forget)
+                            .examples("backup forget", "after giving up backup run")));
 
     static final Command<Session> UNDO = Command.<Session>of(
                     "undo",
@@ -51,6 +65,12 @@ final class BackupCommand {
                     "reverts one delete");
 
     private BackupCommand() {}
+
+    private static void forget(Session session) throws Failure, InterruptedException {
+        session.requireWords(0, "backup forget accepts no arguments");
+        session.call(VerdictCalls.REPORT_BACKUP, BackupReport.getDefaultInstance());
+        session.io().out().println("No backup is expected until backup run reports again");
+    }
 
     @SuppressWarnings("DoNotCallSuggester") // an action that OfflineAkkadctl replaces
     static void withoutLauncher(Session session) throws Failure {

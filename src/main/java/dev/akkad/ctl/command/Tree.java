@@ -28,7 +28,7 @@ public final class Tree {
                         SnapshotCommand.SNAPSHOT.or("s"), // unambiguous in etcdctl
                         BackupCommand.BACKUP,
                         StandbyCommands.FOLLOW,
-                        StandbyCommands.STANDBY,
+                        StandbyCommands.STANDBY.or("sta"), // unambiguous in earlier releases
                         LockCommands.LOCK,
                         LockCommands.ELECT,
                         AuthCommands.AUTH,
@@ -36,6 +36,7 @@ public final class Tree {
                         RoleCommands.ROLE,
                         MirrorCommand.MAKE_MIRROR,
                         CheckCommands.CHECK,
+                        StatusCommand.STATUS,
                         TopCommand.TOP,
                         AuditCommand.AUDIT,
                         HistoryCommands.HISTORY,

@@ -10,6 +10,7 @@ import dev.akkad.ctl.client.Rpcs.AuthCalls;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
+import dev.akkad.ctl.client.Rpcs.VerdictCalls;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
@@ -26,6 +27,7 @@ import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotRequest;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
+import dev.akkad.wire.pb.verdictpb.BackupReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -146,6 +148,15 @@ public final class Source {
         return client.call(AuthCalls.STATUS, AuthStatusRequest.getDefaultInstance(), deadline()).toBuilder()
                 .clearHeader()
                 .build();
+    }
+
+    public void reportBackup(Instant completeUntil, Duration staleAfter) throws RpcException, InterruptedException {
+        BackupReport report = BackupReport.newBuilder()
+                .setAgeMillis(Math.max(
+                        0, Duration.between(completeUntil, Instant.now()).toMillis()))
+                .setStaleAfterMillis(staleAfter.toMillis())
+                .build();
+        client.call(VerdictCalls.REPORT_BACKUP, report, deadline());
     }
 
     public ChangeFeed feed(long firstRevision) throws RpcException, InterruptedException {

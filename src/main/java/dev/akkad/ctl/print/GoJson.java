@@ -15,7 +15,7 @@ import java.util.Set;
  * JSON as Go's encoding/json writes etcd's messages. Unlike the gateway's JSON, integers and enums are numbers, and a
  * oneof field is wrapped in an object of its own.
  */
-final class GoJson {
+public final class GoJson {
     private static final Set<String> IDS = Set.of("cluster_id", "member_id", "ID");
 
     private final StringBuilder text = new StringBuilder();
@@ -26,7 +26,7 @@ final class GoJson {
         this.hexIds = hexIds;
     }
 
-    static String of(Message message) {
+    public static String of(Message message) {
         return of(message, false);
     }
 

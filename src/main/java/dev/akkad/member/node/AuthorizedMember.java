@@ -10,6 +10,7 @@ import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
@@ -217,6 +218,11 @@ final class AuthorizedMember implements Member {
     @Override
     public List<MemberInfo> members() {
         return node.members();
+    }
+
+    @Override
+    public Diagnosis diagnosis() {
+        return node.diagnosis();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.akkad.machine.KeyBrowser;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.member.Clock;
+import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
@@ -18,12 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * What the page may see of a member beyond {@link Member}. Only {@link #leasesByExpiry} needs a leader, and nothing
  * changes the cluster. Thread-safe.
  */
-public final class Inspection {
+public final class Inspection implements Diagnosis {
     private final MemberContext member;
     private final MemberNode node;
 
@@ -44,6 +46,7 @@ public final class Inspection {
         return node.exchange;
     }
 
+    @Override
     public Clock clock() {
         return member.env().clock();
     }
@@ -52,9 +55,16 @@ public final class Inspection {
         return member.env().settings();
     }
 
+    @Override
+    public Supplier<Situation> survey() {
+        long asked = clock().monotonicMillis();
+        node.exchange.askPeers();
+        return () -> new Observer(member, node, asked).look();
+    }
+
     /** From the reports at hand; see {@link ReportExchange#askPeers}. */
     public Situation situation() {
-        return new Observer(member, node, PeerReports.CURRENT_MILLIS).look();
+        return new Observer(member, node, clock().monotonicMillis() - PeerReports.CURRENT_MILLIS).look();
     }
 
     /** Rises with every change of users, roles or passwords; 0 until the state is whole. */
@@ -63,7 +73,7 @@ public final class Inspection {
         return machine == null ? 0 : machine.accounts().revision();
     }
 
-    /** Checks a password against the users as applied here: {@code Response.AuthStatus}, with their revision. */
+    @Override
     public void verify(String name, String password, Reply<Outcome> reply) {
         node.authenticator().verify(name, password, reply);
     }

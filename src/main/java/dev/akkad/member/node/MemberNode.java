@@ -15,6 +15,7 @@ import dev.akkad.machine.Request;
 import dev.akkad.machine.StandbyState;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.BriefStatus;
+import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
@@ -425,6 +426,11 @@ public final class MemberNode implements Member {
     @Override
     public void moveLeader(long memberId, Reply<Outcome> reply) {
         as(Credentials.NOBODY).moveLeader(memberId, reply);
+    }
+
+    @Override
+    public Diagnosis diagnosis() {
+        return new Inspection(member, this);
     }
 
     @Override

@@ -45,9 +45,10 @@ public final class MemberReports {
             return total.applyAsLong(after) - total.applyAsLong(before);
         }
 
-        /** Rounded up, so that a single error shows. */
+        /** Not rounded to 0, so that a single error shows. */
         long perSecond(ToLongFunction<Totals> total) {
-            return (long) Math.ceil(1e9 * increase(total) / Math.max(1, increase(Totals::atNanos)));
+            long count = increase(total);
+            return count == 0 ? 0 : Math.max(1, Math.round(1e9 * count / increase(Totals::atNanos)));
         }
 
         long latencyMicros() {

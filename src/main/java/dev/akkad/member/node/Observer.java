@@ -22,14 +22,14 @@ final class Observer {
 
     private final MemberContext member;
     private final MemberNode node;
-    private final long reportAgeMillisMax;
+    private final long reportsSinceMillis;
     private final long wall;
     private final long monotonic;
 
-    Observer(MemberContext member, MemberNode node, long reportAgeMillisMax) {
+    Observer(MemberContext member, MemberNode node, long reportsSinceMillis) {
         this.member = member;
         this.node = node;
-        this.reportAgeMillisMax = reportAgeMillisMax;
+        this.reportsSinceMillis = reportsSinceMillis;
         this.wall = member.env().clock().wallMillis();
         this.monotonic = member.env().clock().monotonicMillis();
     }
@@ -71,7 +71,7 @@ final class Observer {
         boolean isHeard = heard.isPresent()
                 && node.reports.progress.listenedUntil(monotonic) - heard.getAsLong() <= MemberReport.HEARD_MILLIS;
         long age = received == null ? 0 : Math.max(0, monotonic - received.atMillis());
-        PeerReports.Received current = isHeard && age <= reportAgeMillisMax ? received : null;
+        PeerReports.Received current = isHeard && monotonic - age >= reportsSinceMillis ? received : null;
         Long roundTrip = node.meters().peers().lastRoundTrips.get(id);
         return new Sighting(
                 info.id(),

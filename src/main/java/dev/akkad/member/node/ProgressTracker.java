@@ -2,6 +2,7 @@ package dev.akkad.member.node;
 
 import dev.akkad.member.state.LogTail;
 import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.RaftView;
 import dev.akkad.store.CheckpointStore;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -61,10 +62,12 @@ final class ProgressTracker {
         MachineState machine = member.machineState();
         LogTail tail = member.raftState().tail();
         long applied = machine.appliedIndex();
-        // Without a leader nothing can commit, which is another fault.
-        boolean awaitsCommit = member.raftState().view().leader() != 0
-                && (applied < tail.lastIndex() || !member.inFlight().proposals.isEmpty());
-        boolean hasWork = awaitsCommit || applied < committed() || tail.durable() < tail.lastIndex();
+        RaftView view = member.raftState().view();
+        // Without a leader nothing can arrive or commit, which is another fault.
+        boolean awaitsLeader = view.leader() != 0
+                && (applied < Math.max(tail.lastIndex(), committed())
+                        || !member.inFlight().proposals.isEmpty());
+        boolean hasWork = awaitsLeader || applied < view.committed() || tail.durable() < tail.lastIndex();
         CheckpointStore store = machine.store();
         boolean hasUnstored = store != null && store.pendingBytes() > 0 && machine.durableIndex() < applied;
         return new Waits(

@@ -48,16 +48,21 @@ final class SpaceRules {
     private String headline() {
         String refusal = "Puts are refused; reads and deletes work.";
         if (!fullDisks.isEmpty()) {
-            boolean onlyReplicas = alarmed.isEmpty()
-                    && fullDisks.stream().allMatch(member -> member.reported().replica());
             return "The disk of " + Words.names(fullDisks) + " is nearly full. "
-                    + (onlyReplicas ? "A replica without space stops following." : refusal);
+                    + (affectsOnlyReplicas(fullDisks) ? "A replica without space stops following." : refusal);
         }
         if (alarmed.isEmpty()) {
-            return "Puts will be refused when the data reach their quota.";
+            return affectsOnlyReplicas(nearQuota)
+                    ? "The data are near or above the quota of a replica."
+                    : "Puts will be refused when the data reach their quota.";
         }
         return (nearQuota.isEmpty() ? "The NOSPACE alarm is raised. " : "The data have reached their quota. ")
                 + refusal;
+    }
+
+    private boolean affectsOnlyReplicas(List<Sighting> full) {
+        return alarmed.isEmpty()
+                && full.stream().allMatch(member -> member.reported().replica());
     }
 
     private static String usage(Sighting member) {
@@ -98,6 +103,9 @@ final class SpaceRules {
             advice.add(Advice.of(
                     "Once there is space, end the alarm (--autopilot does so itself):",
                     seen.commandWithout(fullDisks, "alarm disarm")));
+            if (fullDisks.isEmpty()) {
+                advice.add(Advice.of("If the alarm returns at once, delete keys or raise --quota-backend-bytes."));
+            }
         }
         return advice;
     }

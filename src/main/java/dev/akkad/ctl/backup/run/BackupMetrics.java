@@ -42,6 +42,10 @@ final class BackupMetrics {
         }
     }
 
+    synchronized Instant completeUntil() {
+        return completeUntil;
+    }
+
     synchronized void verified(Verification.Result result) {
         damage = result.damage().size();
     }

@@ -4,6 +4,7 @@ import dev.akkad.ctl.backup.storage.Storage;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.daemon.Source;
 import dev.akkad.ctl.daemon.Task;
 import dev.akkad.input.FileText;
 import java.io.IOException;
@@ -22,6 +23,7 @@ final class Schedule {
     private final Snapshots snapshots;
     private final Verifier verifier;
     private final Pruner pruner;
+    private final Reporter reporter;
     private final Task start;
     private final Task snapshot;
     private final Task verification;
@@ -33,6 +35,7 @@ final class Schedule {
         this.snapshots = new Snapshots(run);
         this.verifier = new Verifier(run, snapshots::request);
         this.pruner = new Pruner(run);
+        this.reporter = new Reporter(run, recorder);
         this.start = run.task("start", Duration.ofSeconds(2));
         this.snapshot = run.task("snapshot", Duration.ofMinutes(1));
         this.verification = run.task("verification", Duration.ofHours(1));
@@ -56,6 +59,7 @@ final class Schedule {
                     retention.attempt(pruner::prune);
                     verification.attempt(verifier::verifyIfDue);
                 }));
+        run.start("report", () -> repeat(reporter::reportIfDue));
         repeat(this::snapshotIfDue);
     }
 
@@ -91,11 +95,13 @@ final class Schedule {
         Recorder.Recording recording = recorder.awaitRecording();
         recorder.requireNewest(recording);
         snapshots.takeIfMissing(recording);
-        long revision = recording.source().position().revision();
+        Source.Position position = recording.source().position();
+        long revision = position.revision();
         if (!recording.backlog().awaitStored(revision)) {
             throw new IOException("the watch ended before revision " + revision);
         }
         run.workspace().log("backed up to revision " + revision);
+        reporter.report(recording.source(), position.time());
     }
 
     /** A wrong target or wrong credentials are not retried. */

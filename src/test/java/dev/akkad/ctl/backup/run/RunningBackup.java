@@ -48,6 +48,7 @@ public final class RunningBackup implements AutoCloseable {
                 Duration.ofDays(1),
                 new Retention(Duration.ofDays(2), 30),
                 Duration.ofSeconds(3),
+                Duration.ofMinutes(15),
                 false);
         this.subject = subject;
         this.workspace = new TestWorkspace(subject.cluster().directory());

@@ -1,0 +1,74 @@
+package dev.akkad.api.service;
+
+import dev.akkad.member.Startup;
+import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.verdict.Finding;
+import dev.akkad.member.verdict.Sighting;
+import dev.akkad.member.verdict.Situation;
+import dev.akkad.member.verdict.Verdicts;
+import dev.akkad.wire.pb.verdictpb.VerdictResponse;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** A verdict as protobuf. */
+final class VerdictMessages {
+    private VerdictMessages() {}
+
+    static VerdictResponse starting(Startup startup) {
+        return VerdictResponse.newBuilder()
+                .addFindings(finding(Verdicts.starting(startup.phase().text())))
+                .build();
+    }
+
+    static VerdictResponse of(long clusterId, Situation seen) {
+        VerdictResponse.Builder response = VerdictResponse.newBuilder()
+                .setCluster(Long.toHexString(clusterId))
+                .setJudge(seen.self().name())
+                .setTerm(seen.own().term())
+                .setHasLeader(seen.own().leader() != 0)
+                .setIsLeader(seen.own().leader() == seen.self().id())
+                .setRevision(seen.own().revision());
+        Verdicts.of(seen).forEach(finding -> response.addFindings(finding(finding)));
+        seen.all().forEach(member -> response.addMembers(row(member)));
+        return response.build();
+    }
+
+    private static VerdictResponse.Finding.Builder finding(Finding finding) {
+        VerdictResponse.Finding.Builder message = VerdictResponse.Finding.newBuilder()
+                .setKind(text(finding.kind()))
+                .setSeverity(text(finding.kind().severity))
+                .setTitle(finding.kind().title)
+                .setHeadline(finding.headline())
+                .addAllMembers(finding.members().stream().map(Sighting::name).toList())
+                .addAllBecause(finding.because());
+        for (Finding.Advice advice : finding.advice()) {
+            VerdictResponse.Advice.Builder step = message.addAdviceBuilder().setText(advice.text());
+            for (Finding.Command command : advice.commands()) {
+                step.addCommandsBuilder()
+                        .addAllArguments(List.of(command.arguments().split(" ")))
+                        .addAllEndpoints(command.endpoints());
+            }
+        }
+        return message;
+    }
+
+    private static String text(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static VerdictResponse.Row.Builder row(Sighting member) {
+        VerdictResponse.Row.Builder row = VerdictResponse.Row.newBuilder()
+                .setId(Long.toHexString(member.id()))
+                .setName(member.name());
+        MemberReport report = member.report();
+        if (report == null || !member.isCurrent()) {
+            return row.setRole(member.isHeard() ? "unknown" : "silent");
+        }
+        return row.setRole(report.replica() && !report.starting() ? "replica" : report.role())
+                .setVersion(report.version())
+                .setUptimeSeconds(TimeUnit.MILLISECONDS.toSeconds(report.uptimeMillis()))
+                .setSizeBytes(report.sizeBytes())
+                .setEntriesBehind(member.behind());
+    }
+}

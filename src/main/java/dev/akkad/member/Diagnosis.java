@@ -1,0 +1,16 @@
+package dev.akkad.member;
+
+import dev.akkad.machine.Outcome;
+import dev.akkad.member.verdict.Situation;
+import java.util.function.Supplier;
+
+/** What the verdict needs of a member. Nothing here needs a leader, or checks permissions. Thread-safe. */
+public interface Diagnosis {
+    Clock clock();
+
+    /** Checks a password against the users as applied here: {@code Response.AuthStatus}, with their revision. */
+    void verify(String name, String password, Reply<Outcome> reply);
+
+    /** Asks the peers for new reports. The function judges only by those that have arrived since. */
+    Supplier<Situation> survey();
+}
