@@ -1,7 +1,6 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
-import java.nio.ByteBuffer;
 
 /** Keeps the {@link LastBackup} in the store. One thread writes, any thread reads. */
 final class BackupRecord {
@@ -12,8 +11,8 @@ final class BackupRecord {
         this.store = store;
         Bytes stored = store.get(MachineStore.Bucket.META, LastBackup.RECORD);
         if (stored != null) {
-            ByteBuffer fields = ByteBuffer.wrap(stored.unsafeArray());
-            last = new LastBackup(fields.getLong(), fields.getLong());
+            String[] fields = stored.utf8().split(" ", -1);
+            last = new LastBackup(Long.parseLong(fields[0]), Long.parseLong(fields[1]));
         }
     }
 
@@ -23,10 +22,8 @@ final class BackupRecord {
 
     void set(LastBackup next) {
         if (next.isExpected()) {
-            ByteBuffer fields = ByteBuffer.allocate(2 * Long.BYTES)
-                    .putLong(next.completeUntilMillis())
-                    .putLong(next.staleAfterMillis());
-            store.put(MachineStore.Bucket.META, LastBackup.RECORD, Bytes.wrap(fields.array()));
+            String fields = next.completeUntilMillis() + " " + next.staleAfterMillis();
+            store.put(MachineStore.Bucket.META, LastBackup.RECORD, Bytes.utf8(fields));
             last = next;
         } else if (last.isExpected()) {
             store.delete(MachineStore.Bucket.META, LastBackup.RECORD);

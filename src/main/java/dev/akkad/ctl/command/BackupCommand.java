@@ -28,7 +28,7 @@ final class BackupCommand {
                                     Flag.duration(
                                             "stale-after",
                                             "15m",
-                                            "akkad warns when the backup is this old; 25h with --once, 0 = report nothing"),
+                                            "akkad warns at this age; 25h with --once, 0 = do not report"),
                                     Flag.text("listen-metrics-url", "", "serve /metrics at http://HOST:PORT"),
                                     BackupFlags.WORK_DIR)
                             .with(BackupFlags.STORAGE)

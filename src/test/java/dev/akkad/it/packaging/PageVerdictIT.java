@@ -69,8 +69,8 @@ final class PageVerdictIT {
             TestCluster cluster = start(labs.cluster());
             int slow = cluster.leader();
             browser.open(page(slow) + "/#/lab")
-                    .shows("Hold the journal")
-                    .click("Hold the journal")
+                    .shows("Delay the journal")
+                    .click("Delay the journal")
                     .shows("300 ms");
             Stream.of("a", "b", "c")
                     .forEach(key -> cluster.etcdctl(slow).run("put", key, "v").ok());
