@@ -53,6 +53,15 @@ public record KeyRange(Bytes key, Bytes end) {
         return Optional.of(new KeyRange(first, endsFirst ? end : other.end));
     }
 
+    /** Whether all its keys begin with {@code prefix}. */
+    public boolean isUnder(Bytes prefix) {
+        if (!key.startsWith(prefix) || isSingle()) {
+            return key.startsWith(prefix);
+        }
+        KeyRange all = prefixed(prefix);
+        return all.isOpenEnded() || !isOpenEnded() && end.compareTo(all.end) <= 0;
+    }
+
     public boolean contains(Bytes candidate) {
         if (isSingle()) {
             return key.equals(candidate);

@@ -19,16 +19,6 @@ public record AuditPolicy(boolean includesReads, List<Bytes> skipped) {
 
     boolean skips(List<KeyRange> ranges) {
         return !ranges.isEmpty()
-                && ranges.stream().allMatch(range -> skipped.stream().anyMatch(prefix -> isUnder(prefix, range)));
-    }
-
-    private static boolean isUnder(Bytes prefix, KeyRange range) {
-        return range.key().startsWith(prefix)
-                && (range.isSingle()
-                        || !range.isOpenEnded()
-                                && range.end()
-                                                .compareTo(KeyRange.prefixed(prefix)
-                                                        .end())
-                                        <= 0);
+                && ranges.stream().allMatch(range -> skipped.stream().anyMatch(range::isUnder));
     }
 }

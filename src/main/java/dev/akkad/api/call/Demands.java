@@ -12,9 +12,7 @@ import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.v3electionpb.CampaignRequest;
 import dev.akkad.wire.pb.v3electionpb.LeaderRequest;
 import dev.akkad.wire.pb.v3electionpb.ProclaimRequest;
-import dev.akkad.wire.pb.v3electionpb.ResignRequest;
 import dev.akkad.wire.pb.v3lockpb.LockRequest;
-import dev.akkad.wire.pb.v3lockpb.UnlockRequest;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +25,10 @@ final class Demands {
 
     private Demands() {}
 
-    /** Null for a call that is never limited: revocations, compaction, administration and health checks. */
+    /**
+     * Null for a call that is never limited: whatever releases something, administration, health checks, and logins,
+     * which a client needs to reopen its keep-alive stream.
+     */
     static @Nullable Demand of(GrpcMethod method, CallRecord call, byte[] message) {
         try {
             return parse(method, call, message);
@@ -43,14 +44,11 @@ final class Demands {
             case "Range", "RangeStream", "Put", "DeleteRange", "Txn" ->
                 ofKeys(call, KvRequests.parse(method, message), bytes);
             case "LeaseGrant" -> call.demand(Demand.Kind.WRITE, List.of(), bytes);
-            case "LeaseTimeToLive", "LeaseLeases", "MemberList", "Authenticate" ->
-                call.demand(Demand.Kind.READ, List.of(), bytes);
+            case "LeaseTimeToLive", "LeaseLeases" -> call.demand(Demand.Kind.READ, List.of(), bytes);
             case "Lock" ->
                 call.demand(
                         Demand.Kind.WRITE, seats(LockRequest.parseFrom(message).getName()), bytes);
-            case "Unlock" ->
-                call.demand(
-                        Demand.Kind.WRITE, seat(UnlockRequest.parseFrom(message).getKey()), bytes);
+
             case "Campaign" ->
                 call.demand(
                         Demand.Kind.WRITE,
@@ -61,11 +59,7 @@ final class Demands {
                         Demand.Kind.WRITE,
                         seat(ProclaimRequest.parseFrom(message).getLeader().getKey()),
                         bytes);
-            case "Resign" ->
-                call.demand(
-                        Demand.Kind.WRITE,
-                        seat(ResignRequest.parseFrom(message).getLeader().getKey()),
-                        bytes);
+
             case "Leader" ->
                 call.demand(
                         Demand.Kind.READ, seats(LeaderRequest.parseFrom(message).getName()), bytes);

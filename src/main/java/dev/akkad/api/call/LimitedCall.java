@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a call until its rule lets it pass, and refuses it after a second or half its deadline. Even a hopeless call
+ * Holds a call until its rules let it pass, and refuses it after a second or half its deadline. Even a hopeless call
  * waits that long, because a client that retries at once would otherwise flood faster. On the call's event loop.
  */
 final class LimitedCall {
@@ -27,6 +27,8 @@ final class LimitedCall {
     private @Nullable Wait waiting;
     private long timer = NO_TIMER;
     private long delayedNanos;
+    private int next;
+    private boolean wasOver;
 
     private record Wait(Throttle.Ticket ticket, long sinceNanos, long untilNanos, Runnable proceed) {}
 
@@ -44,22 +46,21 @@ final class LimitedCall {
 
     /** Runs {@code proceed} now or later, or refuses the call. */
     void admit(long deadlineMillis, Runnable proceed) {
+        pass(loop.nanos() + TimeUnit.MILLISECONDS.toNanos(Math.min(WAIT_MILLIS_MAX, deadlineMillis / 2)), proceed);
+    }
+
+    private void pass(long untilNanos, Runnable proceed) {
         long now = loop.nanos();
-        boolean isOverDryRun = false;
-        for (Throttle.Ticket ticket : tickets) {
-            if (ticket.tryPass(now) == 0) {
-                continue;
+        while (next < tickets.size()) {
+            Throttle.Ticket ticket = tickets.get(next++);
+            if (ticket.tryPass(now) > 0) {
+                wasOver = true;
+                if (!ticket.rule().isDryRun()) {
+                    begin(new Wait(ticket, now, untilNanos, proceed));
+                    return;
+                }
+                count(ticket, LimitMeter.Action.DRY_RUN);
             }
-            if (!ticket.rule().isDryRun()) {
-                long millis = Math.min(WAIT_MILLIS_MAX, deadlineMillis / 2);
-                begin(new Wait(ticket, now, now + TimeUnit.MILLISECONDS.toNanos(millis), proceed));
-                return;
-            }
-            isOverDryRun = true;
-            count(ticket, LimitMeter.Action.DRY_RUN);
-        }
-        if (isOverDryRun) {
-            call.record().onLimited(0);
         }
         proceed.run();
     }
@@ -70,7 +71,7 @@ final class LimitedCall {
             wait.ticket().enqueue(() -> loop.inbox().execute(this::retry));
             retry();
         } else {
-            call.record().onLimited(0);
+
             refuse(wait.ticket());
         }
     }
@@ -85,7 +86,7 @@ final class LimitedCall {
         if (nanos == 0) {
             stopWaiting();
             count(wait.ticket(), LimitMeter.Action.DELAYED);
-            wait.proceed().run();
+            pass(wait.untilNanos(), wait.proceed());
         } else if (now >= wait.untilNanos()) {
             refuse(wait.ticket());
         } else {
@@ -106,11 +107,10 @@ final class LimitedCall {
 
     private void stopWaiting() {
         if (waiting != null) {
-            delayedNanos = loop.nanos() - waiting.sinceNanos();
+            delayedNanos += loop.nanos() - waiting.sinceNanos();
             waiting = null;
             cancelTimer();
             limits.room().leave(client, bytes);
-            call.record().onLimited(delayedNanos);
         }
     }
 
@@ -127,6 +127,9 @@ final class LimitedCall {
 
     void onEnd(GrpcCode code) {
         stopWaiting();
+        if (wasOver) {
+            call.record().onLimited(delayedNanos);
+        }
         boolean isAnswered = code != GrpcCode.CANCELLED && code != GrpcCode.DEADLINE_EXCEEDED;
         for (Throttle.Ticket ticket : tickets) {
             ticket.close(call.record().sentBytes(), isAnswered, loop.nanos());

@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The rules of one member, with their buckets and the open watches. The first rule that applies limits a call; dry runs
- * before it only count. Thread-safe.
- */
+/** The rules of one member, with their buckets and the open watches. Thread-safe. */
 public final class ClientLimits {
     /** The least recently used one is forgotten, and begins again with full buckets. */
     private static final int THROTTLES_MAX = 16_384;
@@ -59,7 +56,7 @@ public final class ClientLimits {
         openWatches.forEach((watch, count) -> scopes(watch).forEach(scope -> add(watchCounts, scope, count)));
     }
 
-    /** One for each dry run, then one for the rule that limits the call, if any. */
+    /** One for each rule that applies, in their order. */
     public List<Throttle.Ticket> tickets(Demand call, long nowNanos) {
         List<Throttle.Ticket> tickets = new ArrayList<>();
         for (Scope scope : scopes(call)) {
@@ -73,7 +70,7 @@ public final class ClientLimits {
         for (LimitRule rule : rules) {
             if (rule.appliesTo(demand)) {
                 scopes.add(new Scope(rule, rule.client().isEmpty() ? "" : demand.client()));
-                if (!rule.isDryRun()) {
+                if (rule.isFinalFor(demand)) {
                     break;
                 }
             }
@@ -100,12 +97,13 @@ public final class ClientLimits {
                         rule.isDryRun() ? LimitMeter.Action.DRY_RUN : LimitMeter.Action.REFUSED,
                         watch.client(),
                         nowNanos);
-                decision = rule.isDryRun() ? WatchDecision.OVER_A_DRY_RUN : WatchDecision.REFUSED;
+                if (!rule.isDryRun()) {
+                    return WatchDecision.REFUSED;
+                }
+                decision = WatchDecision.OVER_A_DRY_RUN;
             }
         }
-        if (decision != WatchDecision.REFUSED) {
-            countWatch(watch, 1);
-        }
+        countWatch(watch, 1);
         return decision;
     }
 

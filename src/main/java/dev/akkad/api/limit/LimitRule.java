@@ -34,6 +34,11 @@ public record LimitRule(
         return (limitsIt || isExemption) && selectsClient(demand) && selectsKeys(demand);
     }
 
+    /** Whether later rules are ignored. A list of everything overlaps any prefix, and must not escape them by that. */
+    boolean isFinalFor(Demand demand) {
+        return !isDryRun && demand.ranges().stream().allMatch(range -> range.isUnder(prefix));
+    }
+
     /** Without the first condition, anybody could use up a bucket that the users share. */
     private boolean selectsClient(Demand demand) {
         return client.isEmpty() ? demand.mayUseKeys() : client.equals(EACH_CLIENT) || client.equals(demand.client());

@@ -83,13 +83,17 @@ public final class Throttle {
             synchronized (Throttle.this) {
                 if (!hasPassed) {
                     leave();
-                } else if (isAnswered || sentBytes > advanceBytes) {
+                    return;
+                }
+                if (isAnswered) {
                     expectedBytes[kind.ordinal()] = Math.max(sentBytes, expectedBytes[kind.ordinal()] / 2);
-                    bytes.take((double) sentBytes - advanceBytes, nowNanos);
-                    if (sentBytes < advanceBytes) {
-                        wakeFirst(waitingReads);
-                        wakeFirst(waitingWrites);
-                    }
+                }
+                double cost = Math.max(
+                        (double) sentBytes, isAnswered ? 0 : Math.min((double) advanceBytes, rule.bytesPerSecond()));
+                bytes.take(cost - advanceBytes, nowNanos);
+                if (cost < advanceBytes) {
+                    wakeFirst(waitingReads);
+                    wakeFirst(waitingWrites);
                 }
             }
         }

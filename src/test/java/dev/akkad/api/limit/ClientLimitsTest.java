@@ -92,7 +92,7 @@ final class ClientLimitsTest {
         assertThat(applied(demand("root", Kind.WRITE, "/e/"))).containsExactly("client=root");
         assertThat(passing("root", 0)).isEqualTo(100);
         assertThat(applied(demand("a", Kind.WRITE, "/e/x"))).containsExactly("prefix=/e/");
-        assertThat(applied(demand("a", Kind.WRITE, "/e"))).containsExactly("prefix=/e/");
+        assertThat(applied(demand("a", Kind.WRITE, "/e"))).containsExactly("prefix=/e/", "client=*");
         assertThat(applied(demand("a", Kind.WRITE, "/e."))).containsExactly("client=*");
         assertThat(applied(demand("a", Kind.LIST, ""))).containsExactly("client=*");
         assertThat(applied(demand("a", Kind.WRITE, "/try/"))).containsExactly("prefix=/try/", "client=*");
@@ -125,6 +125,20 @@ final class ClientLimitsTest {
         assertThat(ticket("a", Kind.LIST).tryPass(0)).isEqualTo(3 * SECOND);
         assertThat(ticket("a", Kind.LIST).tryPass(3 * SECOND)).isZero();
         assertThat(ticket("a", Kind.LIST).tryPass(3 * SECOND)).isEqualTo(3 * SECOND);
+    }
+
+    @Test
+    void aCancelledListPaysAtMostOneSecondsWorth() {
+        rules("client: a, bytes-per-second: 1000");
+        Ticket large = ticket("a", Kind.LIST);
+        assertThat(large.tryPass(0)).isZero();
+        large.close(20_000, true, 0);
+        Ticket cancelled = ticket("a", Kind.LIST);
+        assertThat(cancelled.tryPass(20 * SECOND)).isZero();
+
+        cancelled.close(0, false, 20 * SECOND);
+
+        assertThat(ticket("a", Kind.LIST).tryPass(20 * SECOND)).isEqualTo(SECOND);
     }
 
     @Test

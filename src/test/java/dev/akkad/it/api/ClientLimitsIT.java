@@ -75,7 +75,7 @@ final class ClientLimitsIT {
                         "endpoint health",
                         "compaction 1",
                         "defrag",
-                        "top --clients",
+                        "top --clients --cluster",
                         "lease revoke " + lease)
                 .forEach(line -> run(line).ok());
         assertThat(cluster.client(0).status().getHeader().getRevision()).isOne();
@@ -133,15 +133,15 @@ final class ClientLimitsIT {
 
     @Test
     void topNamesTheUserWhoListsAndALimitHoldsOnlyThatUser() throws IOException {
-        start("- {client: batch, bytes-per-second: 1KiB}");
+        start("- {client: batch, bytes-per-second: 1KiB}\n- {client: 127.0.0.1, calls-per-second: 0}");
         for (String user : List.of("root", "batch")) {
             run("user add " + user + ":p").ok();
             run("user grant-role " + user + " root").ok();
         }
-        IntStream.range(0, 10)
-                .forEach(key ->
-                        run("put /big/pods/" + key + " " + "v".repeat(100_000)).ok());
         run("auth enable").ok();
+        IntStream.range(0, 10)
+                .forEach(key -> run("--user=root:p put /big/pods/" + key + " " + "v".repeat(100_000))
+                        .ok());
 
         run("--user=batch:p get /big/pods/ --prefix").ok();
         assertThat(cluster.etcdctl()
