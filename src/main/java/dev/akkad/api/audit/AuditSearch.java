@@ -17,23 +17,29 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the newest changes of one key, and the attempts whose result is unknown. */
 final class AuditSearch {
-    static final int CHANGES_MAX = 1000;
+    private static final int CHANGES_MAX = 1000;
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern MANY_WRITES = Pattern.compile(",\"writes-total\":\\d\\d");
 
     /** Cut as the keys of the lines are. */
     private final Bytes key;
 
     private final boolean isKeyCut;
-    private final long revision;
-    private final int limit;
+    private final NavigableSet<Long> known;
+    private final long knownFrom;
+    private final long limit;
     private final BooleanSupplier isWanted;
     /** A line without any of these is not worth parsing. */
     private final List<String> needles;
@@ -44,15 +50,12 @@ final class AuditSearch {
         Bytes whole = Bytes.wrap(request.getKey().toByteArray());
         this.isKeyCut = whole.length() > AuditText.BYTES_MAX;
         this.key = isKeyCut ? whole.copyOfRange(0, AuditText.BYTES_MAX) : whole;
-        this.revision = request.getRevision();
-        this.limit = (int) Math.max(1, Math.min(request.getLimit(), CHANGES_MAX));
+        this.known = new TreeSet<>(request.getRevisionsList());
+        this.knownFrom = request.getKnownFrom();
+        this.limit = request.getLimit();
         this.isWanted = isWanted;
-        this.needles = List.of(
-                new AuditFields().bytes("key", whole).toString(),
-                ",\"end\":",
-                new AuditFields().number("revision", revision) + ",",
-                ",\"first-revision\":",
-                ",\"dropped\":");
+        this.needles =
+                List.of(new AuditFields().bytes("key", whole).toString(), ",\"end\":", ",\"action\":", ",\"dropped\":");
     }
 
     /** Reads the next older file. Returns whether more changes are wanted. */
@@ -60,16 +63,23 @@ final class AuditSearch {
         BufferedReader lines = new BufferedReader(new InputStreamReader(file, StandardCharsets.UTF_8));
         Deque<AuditChange> newest = new ArrayDeque<>();
         for (String line = lines.readLine(); line != null && isWanted.getAsBoolean(); line = lines.readLine()) {
-            AuditChange change = needles.stream().anyMatch(line::contains) ? change(line) : null;
+            AuditChange change = needles.stream().anyMatch(line::contains)
+                            || MANY_WRITES.matcher(line).find()
+                    ? change(line)
+                    : null;
             if (change != null) {
                 newest.addFirst(change);
             }
-            if (response.getChangesCount() + newest.size() > limit) {
+            if (response.getChangesCount() + newest.size() > CHANGES_MAX) {
                 newest.removeLast();
             }
         }
         response.addAllChanges(newest);
-        return response.getChangesCount() < limit && isWanted.getAsBoolean();
+        long certain = response.getChangesList().stream()
+                .filter(change ->
+                        known.contains(change.getRevision()) || change.getRevision() > 0 && !change.getDeletion())
+                .count();
+        return certain < limit && response.getChangesCount() < CHANGES_MAX && isWanted.getAsBoolean();
     }
 
     AuditResponse.Builder response() {
@@ -90,9 +100,9 @@ final class AuditSearch {
         long last = line.path("revision").asLong();
         long first = line.path("first-revision").asLong(last);
         boolean isUnknown = line.path("result").asText().equals(AuditResult.UNKNOWN.name()) && !line.has("role");
-        // A later deletion of an interval found the key gone.
-        boolean mayHaveChangedIt = isUnknown || last > 0 && (revision == 0 || first <= revision);
-        if (!mayHaveChangedIt) {
+        long revision = Objects.requireNonNullElse(known.floor(last), -1L);
+        boolean hasRevision = revision >= first;
+        if (!isUnknown && !hasRevision && (last == 0 || last >= knownFrom)) {
             return null;
         }
         JsonNode write = Stream.concat(
@@ -101,7 +111,7 @@ final class AuditSearch {
                 .filter(this::covers)
                 .findFirst()
                 .orElse(MissingNode.getInstance());
-        boolean hasRevision = revision > 0 && revision <= last;
+
         // A restored cluster repeats revisions, so the number alone counts only where the line omits keys.
         boolean omitsKeys = line.path("writes-total").asLong() > RequestFields.LISTED_MAX || line.has("action");
         if (write.isMissingNode() && !(hasRevision && omitsKeys)) {
@@ -119,6 +129,7 @@ final class AuditSearch {
                 .setDeleted(line.path("deleted").asLong())
                 .setRevision(hasRevision ? revision : last)
                 .setLine(text)
+                .setDeletion(write.has("op") ? !write.path("op").asText().equals("Put") : line.has("deleted"))
                 .build();
     }
 

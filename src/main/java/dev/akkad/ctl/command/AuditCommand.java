@@ -20,17 +20,15 @@ import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** audit: who changed or deleted a key. Asks every member, because only the one that took a call has its line. */
 final class AuditCommand {
@@ -51,8 +49,13 @@ final class AuditCommand {
     private final Set<Long> reached = new HashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
 
-    /** @param revision of its last change; 0 = unknown */
-    private record KeyState(boolean isDeleted, long revision) {}
+    /** @param history its {@code from} is {@link Long#MAX_VALUE} if the store has not answered */
+    private record KeyState(boolean isAbsent, KeyRevisions history) {
+        /** 0 = unknown. */
+        long lastRevision() {
+            return history.revisions().isEmpty() ? 0 : history.revisions().last();
+        }
+    }
 
     private AuditCommand(Session session) {
         this.session = session;
@@ -70,70 +73,78 @@ final class AuditCommand {
     private void run(ByteString key, long limit) throws Failure, InterruptedException {
         List<Member> members = MemberCommands.members(session, false).getMembersList();
         KeyState state = state(key);
+        NavigableSet<Long> known = state.history().revisions();
         List<String> missing = askAll(
                 members,
                 AuditRequest.newBuilder()
                         .setKey(key)
-                        .setRevision(state.revision())
+                        .addAllRevisions(
+                                known.descendingSet().stream().limit(limit).toList())
+                        .setKnownFrom(
+                                known.size() >= limit ? 0 : state.history().from())
                         .setLimit(limit)
                         .build());
-        List<AuditChange> changes = newestFirst(limit);
+        AuditTrail trail = new AuditTrail(
+                responses.values().stream()
+                        .flatMap(response -> response.getChangesList().stream())
+                        .toList(),
+                known);
         boolean isJson = session.flags().text("write-out").equals("json");
-        changes.forEach(change -> session.io().out().println(isJson ? change.getLine() : text(change)));
-        Optional<AuditChange> last = changes.stream()
-                .filter(change -> state.revision() > 0 && change.getRevision() == state.revision())
-                .findFirst();
-        // Keys of a lease that has ended cannot be restored.
-        if (!isJson
-                && state.isDeleted()
-                && last.isPresent()
-                && last.get().getLease().isEmpty()) {
+        for (AuditChange change : trail.newestFirst(limit)) {
             session.io()
                     .out()
-                    .println("to restore it: akkadctl undo --only-rev " + state.revision() + " -- " + shellWord(key));
+                    .println(
+                            isJson
+                                    ? change.getLine()
+                                    : text(change)
+                                            + (trail.isUncertain(change) ? "; this key may not have existed" : ""));
+        }
+        long revision = state.lastRevision();
+        Optional<AuditChange> last = trail.last()
+                .filter(change ->
+                        revision > 0 ? change.getRevision() == revision : change.getDeletion() || !state.isAbsent());
+        // Keys of a lease that has ended cannot be restored.
+        if (!isJson
+                && state.isAbsent()
+                && last.isPresent()
+                && last.get().getLease().isEmpty()
+                && !trail.isUncertain(last.get())) {
+            session.io()
+                    .out()
+                    .println("to restore it: akkadctl undo --only-rev "
+                            + last.get().getRevision()
+                            + (revision > state.history().from() ? "" : " --from BACKUP") + " -- " + shellWord(key));
         }
         session.flush();
         if (!missing.isEmpty()) {
             problems.forEach(session::warn);
             throw new Failure(Failure.ERROR, "no audit log from " + Visible.line(String.join(", ", missing)));
         }
-        if (state.revision() > 0 && last.isEmpty()) {
+        if (last.isEmpty()) {
             throw new Failure(
                     Failure.ERROR,
-                    "the key was " + (state.isDeleted() ? "deleted" : "written") + " at revision " + state.revision()
-                            + ", which is in no audit log");
-        }
-        if (changes.isEmpty()) {
-            throw new Failure(Failure.ERROR, "no audit log has a change of this key");
-        }
-        if (state.revision() == 0) {
-            session.warn("the key's history is not available: a deletion shown may have found it gone,"
-                    + " and one among many keys may be missing");
+                    "no audit log names the " + (state.isAbsent() ? "deletion" : "last change") + " of this key"
+                            + (revision > 0 ? ", at revision " + revision : ""));
         }
     }
 
-    /** The logs can be read without a majority, though the key cannot. */
-    private KeyState state(ByteString key) throws Failure, InterruptedException {
+    /** The logs can be read without a majority or over a limit, though the key cannot. */
+    private KeyState state(ByteString key) throws InterruptedException {
         try {
-            RangeResponse now = session.client()
-                    .call(
-                            Rpcs.KvCalls.RANGE,
-                            RangeRequest.newBuilder()
-                                    .setKey(key)
-                                    .setKeysOnly(true)
-                                    .build(),
-                            session.deadline());
-            if (now.getKvsCount() > 0) {
-                return new KeyState(false, now.getKvs(0).getModRevision());
+            RangeResponse now = session.call(
+                    Rpcs.KvCalls.RANGE,
+                    RangeRequest.newBuilder().setKey(key).setKeysOnly(true).build());
+            KeyRevisions history = KeyRevisions.ofChanges(session, key, searchDeadline());
+            if (now.getKvsCount() == 0) {
+                return new KeyState(true, history);
             }
-        } catch (RpcException e) {
-            if (!e.isTransient()) {
-                throw Session.failure(Failure.ERROR, e);
-            }
-            return new KeyState(false, 0);
+            long written = now.getKvs(0).getModRevision();
+            history.revisions().add(written);
+            return new KeyState(false, new KeyRevisions(Math.min(history.from(), written), history.revisions()));
+        } catch (Failure e) {
+            session.warn("cannot check the logs against the key's history: " + e.text());
+            return new KeyState(false, new KeyRevisions(Long.MAX_VALUE, new TreeSet<>()));
         }
-        NavigableSet<Long> deletions = HistoryCommands.deletions(session, key, 1, searchDeadline());
-        return new KeyState(true, deletions.isEmpty() ? 0 : deletions.last());
     }
 
     private Deadline searchDeadline() throws Failure {
@@ -179,30 +190,6 @@ final class AuditCommand {
         } catch (RpcException e) {
             problems.add(TopClientsView.problem(address, e));
         }
-    }
-
-    /** By revision, because the members' clocks differ. An attempt without one is placed by its time. */
-    private List<AuditChange> newestFirst(long limit) {
-        // Two leaders may have recorded the same expiry.
-        NavigableMap<Long, AuditChange> byRevision = new TreeMap<>();
-        List<AuditChange> all = responses.values().stream()
-                .flatMap(response -> response.getChangesList().stream())
-                .sorted(Comparator.comparing(AuditChange::getTime))
-                .toList();
-        all.stream()
-                .filter(change -> change.getRevision() > 0)
-                .forEach(change -> byRevision.put(change.getRevision(), change));
-        List<AuditChange> changes = new ArrayList<>(
-                byRevision.descendingMap().values().stream().limit(limit).toList());
-        for (AuditChange attempt : all) {
-            long newer = changes.stream()
-                    .takeWhile(change -> change.getTime().compareTo(attempt.getTime()) > 0)
-                    .count();
-            if (attempt.getRevision() == 0 && newer < limit) {
-                changes.add((int) newer, attempt);
-            }
-        }
-        return changes;
     }
 
     private String text(AuditChange change) {

@@ -4,14 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
-import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
-import dev.akkad.ctl.client.WatchStream;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
-import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
-import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -20,10 +16,6 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** history, diff: show past revisions of keys, back to the last compaction. */
@@ -65,7 +57,9 @@ final class HistoryCommands {
                 change(session.io(), value, state);
                 values++;
             } else {
-                deletions = deletions == null ? deletions(session, key, 1, session.deadline()) : deletions;
+                deletions = deletions == null
+                        ? KeyRevisions.ofDeletions(session, key).revisions()
+                        : deletions;
                 Long deleted = deletions.floor(revision);
                 if (deleted == null) {
                     if (values == 0) {
@@ -82,41 +76,6 @@ final class HistoryCommands {
             }
             session.flush();
         }
-    }
-
-    /** The revisions since the last compaction at which the key was deleted, which only a watch reveals. */
-    static NavigableSet<Long> deletions(Session session, ByteString key, long from, Deadline deadline)
-            throws Failure, InterruptedException {
-        BlockingQueue<Object> received = new LinkedBlockingQueue<>();
-        NavigableSet<Long> found = new TreeSet<>();
-        try (WatchStream watch = WatchStream.open(session.client(), received::add, received::add, warning -> {})) {
-            watch.create(WatchCreateRequest.newBuilder()
-                    .setKey(key)
-                    .setStartRevision(from)
-                    .addFilters(WatchCreateRequest.FilterType.NOPUT)
-                    .build());
-            for (; !deadline.isOver(); watch.requestProgress()) {
-                Object next = received.poll(50, TimeUnit.MILLISECONDS);
-                if (next instanceof RpcException failure) {
-                    throw Session.failure(Failure.ERROR, failure);
-                }
-                if (next instanceof WatchResponse response) {
-                    if (response.getCompactRevision() > from) {
-                        return deletions(session, key, response.getCompactRevision(), deadline);
-                    }
-                    if (response.getCanceled()) {
-                        throw new Failure(Failure.ERROR, "watch was canceled (" + response.getCancelReason() + ")");
-                    }
-                    if (response.getEventsCount() == 0) {
-                        return found;
-                    }
-                    response.getEventsList()
-                            .forEach(event -> found.add(event.getKv().getModRevision()));
-                }
-            }
-        }
-        throw new Failure(Failure.ERROR, "context deadline exceeded")
-                .withHint("akkadctl: the search for deletions needs a longer --command-timeout");
     }
 
     /** Null if the revision has been compacted. */

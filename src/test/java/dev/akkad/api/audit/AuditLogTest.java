@@ -155,7 +155,7 @@ final class AuditLogTest {
         AuditSearch search = new AuditSearch(
                 AuditRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("k"))
-                        .setRevision(7)
+                        .addRevisions(7)
                         .setLimit(9)
                         .build(),
                 () -> true);
