@@ -16,6 +16,8 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -56,6 +58,7 @@ final class Exchange {
     private final Context loop;
     private final Supplier<Credentials> caller;
     private volatile boolean isOver;
+    private final CompletableFuture<Optional<EtcdError>> decision = new CompletableFuture<>();
     private int linesMissed;
     private Runnable onEnd = () -> {};
 
@@ -112,6 +115,11 @@ final class Exchange {
         };
     }
 
+    /** Runs {@code task} once, on any thread: with the member's refusal, or before the first data is sent. */
+    void onDecided(Consumer<Optional<EtcdError>> task) {
+        var unused = decision.thenAccept(task);
+    }
+
     private void over() {
         if (!isOver) {
             isOver = true;
@@ -144,6 +152,9 @@ final class Exchange {
     }
 
     void answer(int status, String json) {
+        if (status == OK) {
+            decision.complete(Optional.empty());
+        }
         later(() -> {
             HttpServerResponse response = request.response();
             if (!response.headWritten()) {
@@ -155,6 +166,7 @@ final class Exchange {
     }
 
     void download(Bytes content) {
+        decision.complete(Optional.empty());
         later(() -> {
             var unused = request.response()
                     .putHeader("Content-Type", "application/octet-stream")
@@ -179,6 +191,7 @@ final class Exchange {
             return false;
         }
         if (!response.headWritten()) {
+            decision.complete(Optional.empty());
             response.setChunked(true).putHeader("Content-Type", "application/x-ndjson");
         }
         var unused = response.write(json + "\n");
@@ -186,6 +199,7 @@ final class Exchange {
     }
 
     void refuse(EtcdError error) {
+        decision.complete(Optional.of(error));
         fail(STATUS.getOrDefault(error, UNAVAILABLE), error.text());
     }
 

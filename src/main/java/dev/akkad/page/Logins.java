@@ -3,7 +3,9 @@ package dev.akkad.page;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Response;
+import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.tls.TlsContext;
@@ -28,13 +30,15 @@ final class Logins {
     private record Login(String user, long authRevision, long usedMillis) {}
 
     private final Inspection member;
+    private final PageAudit audit;
     private final boolean certificatesNameUsers;
     private final SecureRandom random = new SecureRandom();
     /** The one used longest ago comes first. */
     private final Map<String, Login> logins = new LinkedHashMap<>();
 
-    Logins(Inspection member, boolean certificatesNameUsers) {
+    Logins(Inspection member, PageAudit audit, boolean certificatesNameUsers) {
         this.member = member;
+        this.audit = audit;
         this.certificatesNameUsers = certificatesNameUsers;
     }
 
@@ -59,11 +63,9 @@ final class Logins {
             try {
                 JsonNode given = new ObjectMapper().readTree(body);
                 String name = given.path("name").asText();
-                member.verify(
-                        name,
-                        given.path("password").asText(),
-                        exchange.then(users ->
-                                exchange.answer(Json.object().put("token", issue(name, (Response.AuthStatus) users)))));
+                Reply<Outcome> reply = exchange.then(users ->
+                        exchange.answer(Json.object().put("token", issue(name, (Response.AuthStatus) users))));
+                member.verify(name, given.path("password").asText(), audit.login(exchange, name, reply));
             } catch (JsonProcessingException e) {
                 exchange.fail(Exchange.BAD_REQUEST, "expected: a JSON object with name and password");
             }

@@ -52,6 +52,7 @@ public final class PageServer {
     private final @Nullable String restriction;
     private final Gate gate;
     private final Assets assets;
+    private final PageAudit audit;
     private final Logins logins;
     private final Workers workers = new Workers();
     private final Recorder recorder;
@@ -69,7 +70,8 @@ public final class PageServer {
         this.restriction = settings.restriction();
         this.gate = new Gate(settings.hosts());
         this.assets = new Assets(settings.lab() != null);
-        this.logins = new Logins(member, tls != null && tls.settings().namesUsers());
+        this.audit = new PageAudit(member, settings.oversight().audit());
+        this.logins = new Logins(member, audit, tls != null && tls.settings().namesUsers());
         this.recorder = new Recorder(member);
         this.viewers = new Viewers(member, recorder, settings.lab() != null, restriction);
         KeyRoutes keys = new KeyRoutes(member, workers);
@@ -144,6 +146,7 @@ public final class PageServer {
     }
 
     private void authorized(Exchange exchange, Privilege privilege, Runnable then) {
+        audit.read(exchange);
         member.member().as(exchange.caller()).authorize(privilege, exchange.then(allowed -> {
             try {
                 then.run();

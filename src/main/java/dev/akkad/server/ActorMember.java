@@ -131,6 +131,7 @@ public final class ActorMember implements RunningMember {
                                 damage.complete(reason);
                                 return;
                             }
+                            clients.beforeExit(exitReason);
                             boolean hasLostData = exitReason == ExitReason.FORGOTTEN;
                             CompletionStage<?> last = hasLostData ? advise(started, settings, identity) : started;
                             last.whenComplete((done, failure) -> end(termination, exitReason, reason));

@@ -6,6 +6,7 @@ import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.usage.TopClients;
 import dev.akkad.input.FileText;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.QueueLimits;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.server.config.OversightFlags;
@@ -71,6 +72,16 @@ final class OversightHook implements AutoCloseable {
         member = node;
         if (oversight.audit() != null) {
             node.onClusterChange(oversight.audit()::clusterChange);
+        }
+    }
+
+    /** Writes the last lines, with those of pending writes, which the other members may still commit. */
+    void beforeExit(ExitReason reason) {
+        MemberNode node = member;
+        // After a broken invariant, nothing may delay the exit.
+        if (node != null && oversight.audit() != null && reason != ExitReason.INVARIANT) {
+            node.failRequests();
+            oversight.audit().close();
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The audit log of one member. Thread-safe. */
 public final class AuditLog implements AutoCloseable {
@@ -86,10 +87,22 @@ public final class AuditLog implements AutoCloseable {
     /** Records the opening of a watch. @param refusal empty = it was opened */
     public void watch(Caller caller, KeyRange range, String refusal) {
         EtcdError denial = AuditResult.denialIn(refusal);
-        if (denial != null) {
-            add(caller, AuditResult.refused(new AuditFields().range(range), denial, false));
-        } else if (refusal.isEmpty() && policy.includesReads() && !policy.skips(List.of(range))) {
-            add(caller, AuditResult.OK.addTo(new AuditFields().range(range)));
+        if (denial != null || refusal.isEmpty()) {
+            read(caller, range, denial);
+        }
+    }
+
+    /**
+     * Records a read that does not go through {@link AuditedMember}.
+     *
+     * @param range null = no keys
+     * @param refusal null = none
+     */
+    public void read(Caller caller, @Nullable KeyRange range, @Nullable EtcdError refusal) {
+        boolean isIncluded = policy.includesReads() && (range == null || !policy.skips(List.of(range)));
+        if (isIncluded || refusal != null && AuditResult.isDenial(refusal)) {
+            AuditFields fields = range == null ? new AuditFields() : new AuditFields().range(range);
+            add(caller, refusal == null ? AuditResult.OK.addTo(fields) : AuditResult.refused(fields, refusal, false));
         }
     }
 

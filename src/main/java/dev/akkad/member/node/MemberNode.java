@@ -115,6 +115,13 @@ public final class MemberNode implements Member {
         guardian = system;
     }
 
+    /** For a process that is about to exit without a shutdown: fails every pending request, and refuses later ones. */
+    public void failRequests() {
+        inFlight.beginStop();
+        inFlight.pending.failAll(EtcdError.STOPPED);
+        inFlight.changes.failAll(EtcdError.STOPPED);
+    }
+
     /** Fails every open snapshot stream. */
     void endSnapshotStreams(EtcdError error) {
         snapshotStreams.forEach(stream -> stream.fail(error));

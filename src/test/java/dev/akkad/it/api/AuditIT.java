@@ -11,13 +11,17 @@ import dev.akkad.Eventually;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.api.GrpcClient;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
+import dev.akkad.it.cluster.Labs;
 import dev.akkad.it.cluster.LocalAkkadctl;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.server.config.ExitCode;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
@@ -37,6 +41,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -119,6 +124,26 @@ final class AuditIT {
                 .ok();
         assertThat(run(three, 0, "get /app/config --print-value-only").ok()).isEqualTo("blue");
         assertThat(run(three, 0, "audit /never").exit()).isOne();
+    }
+
+    @Test
+    void deletionsThatFoundTheKeyGoneAreNotBlamedEvenAfterACompaction() {
+        run(three, 0, "put /w/a 1").ok();
+        run(three, 1, "del /w/a /w/b").ok();
+        for (int round = 0; round < 6; round++) {
+            run(three, 1, "put /w/b 1").ok();
+            run(three, 1, "del /w/ --prefix").ok();
+        }
+        run(three, 0, "put /w/a 2").ok();
+
+        List<String> found = run(three, 0, "audit /w/a").lines();
+        run(three, 0, "compaction " + three.client(0).status().getHeader().getRevision())
+                .ok();
+
+        assertThat(found)
+                .filteredOn(line -> line.startsWith(" "))
+                .containsExactly("  Put /w/a", "  DeleteRange [/w/a, /w/b), 1 deleted", "  Put /w/a");
+        assertThat(run(three, 0, "audit /w/a").lines()).isEqualTo(found);
     }
 
     @Test
@@ -290,6 +315,52 @@ final class AuditIT {
                         "{client:deploy,method:Put,key:k,revision:2,result:OK}",
                         "{client:deploy,method:Range,key:k,count:1,result:OK}",
                         "{client:deploy,method:Watch,key:k,result:OK}");
+    }
+
+    @Test
+    void thePagesLoginsDenialsAndReadsAreAudited() throws IOException {
+        Curl page = new Curl("http://127.0.0.1:" + Ports.free(1).get(0));
+        TestCluster cluster = start(1, "--bcrypt-cost=4", "--audit-level=all", "--listen-page-url=" + page.url());
+        Stream.of("put k v", "user add root:p", "user grant-role root root", "auth enable")
+                .forEach(line -> run(cluster, 0, line).ok());
+        UnaryOperator<String> login = password -> page.run(
+                        "/api/login",
+                        "-H",
+                        "Content-Type: application/json",
+                        "-d",
+                        "{\"name\":\"root\",\"password\":\"" + password + "\"}")
+                .body();
+
+        page.run("/api/value?key=aw");
+        assertThat(login.apply("wrong")).doesNotContain("token");
+        page.run(
+                "/api/download?key=aw",
+                "-H",
+                "Authorization: " + JSON.readTree(login.apply("p")).get("token").asText());
+
+        assertThat(finalLines(cluster))
+                .map(line -> line.replaceAll("error:.*result:", ""))
+                .containsSubsequence(
+                        "{client:127.0.0.1,method:GET /api/value,key:k,DENIED}",
+                        "{client:127.0.0.1,method:POST /api/login,user:root,DENIED}",
+                        "{client:root,method:GET /api/download,key:k,result:OK}");
+    }
+
+    @Test
+    @Tier.Faults
+    @AsProcesses
+    void aMemberThatExitsForItsDiskWritesItsLastLines(@TempDir Path directory) {
+        Path file = directory.resolve("audit.jsonl");
+        try (Labs labs = Labs.start(1, "--audit-log=" + file)) {
+            run(labs.cluster(), 0, "put acknowledged 1").ok();
+            labs.ask(0, "disk", "--file", "journal", "--fail-next", "1");
+
+            assertThat(labs.cluster().etcdctl().run("put", "pending", "1").exit())
+                    .isNotZero();
+
+            assertThat(labs.cluster().member(0).awaitEnd(LIMIT)).isEqualTo(ExitCode.DISK);
+            assertThat(file).content().containsSubsequence("acknowledged", "OK", "pending", "UNKNOWN");
+        }
     }
 
     @Test
