@@ -18,7 +18,7 @@ export const Help = () => html`<section aria-labelledby="help">
 </section>`;
 
 function step(by) {
-  const rows = [...document.querySelectorAll('[data-row]')];
+  const rows = [...document.querySelectorAll('[data-row]')].filter((row) => row.checkVisibility());
   rows[Math.max(0, Math.min(rows.length - 1, rows.indexOf(document.activeElement) + by))]?.focus();
 }
 

@@ -112,7 +112,7 @@ function Details({ name, value, previous }) {
   const report = ({ message }) => setFailure(message);
   const copy = () => navigator.clipboard.writeText(utf8(value.binary) ?? hexOf(value.binary)).catch(report);
   return html`<${Facts} facts=${{
-      Revision: number(value.revision),
+      'Mod revision': number(value.revision),
       'Create revision': number(value.created),
       Version: number(value.version),
       'Value size': size(value.size),
@@ -161,10 +161,9 @@ function History({ changes, more, compacted, path, query, samples, current }) {
     </a>
   </li>`);
   const older = more && link('keys', path, { ...query, upTo: changes[changes.length - 1].revision - 1 });
-  return html`<h3>History</h3>
-    <ul class="rows long" aria-label="History">${rows}</ul>
+  return html`<ul class="rows history" aria-label="History">${rows}</ul>
     ${older && html`<p><a href=${older}>Older changes</a></p>`}
-    ${!older && compacted > 0 && html`<p class="muted">Compacted up to revision ${number(compacted)}.</p>`}`;
+    ${!older && compacted > 0 && html`<small>Compacted up to revision ${number(compacted)}.</small>`}`;
 }
 
 /** @param {Place & {name: string, back: string}} props */
@@ -176,8 +175,9 @@ export function Value({ name, back, path, query, samples }) {
   return html`<section aria-label="Value">
     <a class="back" href=${back}>‹ Back to the list</a>
     <h2 id="key"><${Key} bytes=${name} /></h2>
+    ${history.data?.changes.length > 0 && html`<${History} ...${history.data} path=${path} query=${query}
+      samples=${samples} current=${last.data?.deletedAt ?? last.data?.value?.revision} />`}
+    ${history.error && !last.error && html`<${Answer} of=${history} />`}
     <${Answer} of=${last}>${() => html`<${LastValue} name=${name} ...${last.data} />`}<//>
-    ${!last.error && html`<${Answer} of=${history}>${() => html`<${History} ...${history.data} path=${path}
-      query=${query} samples=${samples} current=${last.data?.deletedAt ?? last.data?.value?.revision} />`}<//>`}
   </section>`;
 }
