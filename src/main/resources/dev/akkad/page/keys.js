@@ -1,5 +1,5 @@
 // The screen Keys: one folder, beside the value of the selected key.
-import { html, useState } from './preact.js';
+import { html, useLayoutEffect, useRef, useState } from './preact.js';
 import { lines, useAnswer, useWork } from './api.js';
 import { withFields } from './form.js';
 import { Answer, Key, folderOf, keyLink } from './parts.js';
@@ -39,12 +39,14 @@ function Find({ prefix, query }) {
   const find = withFields(({ start, rev }) => go(start === typed
     ? folderLink(prefix, query, { rev, key: query.key })
     : folderLink(folder + binaryOf(start), query, { rev })));
+  const form = useRef(/** @type {HTMLFormElement | null} */ (null));
+  useLayoutEffect(() => form.current?.reset(), [prefix, query.rev]);
   const label = folder ? 'Prefix in this folder' : 'Prefix';
-  return html`<form class="search" onSubmit=${find}>
+  return html`<form class="search" ref=${form} onSubmit=${find}>
     <input name="start" aria-label=${label} placeholder=${label} data-key="/" autocomplete="off" spellcheck=${false}
       defaultValue=${typed} />
     <input name="rev" aria-label="Revision" placeholder="Revision" size="7" inputmode="numeric" pattern="[0-9]*"
-      defaultValue=${query.rev} />
+      defaultValue=${query.rev ?? ''} />
     <button>Find</button>
   </form>`;
 }
@@ -150,8 +152,7 @@ function Folder({ prefix, query, turn, onRefresh }) {
   const { rev, deleted } = query;
   const page = useAnswer('folders', { prefix: encode(prefix), from: encode(unspell(query.from)), rev, deleted, turn });
   const toggleDeleted = () => go(link('keys', spell(prefix), { ...query, deleted: deleted ? '' : '1' }));
-  return html`<${Find} key=${rev} prefix=${prefix} query=${query} />
-    <div class="controls">
+  return html`<div class="controls">
       <button data-key="r" onClick=${onRefresh}>Refresh</button>
       <button aria-pressed=${Boolean(deleted)} onClick=${toggleDeleted}>Show deleted</button>
       <button data-key="b" aria-pressed=${isSummed} onClick=${() => setSummed(!isSummed)}>Total size</button>
@@ -175,6 +176,7 @@ export function Keys({ live, route: { path, query } }) {
   return html`<div class="browser ${query.key ? 'with-value' : ''}">
     <section aria-label="Keys" data-escape=${up}>
       <${Crumbs} prefix=${prefix} query=${query} />
+      <${Find} prefix=${prefix} query=${query} />
       <${Folder} key=${prefix} prefix=${prefix} query=${query} turn=${turn} onRefresh=${() => setTurn(turn + 1)} />
       <small>From this member's local copy, which may be behind.</small>
     </section>

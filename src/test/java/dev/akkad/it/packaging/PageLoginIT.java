@@ -90,7 +90,7 @@ final class PageLoginIT {
         assertThat(browser.audit("keys-own-ranges").text()).doesNotContain("hidden");
         assertThat(status("largest", token())).isEqualTo(403);
 
-        browser.press("/").type("flags/beta").press("Enter").shows("1 row");
+        browser.press("/").type("flags/beta").press("Enter", "Escape").shows("1 row");
         assertThat(browser.press("j", "Enter").shows("value of flags/beta").text())
                 .doesNotContain("hidden");
         browser.open(page + "/#/keys/hidden%2F?key=flags/beta-hidden")

@@ -131,7 +131,7 @@ final class PageValuesIT {
         List.of("app/web-2", "app/db", "web-outside").forEach(key -> put(key, "v"));
 
         browser.open(page + "/#/keys/app%2F").shows("3 rows");
-        browser.press("/").type("web").press("Enter").shows("2 rows", "web-1", "web-2");
+        browser.press("/").type("web").press("Enter", "Escape").shows("2 rows", "web-1", "web-2");
         browser.open(page + "/#/keys/app%2F").shows("3 rows");
         browser.press("/", "Tab").type("" + first).press("Enter").shows("1 row at revision " + first, "web-1");
     }
