@@ -9,7 +9,6 @@ import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyVersion;
 import dev.akkad.mvcc.Keyspace;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -64,8 +63,8 @@ public final class LeaseBrowser {
         if (text.matches("\\p{XDigit}{1,16}")) {
             ids.add(Long.parseUnsignedLong(text, 16));
         }
-        if (text.matches("-?\\d{1,19}")) {
-            ids.add(new BigInteger(text).longValue());
+        if (text.matches("\\d{1,19}")) {
+            ids.add(Long.parseUnsignedLong(text));
         }
         ids.retainAll(leases.idsView());
         return ids;
