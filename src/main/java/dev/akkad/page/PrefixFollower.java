@@ -23,6 +23,7 @@ final class PrefixFollower implements WatchListener {
     private final List<Event> kept = new ArrayList<>();
     private long more;
     private int spent;
+    private boolean isCreated;
 
     PrefixFollower(Member member, Exchange exchange) {
         KeyRange range = KeyRange.prefixed(exchange.bytes("prefix"));
@@ -40,6 +41,7 @@ final class PrefixFollower implements WatchListener {
                     Exchange.FORBIDDEN,
                     response.compactRevision() != 0 ? EtcdError.COMPACTED.text() : response.cancelReason());
         }
+        isCreated = true;
         spent += response.credit();
         if (spent >= CREDIT / 2) { // counting is cheap, and a watch that lags would read its events from the store
             watch.request(spent);
@@ -60,8 +62,11 @@ final class PrefixFollower implements WatchListener {
         return "a viewer of the page";
     }
 
-    /** Call once a second, on the loop. */
+    /** Call once a second, on the loop. The first line tells the viewer that no later change is missed. */
     synchronized void flush() {
+        if (!isCreated) {
+            return;
+        }
         ObjectNode line = Json.object().put("more", more);
         ArrayNode events = line.putArray("events");
         kept.forEach(event -> events.addObject()

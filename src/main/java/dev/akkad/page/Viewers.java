@@ -52,7 +52,6 @@ final class Viewers {
         if (hasRoom(exchange)) {
             PrefixFollower follower = new PrefixFollower(member.member(), exchange);
             open(exchange, line -> follower.flush());
-            follower.flush();
         }
     }
 
