@@ -123,7 +123,7 @@ final class KeyHistory {
     /** Sets the size of the live version, 0 = none. @return by how much it has grown */
     long resize(int bytes) {
         long before = liveBytes();
-        long rounded = Float.floatToRawIntBits((float) bytes) >>> DROPPED_SIZE_BITS;
+        long rounded = (long) Float.floatToRawIntBits((float) bytes) >>> DROPPED_SIZE_BITS;
         long[] current = cells;
         current[1] = rounded << VERSION_BITS | current[1] & VERSION_MASK;
         return liveBytes() - before;
