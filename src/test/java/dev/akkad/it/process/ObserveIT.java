@@ -73,6 +73,10 @@ final class ObserveIT {
 
     @Test
     void everyMetricOfTheDashboardAndTheRulesIsThereAndMoves() {
+        try (TestCluster withCertificate = TestCluster.create(1, "--peer-auto-tls")) {
+            withCertificate.member(0).peersOverTls();
+            look(withCertificate.started());
+        }
         try (TestCluster cluster =
                 TestCluster.of(3, "--metrics=extensive", "--election-timeout=2000", "--warning-apply-duration=1ns")) {
             look(cluster);
