@@ -212,6 +212,20 @@ public final class LeaseClock {
                 .toList();
     }
 
+    /** The first {@code count} of them, without sorting the rest. */
+    public List<Long> byExpiry(long count) {
+        PriorityQueue<Timer> first = new PriorityQueue<>(BY_EXPIRY.reversed());
+        for (Timer timer : timers.values()) {
+            if (first.size() < count) {
+                first.add(timer);
+            } else if (count > 0 && BY_EXPIRY.compare(timer, first.element()) < 0) {
+                first.remove();
+                first.add(timer);
+            }
+        }
+        return first.stream().sorted(BY_EXPIRY).map(timer -> timer.lease.id()).toList();
+    }
+
     private void arm(Timer timer, long expiresAtMillis) {
         timer.expiresAtMillis = expiresAtMillis;
         timer.dueMillis = expiresAtMillis;

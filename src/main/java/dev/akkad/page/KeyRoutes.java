@@ -6,6 +6,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Folders;
 import dev.akkad.machine.KeyBrowser;
+import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
 import dev.akkad.member.node.Inspection;
@@ -183,8 +184,15 @@ final class KeyRoutes {
             if (total.next() == null) {
                 answer(exchange, view, json);
             } else {
-                exchange.later(() -> exchange.line(json.toString()));
-                sum(exchange, view, prefix, total);
+                Folders.Size soFar = total;
+                exchange.later(() -> {
+                    exchange.line(json.toString());
+                    member.member()
+                            .as(exchange.caller())
+                            .authorize(
+                                    Privilege.AUTHENTICATED,
+                                    exchange.then(loggedIn -> sum(exchange, view, prefix, soFar)));
+                });
             }
         });
     }

@@ -56,8 +56,9 @@ export async function logIn(name, password) {
   sessionStorage.setItem(TOKEN, token);
 }
 
+/** If the member does not answer, its copy of the login expires unused. */
 export async function logOut() {
-  await send('logout', {}, AbortSignal.timeout(LOGOUT_MILLIS_MAX), {});
+  await Promise.allSettled([send('logout', {}, AbortSignal.timeout(LOGOUT_MILLIS_MAX), {})]);
   sessionStorage.removeItem(TOKEN);
 }
 

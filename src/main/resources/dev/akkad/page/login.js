@@ -24,12 +24,10 @@ export function Login({ onDone }) {
 
 /** @param {{user?: string}} props */
 export function Account({ user }) {
-  const [hasFailed, setFailed] = useState(false);
   // Loading the page anew leaves nothing of this user in its memory.
-  const leave = () => logOut().then(() => location.replace(location.pathname), () => setFailed(true));
+  const leave = () => logOut().then(() => location.replace(location.pathname));
   return user && html`<span class="account">
     <strong title="User">${visible(user)}</strong>
     ${hasLogin() && html`<button onClick=${leave}>Log out</button>`}
-    ${hasFailed && html`<span class="failing" role="alert">Log-out failed. Try again, or close this tab.</span>`}
   </span>`;
 }

@@ -15,6 +15,7 @@ function Summary({ live: { now, samples } }) {
   const all = (figure) => reachable.map(({ report }) => report?.[figure] ?? 0);
   const latency = Math.max(...all('latencyMicros'));
   const slowest = reachable[all('latencyMicros').indexOf(latency)];
+  const counted = reachable.filter(({ report }) => report?.calls !== undefined).length;
   const errors = sum(all('errors'));
   const live = own.live ?? own.size;
   return html`<div class="tiles">
@@ -23,6 +24,7 @@ function Summary({ live: { now, samples } }) {
     <//>
     <${Tile} title="Requests/s" value=${number(sum(all('calls')))}>
       ${count(sum(all('reads')), 'read')}, <span class=${errors ? 'failing' : ''}>${count(errors, 'error')}</span>
+      ${counted < now.members.length && ` on ${count(counted, 'member')}`}
     <//>
     <${Tile} title="Mean latency" value=${optional(latency || null, millis)}>
       ${latency ? `highest, at ${visible(slowest.name)}` : 'no requests'}

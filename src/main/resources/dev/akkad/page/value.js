@@ -99,7 +99,7 @@ function Comparison({ previous, value, format }) {
   const cut = [previous, value].find(({ isCut }) => isCut);
   return html`<h3>Changes since revision ${number(previous.revision)}</h3>
     ${cut && html`<p class="warning">Only the first ${size(cut.binary.length)} are compared.</p>`}
-    ${found ? html`<${Diff} ...${found} />` : html`<p class="muted">The bytes are the same.</p>`}`;
+    ${found ? html`<${Diff} ...${found} />` : html`<p class="muted">${cut ? 'Those' : 'The'} bytes are the same.</p>`}`;
 }
 
 /** @param {{name: string, value: Version, previous?: Version}} props */
@@ -122,7 +122,7 @@ function Details({ name, value, previous }) {
     <div class="heading">
       <${Segments} label="Format" choices=${formats.map((each) => [each, each])} chosen=${format}
         onChoose=${setFormat} />
-      ${navigator.clipboard && html`<button data-key="c" onClick=${copy}>Copy</button>`}
+      ${navigator.clipboard && !value.isCut && html`<button data-key="c" onClick=${copy}>Copy</button>`}
       <button onClick=${() => save(name, value).catch(report)}>Download</button>
     </div>
     ${failure && html`<p class="failing" role="alert">${failure}</p>`}

@@ -146,6 +146,7 @@ class LeaseClockTest {
         assertThat(clock.byExpiry()).containsExactly(2L, 3L, 1L);
         clock.renew(2, 18_000);
         assertThat(clock.byExpiry()).containsExactly(3L, 2L, 1L);
+        assertThat(clock.byExpiry(2)).containsExactly(3L, 2L);
     }
 
     @Test

@@ -17,13 +17,8 @@ import java.util.List;
 final class LeaseOrder {
     private static final int PAGE_MAX = 1000;
 
-    /** Sorting delays renewals, so the more leases there are, the longer their order is reused. */
-    private static final int LEASES_PER_MILLI_KEPT = 5;
-
     private final LeaseManager.Shared shared;
     private final LeaseMessages messages;
-    private List<Long> sorted = List.of();
-    private long sortedMillis;
 
     LeaseOrder(LeaseManager.Shared shared, LeaseMessages messages) {
         this.shared = shared;
@@ -55,19 +50,14 @@ final class LeaseOrder {
         }
     }
 
-    private LeaseOrderResponse page(LeaseOrderRequest request, LeaseClock clock) {
+    private static LeaseOrderResponse page(LeaseOrderRequest request, LeaseClock clock) {
         if (!clock.isPromoted()) {
-            sorted = List.of();
+
             return new LeaseOrderResponse(request.correlation(), false, List.of());
         }
-        long now = shared.env().clock().monotonicMillis();
-        if (sorted.isEmpty() || now - sortedMillis >= sorted.size() / LEASES_PER_MILLI_KEPT) {
-            sorted = clock.byExpiry();
-            sortedMillis = now;
-        }
-        List<Long> ids = sorted.stream()
-                .skip(Math.max(0, request.skip()))
-                .limit(Math.max(0, Math.min(request.limit(), PAGE_MAX)))
+        long skip = Math.max(0, request.skip());
+        List<Long> ids = clock.byExpiry(skip + Math.min(request.limit(), PAGE_MAX)).stream()
+                .skip(skip)
                 .toList();
         return new LeaseOrderResponse(request.correlation(), true, ids);
     }
