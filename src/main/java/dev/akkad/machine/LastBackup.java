@@ -19,7 +19,8 @@ public record LastBackup(long completeUntilMillis, long staleAfterMillis) {
         return staleAfterMillis > 0;
     }
 
+    /** A time far ahead comes from a wrong clock, and would hide a dead backup until then. */
     public boolean isStale(long wallMillis) {
-        return isExpected() && wallMillis - completeUntilMillis > staleAfterMillis;
+        return isExpected() && Math.abs(wallMillis - completeUntilMillis) > staleAfterMillis;
     }
 }

@@ -247,6 +247,26 @@ final class VerdictTest {
     }
 
     @Test
+    @Tier.Faults
+    void leadersThatCrashInTurnAreFlapping() {
+        play(CALM, stage -> {
+            for (SimMember next : stage.world.members()) {
+                assertHealthy(stage.world); // and they exchange reports, which simulated members do only on request
+                if (!next.equals(stage.leader())) {
+                    stage.moveLeader(next);
+                }
+                next.crash();
+                stage.pass(LASTING);
+                next.start();
+                stage.pass(LASTING);
+            }
+
+            assertAllSay(stage.world, Kind.RESTLESS);
+            stage.pass(MEMORY);
+        });
+    }
+
+    @Test
     void aStaleBackupIsKnownAfterRestartsAndOnANewMember() {
         play(CALM, stage -> {
             LastBackup backup = new LastBackup(stage.leader().clock().wallMillis(), 10_000);

@@ -30,9 +30,8 @@ final class StatusCommand {
                     "status", "", "Prints the verdict on the cluster, what to do, and the members", StatusCommand::run)
             .examples("status", "exits 0 if healthy, 7 on a warning, 8 if failing", "status -w json", "for scripts");
 
-    private static final Comparator<VerdictResponse> BY_KNOWLEDGE = Comparator.comparing(
-                    (VerdictResponse verdict) -> !verdict.getJudge().isEmpty())
-            .thenComparing(VerdictResponse::getHasLeader)
+    private static final Comparator<VerdictResponse> BY_KNOWLEDGE = Comparator.comparing(VerdictResponse::getHasLeader)
+            .thenComparing(verdict -> !verdict.getJudge().isEmpty())
             .thenComparingLong(VerdictResponse::getTerm)
             .thenComparing(VerdictResponse::getIsLeader);
 
@@ -110,7 +109,11 @@ final class StatusCommand {
         var best = Collections.max(answers.entrySet(), Map.Entry.comparingByValue(BY_KNOWLEDGE));
         VerdictResponse verdict = withOwnFindings(
                 best.getValue().getJudge().isEmpty()
-                        ? EtcdStatus.merge(best.getValue(), answers.values())
+                        ? EtcdStatus.merge(
+                                best.getValue(),
+                                answers.values().stream()
+                                        .filter(answer -> answer.getJudge().isEmpty())
+                                        .toList())
                         : best.getValue());
         String text = isJson
                 ? GoJson.of(verdict)
@@ -126,11 +129,15 @@ final class StatusCommand {
     /** Adds what only a client can see. */
     private VerdictResponse withOwnFindings(VerdictResponse verdict) {
         List<String> reasons = new ArrayList<>(failures);
+        List<String> listed =
+                verdict.getFindingsList().stream().map(Finding::getKind).toList();
         answers.forEach((address, answer) -> {
             if (!answer.getCluster().isEmpty() && !answer.getCluster().equals(verdict.getCluster())) {
                 reasons.add(address.text() + " belongs to another cluster, " + answer.getCluster());
-            } else if (isGood(verdict) && !isGood(answer)) {
-                reasons.add(address.text() + ": " + answer.getFindings(0).getHeadline());
+            } else if (!isGood(answer)) {
+                answer.getFindingsList().stream()
+                        .filter(finding -> !listed.contains(finding.getKind()))
+                        .forEach(finding -> reasons.add(address.text() + ": " + finding.getHeadline()));
             }
         });
         if (reasons.isEmpty()) {
@@ -140,7 +147,7 @@ final class StatusCommand {
                 .setKind("endpoint")
                 .setSeverity("warning")
                 .setTitle("Endpoint fails")
-                .setHeadline("Not every endpoint serves this cluster.")
+                .setHeadline("An endpoint does not serve this cluster, or reports a fault of its own.")
                 .addAllBecause(reasons);
         return (isGood(verdict) ? verdict.toBuilder().clearFindings() : verdict.toBuilder())
                 .addFindings(finding)

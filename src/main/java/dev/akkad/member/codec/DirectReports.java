@@ -22,6 +22,7 @@ final class DirectReports {
         out.number(r.storeStuckMillis()).number(r.leaderlessMillis());
         out.number(r.slowWatchersMillis()).number(r.elections());
         out.number(r.clientCertificateExpiry()).number(r.peerCertificateExpiry());
+        out.number(r.lastElectionTerm()).number(r.lastElectionAgeMillis());
         out.close().endKind();
     }
 
@@ -49,6 +50,8 @@ final class DirectReports {
                 in.hasField() ? in.text() : "",
                 in.hasField() ? in.smallNumber() : 0,
                 in.hasField() && in.bool(),
+                laterNumber(in),
+                laterNumber(in),
                 laterNumber(in),
                 laterNumber(in),
                 laterNumber(in),

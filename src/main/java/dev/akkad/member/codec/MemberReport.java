@@ -29,8 +29,9 @@ import java.util.List;
  * @param stuckMillis for how long it has had entries to apply, and applied none
  * @param storeStuckMillis for how long it has had changes to store, and stored none
  * @param slowWatchersMillis for how long some watcher has been behind without a break
- * @param elections the unplanned ones that it saw in the last ten minutes
+ * @param elections the unplanned ones that it knows of in the last ten minutes
  * @param clientCertificateExpiry in milliseconds since 1970; like the peer port's, 0 unless its renewal is due
+ * @param lastElectionTerm of the last of {@code elections}; 0 = none
  */
 public record MemberReport(
         String role,
@@ -70,7 +71,9 @@ public record MemberReport(
         @LaterField long slowWatchersMillis,
         @LaterField long elections,
         @LaterField long clientCertificateExpiry,
-        @LaterField long peerCertificateExpiry) {
+        @LaterField long peerCertificateExpiry,
+        @LaterField long lastElectionTerm,
+        @LaterField long lastElectionAgeMillis) {
     public static final String STARTING = "starting";
 
     /** Pings go once a second, so an answer older than this means that one was missed. */

@@ -1,24 +1,24 @@
 package dev.akkad.member.meter;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The unplanned changes of leader that this member has witnessed. A learner, or a voter that was away, cannot tell an
- * election from a transfer, and counts neither. Times are monotonic. Thread-safe.
+ * The unplanned changes of leader. A learner, or a voter that was away, cannot tell an election from a transfer, and
+ * learns of it from its peers' reports. Times are monotonic. Thread-safe.
  */
 public final class Elections {
     private static final long WINDOW_MILLIS = TimeUnit.MINUTES.toMillis(10);
     private static final int KEPT_MAX = 500;
 
     /** @param cause what held this member up before it; empty = nothing */
-    public record Election(long atMillis, long leader, String cause) {}
+    public record Election(long atMillis, long term, String cause) {}
 
-    private final Deque<Election> recent = new ArrayDeque<>();
+    private final NavigableMap<Long, Election> byTerm = new TreeMap<>();
     private long unplannedTerm;
     private long leaderTerm;
     private OptionalLong leaderLostMillis = OptionalLong.empty();
@@ -35,13 +35,24 @@ public final class Elections {
             return;
         }
         if (term == unplannedTerm && leaderTerm != 0 && term != leaderTerm) {
-            if (recent.size() == KEPT_MAX) {
-                recent.remove();
-            }
-            recent.add(new Election(nowMillis, leader, cause.get()));
+            add(new Election(nowMillis, term, cause.get()));
         }
         leaderTerm = term;
         leaderLostMillis = OptionalLong.empty();
+    }
+
+    /** Without this, leaders that crash in turn would each forget the elections before their restart. */
+    public synchronized void reported(long term, long atMillis) {
+        if (term != 0 && !byTerm.containsKey(term)) {
+            add(new Election(atMillis, term, ""));
+        }
+    }
+
+    private void add(Election election) {
+        byTerm.put(election.term(), election);
+        if (byTerm.size() > KEPT_MAX) {
+            byTerm.pollFirstEntry();
+        }
     }
 
     /** 0 while a leader is known. */
@@ -51,9 +62,7 @@ public final class Elections {
 
     /** Those of the last ten minutes, oldest first. */
     public synchronized List<Election> recent(long nowMillis) {
-        while (!recent.isEmpty() && nowMillis - recent.element().atMillis() > WINDOW_MILLIS) {
-            recent.remove();
-        }
-        return List.copyOf(recent);
+        byTerm.values().removeIf(election -> nowMillis - election.atMillis() > WINDOW_MILLIS);
+        return List.copyOf(byTerm.values());
     }
 }

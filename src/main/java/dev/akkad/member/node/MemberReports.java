@@ -4,6 +4,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.Build;
 import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.meter.Elections;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.meter.PortMeters;
 import dev.akkad.member.state.LogTail;
@@ -116,6 +117,9 @@ public final class MemberReports {
         Machine loaded = machine.machine();
         ProgressTracker.Waits waits = progress.sample();
         Load load = load(now);
+        long nowMillis = env.clock().monotonicMillis();
+        List<Elections.Election> elections = env.meters().raft().elections.recent(nowMillis);
+        Elections.Election last = elections.isEmpty() ? null : elections.get(elections.size() - 1);
         return new MemberReport(
                 summary.role(),
                 view.term(),
@@ -152,13 +156,11 @@ public final class MemberReports {
                 waits.storeStuckMillis(),
                 leaderlessMillis(),
                 waits.slowWatchersMillis(),
-                env.meters()
-                        .raft()
-                        .elections
-                        .recent(env.clock().monotonicMillis())
-                        .size(),
+                elections.size(),
                 expiryIfDue(PortMeters.Port.CLIENT),
-                expiryIfDue(PortMeters.Port.PEER));
+                expiryIfDue(PortMeters.Port.PEER),
+                last == null ? 0 : last.term(),
+                last == null ? 0 : nowMillis - last.atMillis());
     }
 
     private long expiryIfDue(PortMeters.Port port) {

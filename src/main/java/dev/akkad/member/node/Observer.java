@@ -51,7 +51,7 @@ final class Observer {
                         .toList(),
                 status.alarms(),
                 node.meters().raft().elections.recent(monotonic).stream()
-                        .map(each -> new Situation.Election(toWall(each.atMillis()), each.leader(), each.cause()))
+                        .map(each -> new Situation.Election(toWall(each.atMillis()), each.term(), each.cause()))
                         .toList(),
                 status.mode(),
                 status.store().compactRevision(),

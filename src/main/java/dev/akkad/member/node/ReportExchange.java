@@ -143,7 +143,13 @@ public final class ReportExchange {
     void onReport(long from, MemberReport report) {
         if (isPeer(from)) {
             unanswered.remove(from);
-            peerState.reports.told(from, report, member.env().clock().monotonicMillis());
+            long now = member.env().clock().monotonicMillis();
+            peerState.reports.told(from, report, now);
+            member.env()
+                    .meters()
+                    .raft()
+                    .elections
+                    .reported(report.lastElectionTerm(), now - report.lastElectionAgeMillis());
         }
     }
 

@@ -37,10 +37,10 @@ final class ExpiryRules {
                         + " Under --auto-tls, delete it and restart.")));
     }
 
-    /** A silent member's last report counts too: the expiry may be the reason for its silence. */
+    /** A silent voter's last report counts too: the expiry may be the reason for its silence. */
     private List<String> expiries(Sighting member, boolean areExpired) {
         MemberReport report = member.report();
-        if (report == null) {
+        if (report == null || !member.isHeard() && !member.isVoter()) {
             return List.of();
         }
         return Stream.of(
@@ -63,10 +63,11 @@ final class ExpiryRules {
         if (!backup.isStale(seen.now())) {
             return Optional.empty();
         }
+        long age = seen.now() - backup.completeUntilMillis();
         return Optional.of(new Finding(
                 Kind.STALE_BACKUP,
-                "The last reported backup is " + Words.span(seen.now() - backup.completeUntilMillis()) + " old.",
-                backup.completeUntilMillis() + backup.staleAfterMillis(),
+                "The last reported backup is " + Words.span(Math.abs(age)) + (age < 0 ? " in the future." : " old."),
+                age < 0 ? 0 : backup.completeUntilMillis() + backup.staleAfterMillis(),
                 List.of(),
                 List.of("The next was due within " + Words.span(backup.staleAfterMillis()) + " (--stale-after)."),
                 List.of(

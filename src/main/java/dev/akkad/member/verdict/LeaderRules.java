@@ -84,11 +84,11 @@ final class LeaderRules {
     private Finding restless(Sighting witness) {
         List<Situation.Election> own = seen.elections();
         List<String> because = new ArrayList<>();
-        because.add(witness.name() + " saw these elections. Planned transfers do not count.");
+        because.add("Planned transfers do not count.");
         for (Situation.Election election : own.subList(Math.max(0, own.size() - RESTLESS_ELECTIONS), own.size())) {
             String cause = election.cause().isEmpty() ? "" : "; on " + self + ": " + election.cause();
-            because.add("%s took over %s ago%s."
-                    .formatted(seen.name(election.leader()), Words.span(seen.now() - election.at()), cause));
+            because.add("Term %d began %s ago%s."
+                    .formatted(election.term(), Words.span(seen.now() - election.at()), cause));
         }
         return new Finding(
                 Kind.RESTLESS,

@@ -28,7 +28,7 @@ public record Situation(
         long compactRevision,
         LastBackup backup) {
     /** @param cause what held this member up before it; empty = nothing */
-    public record Election(long at, long leader, String cause) {}
+    public record Election(long at, long term, String cause) {}
 
     public MemberReport own() {
         return self.reported();

@@ -12,6 +12,7 @@ import java.util.Optional;
 /** Quotas and disks. The advice depends on whether history or live data take the space. */
 final class SpaceRules {
     private static final double NEAR_QUOTA = 0.8;
+    private static final double AT_QUOTA = 0.95;
 
     private final Situation seen;
     private final List<Long> alarmed;
@@ -87,17 +88,38 @@ final class SpaceRules {
         if (!fullDisks.isEmpty()) {
             advice.add(Advice.of("Free space on the disk of " + Words.names(fullDisks) + ", or stop that member."));
         }
-        if (nearQuota.stream().anyMatch(member -> isNearQuota(seen.own().liveBytes(), member.reported()))) {
+        if (!seen.alarmed(Request.AlarmType.CORRUPT).isEmpty()) {
+            advice.add(Advice.of("Replace the member whose data differ first: ending NOSPACE ends CORRUPT too."));
+            return advice;
+        }
+        List<Sighting> replicas =
+                nearQuota.stream().filter(member -> member.reported().replica()).toList();
+        if (!replicas.isEmpty()) {
+            advice.add(Advice.of("Give " + Words.names(replicas) + " the voters' --quota-backend-bytes."));
+        }
+        List<MemberReport> full = nearQuota.stream()
+                .map(Sighting::reported)
+                .filter(report -> !report.replica())
+                .toList();
+        long live = seen.own().liveBytes();
+        if (full.stream().anyMatch(report -> live >= AT_QUOTA * report.quotaBytes())) {
             advice.add(Advice.of("Live data take the space, so a compaction alone will not help. Delete keys, or raise"
                     + " --quota-backend-bytes. The verdict then shows the next commands."));
             return advice;
         }
+        if (full.stream().anyMatch(report -> isNearQuota(live, report))) {
+            advice.add(Advice.of("Live data take most of the space: delete keys, or raise --quota-backend-bytes."));
+        }
         // One large put can raise the alarm far below the quota.
-        if (!nearQuota.isEmpty()
-                || fullDisks.isEmpty()
-                        && hasHistory()
-                        && seen.own().historyBytes() > seen.own().liveBytes()) {
-            advice.addAll(reclaim());
+        boolean isMostlyHistory = !alarmed.isEmpty()
+                && fullDisks.isEmpty()
+                && hasHistory()
+                && seen.own().historyBytes() > live;
+        if (!full.isEmpty() || isMostlyHistory) {
+            advice.addAll(reclaim(isMostlyHistory
+                    || full.stream()
+                            .anyMatch(report -> isNearQuota(
+                                    report.complete() ? report.inUseBytes() : report.sizeBytes(), report))));
         }
         if (!alarmed.isEmpty()) {
             advice.add(Advice.of(
@@ -114,7 +136,7 @@ final class SpaceRules {
         return seen.own().revision() > seen.compactRevision();
     }
 
-    private List<Advice> reclaim() {
+    private List<Advice> reclaim(boolean needsCompaction) {
         if (seen.mode() != StandbyState.Mode.SERVING) {
             return List.of(Advice.of("A standby repeats the compactions of its source: compact there."));
         }
@@ -122,12 +144,13 @@ final class SpaceRules {
         Finding.Command defragment = seen.all().allMatch(Sighting::isWorkingVoter)
                 ? seen.command("defrag --cluster")
                 : Situation.commandAt(seen.members(Sighting::isWorkingVoter), "defrag");
-        if (!hasHistory()) {
+        if (!hasHistory() || !needsCompaction) {
             return List.of(Advice.of("Free the space of compacted revisions:", defragment));
         }
         return List.of(
                 Advice.of(
-                        "Drop the history and free its space. Every key keeps its current value:",
+                        "Drop the history and free its space. Every key keeps its current value;"
+                                + " watchers that are behind must start again:",
                         seen.command("compaction " + seen.own().revision()),
                         defragment),
                 Advice.of("To keep history short, set --auto-compaction-retention=1h, or less, on every member."));

@@ -96,7 +96,7 @@ class PeerCodecTest {
         GOLDEN.put(new PeerMessage.ReportRequest(), "9f67706963747572659fffff");
         GOLDEN.put(
                 new PeerMessage.ReportResponse(report("v", 13, true, 14, 15, 16, 1)),
-                FOURTH_REPORT + "61760df50e0f10" + "0102030405060708090a0b0c0d0e" + "ffffff");
+                FOURTH_REPORT + "61760df50e0f10" + "0102030405060708090a0b0c0d0e0f10" + "ffffff");
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");
         GOLDEN.put(
                 new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, Candidacy.NONE),
@@ -147,7 +147,9 @@ class PeerCodecTest {
                 11 * step,
                 12 * step,
                 13 * step,
-                14 * step);
+                14 * step,
+                15 * step,
+                16 * step);
     }
 
     private static void raft(Message message, String golden) {

@@ -110,6 +110,8 @@ final class VerdictsTest {
         m2.set("slowWatchers", 1).set("slowWatchersMillis", 6000);
         says(Kind.SLOW_WATCHER, "1 watcher is behind on m2");
         m2.set("sizeBytes", 900);
+        assertThat(commands()).containsExactly("here akkadctl defrag --cluster");
+        m2.set("inUseBytes", 900);
         says(Kind.NEAR_QUOTA, "compaction 10");
         m2.set("syncMicros", 250_000);
         says(Kind.SLOW_DISK, "m2 took up to 250 ms");
@@ -219,6 +221,9 @@ final class VerdictsTest {
         says(Kind.NO_SPACE, "Delete keys", "--quota-backend-bytes");
         assertThat(commands()).isEmpty();
 
+        m1.set("liveBytes", 810);
+        says(Kind.NO_SPACE, "delete keys", "compaction 10", "alarm disarm");
+
         m1.set("liveBytes", 50);
         says(Kind.NO_SPACE, "History: 950 bytes (95 %)", "--auto-compaction-retention");
         assertThat(commands())
@@ -232,6 +237,19 @@ final class VerdictsTest {
 
         m1.set("sizeBytes", 50).isVoter = true;
         assertThat(commands()).containsExactly("here akkadctl alarm disarm");
+    }
+
+    @Test
+    void adviceOnSpaceEndsNoCorruptionAlarmAndCompactsForNoReplica() {
+        m3.set("replica", true).set("sizeBytes", 900).set("inUseBytes", 900).isVoter = false;
+        says(Kind.NEAR_QUOTA, "Give m3 the voters' --quota-backend-bytes");
+        assertThat(commands()).isEmpty();
+
+        alarms.add(new Response.AlarmMember(1, Request.AlarmType.NOSPACE));
+        alarms.add(new Response.AlarmMember(2, Request.AlarmType.CORRUPT));
+        assertThat(findings().get(1).advice())
+                .isNotEmpty()
+                .allMatch(advice -> advice.commands().isEmpty());
     }
 
     @Test
@@ -254,6 +272,8 @@ final class VerdictsTest {
         says(Kind.CERTIFICATE_EXPIRING, "peer port of m3 expires in 9 days");
         m3.set("peerCertificateExpiry", NOW - 9000).heardAt = NOW - 5000;
         says(Kind.CERTIFICATE_EXPIRED, "expired 9 s ago");
+        m3.isVoter = false;
+        says(Kind.LEARNER_GONE, "m3");
     }
 
     @Test
@@ -262,5 +282,7 @@ final class VerdictsTest {
         says(Kind.HEALTHY, "backup is 10 min old");
         backup = new LastBackup(NOW - 600_001, 600_000);
         says(Kind.STALE_BACKUP, "backup forget");
+        backup = new LastBackup(NOW + 600_001, 600_000);
+        says(Kind.STALE_BACKUP, "in the future");
     }
 }
