@@ -268,7 +268,7 @@ class PeerCodecTest {
     @Test
     void reportsOfOlderAndNewerReleasesAreReadByBothDecoders() throws Exception {
         PeerMessage expected = new PeerMessage.ReportResponse(report("", 0, false, 0, 0, 0, 0));
-        for (String tail : List.of("", "6000f4000000", "6000f4" + "00".repeat(17) + "07f5")) {
+        for (String tail : List.of("", "6000f4000000", "6000f4" + "00".repeat(19) + "07f5")) {
             Bytes input = bytes(FOURTH_REPORT + tail + "ffffff");
 
             assertThat(CborReader.read(input, DirectPeerMessages::read)).isEqualTo(expected);

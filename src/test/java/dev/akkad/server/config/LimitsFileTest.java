@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.api.call.Remote;
 import dev.akkad.api.limit.LimitRule;
 import dev.akkad.base.Bytes;
+import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,7 @@ final class LimitsFileTest {
         assertThat(LimitsFile.parse("client: '0:0:0:0:0:0:0:1'".getBytes(UTF_8))
                         .get(0)
                         .client())
-                .isEqualTo(Remote.of(new InetSocketAddress("::1", 1), null).name());
+                .isEqualTo(Remote.of(new InetSocketAddress(NetUtil.LOCALHOST6, 1), null)
+                        .name());
     }
 }
