@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who makes a call, and what it costs. Feeds the top clients, the limits, the audit log and the {@link CallObserver}.
+ * Who makes a call, and what it costs. Feeds the top clients, the limits, the audit log and the {@link CallTrace}.
  * Used on the call's event loop, except as an {@link AuditLog.Caller}.
  */
 public final class CallRecord implements AuditLog.Caller {
@@ -38,8 +38,7 @@ public final class CallRecord implements AuditLog.Caller {
     private long delayedNanos;
 
     private long sentBytes;
-    private @Nullable CallObserver observer;
-    private @Nullable Request request;
+    private CallTrace trace = CallTrace.NONE;
     private long revision;
     private long startedNanos;
     private long endedNanos;
@@ -57,8 +56,10 @@ public final class CallRecord implements AuditLog.Caller {
         if (loop.member().isAuthEnabled()) {
             user = loop.member().user(credentials()); // now, because the call may end its own token
         }
-        CallObserver any = loop.oversight().observer();
-        observer = any != null && any.wants(this) ? any : null;
+        CallTracer tracer = loop.oversight().tracer();
+        if (tracer != null) {
+            trace = tracer.start(this);
+        }
     }
 
     Credentials credentials() {
@@ -115,9 +116,7 @@ public final class CallRecord implements AuditLog.Caller {
         if (key != null) {
             onKey(key);
         }
-        if (observer != null) {
-            request = parsed;
-        }
+        trace.onRequest(parsed);
     }
 
     /** What follows is counted under this key's prefix. */
@@ -145,6 +144,7 @@ public final class CallRecord implements AuditLog.Caller {
 
     void onOutcome(Outcome outcome, long nanosInReader) {
         readNanos += nanosInReader;
+        trace.onOutcome(outcome);
         if (outcome instanceof Outcome.Done done) {
             revision = done.response().revision();
             onIdentified();
@@ -163,9 +163,8 @@ public final class CallRecord implements AuditLog.Caller {
         // Cancelling is how clients close streams.
         errors = failure != null && (method.isUnary() || failure.code() != GrpcCode.CANCELLED) ? 1 : 0;
         account(nowNanos);
-        if (observer != null) {
-            observer.onEnd(this);
-        }
+        trace.onEnd();
+        trace = CallTrace.NONE;
     }
 
     /** Passes the cost so far to the top clients, for a stream that may stay open for good. */
@@ -186,13 +185,12 @@ public final class CallRecord implements AuditLog.Caller {
         bytesIn = bytesOut = readNanos = delayedNanos = 0;
     }
 
-    long sentBytes() {
+    public long sentBytes() {
         return sentBytes;
     }
 
-    /** Null if the call has none of the machine's, or is not observed. It holds values. */
-    public @Nullable Request request() {
-        return request;
+    public CallTrace trace() {
+        return trace;
     }
 
     /** Of the response; 0 = none. */

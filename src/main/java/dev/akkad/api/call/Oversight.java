@@ -14,7 +14,7 @@ public record Oversight(
         TopClients top,
         @Nullable ClientLimits limits,
         @Nullable AuditLog audit,
-        @Nullable CallObserver observer) {
+        @Nullable CallTracer tracer) {
     /** Only what is always on. */
     public static Oversight topOnly() {
         return new Oversight(new TopClients(System.nanoTime()), null, null, null);

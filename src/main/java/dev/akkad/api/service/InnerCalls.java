@@ -19,6 +19,7 @@ final class InnerCalls {
                     if (call.isEnded()) {
                         return;
                     }
+                    call.record().trace().onOutcome(outcome);
                     if (outcome instanceof Outcome.Done done) {
                         onDone.accept(type.cast(done.response()));
                     } else if (outcome instanceof Outcome.Refused refused) {

@@ -45,6 +45,7 @@ public final class KeepAliveStream implements GrpcStream {
     public void onMessage(byte[] message) throws InvalidProtocolBufferException {
         Slot slot = new Slot(LeaseKeepAliveRequest.parseFrom(message).getID());
         slots.add(slot);
+        call.record().trace().onRenewal(slot.leaseId);
         if (slots.size() >= UNANSWERED_MAX && !paused) {
             paused = true;
             call.pauseRequest();
@@ -68,6 +69,7 @@ public final class KeepAliveStream implements GrpcStream {
                 return;
             }
             slots.remove();
+            call.record().trace().onOutcome(first.outcome);
             send(first.leaseId, first.outcome);
         }
         if (slots.isEmpty() && halfClosed) {

@@ -56,6 +56,7 @@ final class OpenWatches {
 
     private void onCreated(Creation creation, WatchResponse response) {
         record.onIdentified();
+        record.trace().onWatchCreated();
         Demand watch = creation.watch();
         AuditLog audit = loop.oversight().audit();
         if (audit != null) {

@@ -57,6 +57,7 @@ public final class RangeStreamCall {
         } else if (!options.filter().equals(Request.RevisionFilter.NONE)) {
             call.fail(GrpcErrors.STREAM_FILTER);
         } else {
+            call.record().trace().onRangeStream(request);
             new RangeStreamCall(call, request).readNext();
         }
     }

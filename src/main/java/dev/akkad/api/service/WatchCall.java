@@ -67,6 +67,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     }
 
     private void open(WatchStream.Create create) {
+        call.record().trace().onWatch(create);
         if (watches.admit(create.range())) {
             session.create(create);
         } else {
