@@ -44,6 +44,7 @@
     <snakeyaml.version>2.5</snakeyaml.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <aws.version>2.59.7</aws.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <asm.version>9.9.1</asm.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
@@ -52,6 +53,7 @@
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
+    <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
 
     <!-- 2.42.0 is the last Error Prone that runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -439,7 +441,21 @@
       <scope>provided</scope>
     </dependency>
 
+    <!-- in target/tracing, which only a member with tracing loads -->
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-exporter-otlp</artifactId>
+      <version>${opentelemetry.version}</version>
+      <scope>provided</scope>
+    </dependency>
+
     <!-- tests -->
+    <dependency>
+      <groupId>io.opentelemetry.proto</groupId>
+      <artifactId>opentelemetry-proto</artifactId>
+      <version>${opentelemetry-proto.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -715,6 +731,20 @@
               <includeGroupIds>software.amazon</includeGroupIds>
               <outputDirectory>${project.build.directory}/s3</outputDirectory>
               <!-- The class path names the whole directory, so a new version must replace the old one. -->
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+          <execution>
+            <id>tracing</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <includeGroupIds>io.opentelemetry,com.squareup,org.jetbrains.kotlin</includeGroupIds>
+              <outputDirectory>${project.build.directory}/tracing</outputDirectory>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
             </configuration>

@@ -37,7 +37,7 @@
       <zipfileset src="${project.build.directory}/akkad.jar"
           excludes="dev/akkad/ctl/backup/** dev/akkad/ctl/bench/** dev/akkad/ctl/daemon/** dev/akkad/ctl/follow/**
             dev/akkad/wire/pb/backuppb/** dev/akkad/page/*.css dev/akkad/page/*.js dev/akkad/page/*.ts
-            dev/akkad/page/lib/** dev/akkad/page/stories/**" />
+            dev/akkad/page/lib/** dev/akkad/page/stories/** dev/akkad/server/tracing/**" />
     </zip>
     <copy todir="${out}/engine">
       <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/engine/**" />
