@@ -160,6 +160,13 @@ final class ArchitectureTest {
             .because("a member without --listen-page-url must hold nothing of it");
 
     @ArchTest
+    static final ArchRule TRACING_IS_LOADED_BY_NAME = only(
+            List.of("server.tracing"),
+            "its libraries are not on the class path",
+            "io.opentelemetry..",
+            tree("server.tracing"));
+
+    @ArchTest
     static final ArchRule THE_EMBEDDING_API_BRINGS_NO_LIBRARY = classes()
             .that(resideInAnyPackage(tree("embed"))
                     .and(DescribedPredicate.not(nameStartingWith(GRPC_ADAPTERS).or(nameStartingWith(GRPC_RESOLVER)))))

@@ -22,7 +22,8 @@ final class MemberFlags {
             Pattern.DOTALL);
     private static final Pattern CERTIFICATE = Pattern.compile("--?cert-file(=.+)?", Pattern.DOTALL);
     private static final Pattern WITHOUT_EFFECT =
-            Pattern.compile("--?(log-format|enable-log-rotation)(=.*)?|(--?log-outputs=)?systemd/journal");
+            Pattern.compile("--?(log-format|enable-log-rotation|[a-z-]*distributed-tracing[a-z-]*)(=.*)?|"
+                    + "(--?log-outputs=)?systemd/journal");
 
     private final Engine.Plan plan;
     private final int place;

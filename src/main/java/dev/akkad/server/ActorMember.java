@@ -4,7 +4,6 @@ import dev.akkad.api.ClientPort;
 import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.ListenAddress;
-import dev.akkad.api.call.Oversight;
 import dev.akkad.api.http2.Front;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.member.ExitReason;
@@ -49,6 +48,7 @@ public final class ActorMember implements RunningMember {
     private final Certificates certificates;
     private final Vertx vertx;
     private final PageHook.Page page;
+    private final OversightHook clients;
     /** Closes the lab, the page, the metrics and the audit log. */
     private final Runnable closeExtras;
 
@@ -63,6 +63,7 @@ public final class ActorMember implements RunningMember {
             Certificates certificates,
             Vertx vertx,
             PageHook.Page page,
+            OversightHook clients,
             Runnable closeExtras,
             CompletableFuture<Integer> termination) {
         this.memberId = memberId;
@@ -70,6 +71,7 @@ public final class ActorMember implements RunningMember {
         this.certificates = certificates;
         this.vertx = vertx;
         this.page = page;
+        this.clients = clients;
         this.closeExtras = closeExtras;
         this.termination = termination;
     }
@@ -97,6 +99,7 @@ public final class ActorMember implements RunningMember {
             return start(settings, lab, metrics, clients);
         } catch (RuntimeException e) {
             clients.close();
+            clients.stopTracing(System.nanoTime());
             throw e;
         }
     }
@@ -148,9 +151,9 @@ public final class ActorMember implements RunningMember {
                         () -> List.<Runnable>of(page.close(), lab.close(), metrics::close, clients::close)
                                 .forEach(Runnable::run);
                 ActorMember running = new ActorMember(
-                        identity.memberId(), member, certificates, vertx, page, closeExtras, termination);
+                        identity.memberId(), member, certificates, vertx, page, clients, closeExtras, termination);
                 var unused = damage.thenAccept(running.damage::complete);
-                running.serve(api, metrics, clients.oversight());
+                running.serve(api, metrics);
                 IdentityWatch.start(member, settings, identity, isLogEmpty);
                 return running;
             } catch (IOException | RuntimeException e) {
@@ -206,14 +209,14 @@ public final class ActorMember implements RunningMember {
         return identity;
     }
 
-    private void serve(ApiSettings api, Metrics metrics, Oversight oversight) {
+    private void serve(ApiSettings api, Metrics metrics) {
         certificates.monitor(vertx, member.node().meters().ports());
         var unused = member.whenReady()
                 .thenRun(() -> vertx.executeBlocking(() -> {
                     metrics.listenToCollector(member.node());
                     return null;
                 }));
-        ClientPort.start(vertx, api, member.node(), metrics, AnswerLoss.NONE, oversight)
+        ClientPort.start(vertx, api, member.node(), metrics, AnswerLoss.NONE, clients.oversight())
                 .onSuccess(port::complete)
                 .onFailure(failure -> {
                     port.completeExceptionally(failure);
@@ -309,12 +312,15 @@ public final class ActorMember implements RunningMember {
         if (!stopping.compareAndSet(false, true)) {
             return;
         }
+        long startNanos = System.nanoTime();
         var unused = drained().thenCompose(done -> member.stop()).whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.warn("did not stop cleanly", failure);
             }
             closeExtras.run();
-            vertx.close().onComplete(closed -> termination.complete(ExitCode.STOPPED));
+            vertx.close()
+                    .onComplete(closed ->
+                            clients.stopTracing(startNanos).thenRun(() -> termination.complete(ExitCode.STOPPED)));
         });
     }
 }

@@ -16,12 +16,13 @@ import dev.akkad.server.log.AuditFile;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Opens a member's audit log and limits before its data is touched, and closes them after it has stopped. */
+/** Opens a member's audit log, limits and tracer before its data is touched, and closes them at its end. */
 final class OversightHook implements AutoCloseable {
     private final Oversight oversight;
     private @Nullable ScheduledExecutorService reloads;
@@ -37,7 +38,7 @@ final class OversightHook implements AutoCloseable {
                             ? null
                             : limits(flags.limits(), settings.limits().queues(), metrics),
                     flags.audit() == null ? null : audit(flags.audit(), metrics),
-                    null);
+                    TracingHook.start(settings));
         } catch (RuntimeException e) {
             stopReloads();
             throw e;
@@ -87,6 +88,11 @@ final class OversightHook implements AutoCloseable {
 
     Oversight oversight() {
         return oversight;
+    }
+
+    /** Call when the connections are closed, which ends the spans of streams. */
+    CompletionStage<Void> stopTracing(long shutdownStartNanos) {
+        return TracingHook.stop(oversight.tracer(), shutdownStartNanos);
     }
 
     private void stopReloads() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import java.io.ByteArrayOutputStream;
@@ -65,9 +66,14 @@ final class EmbeddedLogIT {
 
     @Test
     void flagsWithoutEffectAreNamed() {
-        try (AkkadCluster etcd = start("--log-format=json", "--debug")) {
+        try (AkkadCluster etcd = start(
+                "--log-format=json",
+                "--debug",
+                "--enable-distributed-tracing",
+                "--distributed-tracing-address=127.0.0.1:" + Ports.free(1).get(0))) {
             assertThat(etcd.log())
                     .anyMatch(line -> line.contains(" warn --log-format=json has no effect"))
+                    .anyMatch(line -> line.contains(" warn --enable-distributed-tracing has no effect"))
                     .anyMatch(line -> line.contains(" warn ") && line.contains("-debug"));
         }
     }

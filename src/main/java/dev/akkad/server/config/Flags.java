@@ -242,15 +242,35 @@ final class Flags {
                 honoured("audit-skip-prefix", TEXT, "", "Key prefixes that the audit log leaves out, comma-separated."),
                 honoured("client-limits", TEXT, "", "File of limits by client and prefix; read again when it changes."),
                 honoured("listen-page-url", URLS, "", "Where to serve a page that shows the cluster in a browser."),
-                ignored("enable-distributed-tracing", BOOL, "false", "Nothing is traced.")
+                honoured(
+                                "enable-distributed-tracing",
+                                BOOL,
+                                "false",
+                                "Send traces of calls to an OpenTelemetry collector.")
                         .orExperimental(),
-                ignored("distributed-tracing-address", TEXT, "localhost:4317", "Nothing is traced.")
+                honoured(
+                                "distributed-tracing-address",
+                                TEXT,
+                                "localhost:4317",
+                                "The collector's host:port, for OTLP over gRPC without TLS.")
                         .orExperimental(),
-                ignored("distributed-tracing-service-name", TEXT, "etcd", "Nothing is traced.")
+                honoured(
+                                "distributed-tracing-service-name",
+                                TEXT,
+                                "etcd",
+                                "service.name of the spans; the same on all members.")
                         .orExperimental(),
-                ignored("distributed-tracing-instance-id", TEXT, "", "Nothing is traced.")
+                honoured(
+                                "distributed-tracing-instance-id",
+                                TEXT,
+                                "",
+                                "service.instance.id of the spans; different on each member.")
                         .orExperimental(),
-                ignored("distributed-tracing-sampling-rate", INT, "0", "Nothing is traced.")
+                honoured(
+                                "distributed-tracing-sampling-rate",
+                                INT,
+                                "0",
+                                "Calls traced per million; a caller's traceparent decides instead, if present.")
                         .orExperimental());
     }
 

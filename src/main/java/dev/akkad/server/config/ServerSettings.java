@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param auth token and password settings
  * @param gates every feature gate with its setting
  * @param lab fault injection; null = off
+ * @param tracing null = off
  * @param flags every flag's value by name, for the startup log
  * @param warnings to be logged once logging is set up
  */
@@ -41,6 +42,7 @@ public record ServerSettings(
         LogSettings log,
         TransportSecurity security,
         @Nullable LabFlags lab,
+        @Nullable TracingSettings tracing,
         SortedMap<String, Object> flags,
         List<String> warnings) {
 

@@ -128,6 +128,7 @@ public final class SettingsReader {
                 LogFlags.read(values),
                 security,
                 lab,
+                TracingSettings.read(values, warnings),
                 values.shown(),
                 warnings.stream().map(Secrets::redact).toList());
     }

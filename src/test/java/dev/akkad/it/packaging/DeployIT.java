@@ -17,6 +17,7 @@ import dev.akkad.it.cluster.Stalls;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.member.Build;
 import dev.akkad.server.config.Version;
+import dev.akkad.server.tracing.SpanCollector;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -147,9 +148,11 @@ final class DeployIT {
                             .getMainAttributes()
                             .getValue("Class-Path")
                             .split(" ", -1))
-                    .noneMatch(library -> library.matches("lib/(asm|s3|aws).*"));
+                    .noneMatch(library -> library.matches("lib/(asm|s3|aws|opentelemetry|okhttp|okio|kotlin).*"));
         }
         assertThat(home.resolve("s3/s3.jar")).exists();
+        assertThat(home.resolve("tracing/opentelemetry-exporter-otlp.jar")).exists();
+        assertThat(home.resolve("tracing/opentelemetry-proto.jar")).doesNotExist();
         assertThat(home.resolve("bin/checkout.sh")).doesNotExist();
     }
 
@@ -174,11 +177,13 @@ final class DeployIT {
                 .ok();
         Path home = place.resolve(Dist.NAME);
 
-        try (TestCluster cluster = TestCluster.create(1)) {
+        try (SpanCollector collector = new SpanCollector();
+                TestCluster cluster = TestCluster.create(1, collector.flags(1_000_000))) {
             cluster.member(0).program(home.resolve("bin/akkad")).environment("AKKAD_CACHE_DIR", place.toString());
             cluster.startAll();
             List<String> put = List.of(home + "/bin/akkadctl", "--endpoints=" + cluster.endpoints(), "put", "k", "v");
             assertThat(Shell.run(LIMIT, environment(), put).ok()).isEqualTo("OK");
+            Eventually.holds("a span arrives", LIMIT, () -> !collector.spans().isEmpty());
             String backup = "cd \"$0\"; bin/akkadctl $1 snapshot save b.db; bin/akkadctl $1 snapshot restore b.db";
             Shell.run(LIMIT, environment(), List.of("sh", "-ec", backup, home.toString(), put.get(1)))
                     .ok();

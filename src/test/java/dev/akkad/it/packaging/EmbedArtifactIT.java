@@ -129,6 +129,7 @@ final class EmbedArtifactIT {
                     .toList();
 
             assertThat(listed).containsExactlyInAnyOrderElementsOf(libraries).hasSizeGreaterThan(20);
+            assertThat(libraries).noneMatch(name -> name.matches("(opentelemetry|okhttp|okio|kotlin).*"));
             assertThat(names).contains("META-INF/LICENSE", "META-INF/NOTICE", "META-INF/akkad/bom.cdx.xml");
             assertThat(names)
                     .filteredOn(name -> name.endsWith(".class"))

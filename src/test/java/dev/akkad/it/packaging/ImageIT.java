@@ -16,6 +16,7 @@ import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.member.Build;
+import dev.akkad.server.tracing.SpanCollector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,6 +123,26 @@ final class ImageIT {
                 .contains("\"revision\":2,");
         assertThat(Path.of("/proc/" + member.pid() + "/maps")).content().contains("/var/cache/akkad/archive/");
         assertThat(run(AKKAD, "etcd", "--version").ok()).contains("akkad-" + Build.VERSION);
+    }
+
+    @Test
+    void theRuntimeHasWhatTracingNeeds() throws IOException {
+        Node node = Node.named("traced");
+        String url = "http://127.0.0.1:" + node.client();
+        List<String> command = new ArrayList<>(List.of(
+                "akkad",
+                "--data-dir=/var/lib/akkad/traced.etcd",
+                "--listen-client-urls=" + url,
+                "--advertise-client-urls=" + url,
+                "--listen-peer-urls=http://127.0.0.1:" + node.peer()));
+        try (SpanCollector collector = new SpanCollector()) {
+            command.addAll(List.of(collector.flags(1_000_000)));
+            awaitLog(node, start(node, AKKAD, command), "ready to serve client requests");
+
+            run(AKKAD, "etcdctl", "--endpoints=" + url, "put", "k", "v").ok();
+
+            Eventually.holds("a span arrives", LIMIT, () -> !collector.spans().isEmpty());
+        }
     }
 
     @Test

@@ -1,0 +1,54 @@
+package dev.akkad.server.tracing;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes the SDK's warnings (failed exports, dropped spans) to the member's log, one a minute from each source. Without
+ * it they go to standard error with stack traces.
+ */
+final class SdkLog extends Handler {
+    private static final Logger LOG = LoggerFactory.getLogger(SdkLog.class);
+    private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** A logger that nobody references loses its settings. */
+    private static final java.util.logging.Logger SDK = java.util.logging.Logger.getLogger("io.opentelemetry");
+
+    private final LongSupplier clock;
+    private final Map<String, Long> loggedNanos = new HashMap<>();
+
+    SdkLog(LongSupplier clock) {
+        this.clock = clock;
+    }
+
+    /** Replaces the handlers of the SDK's loggers. */
+    static synchronized void install() {
+        List.of(SDK.getHandlers()).forEach(SDK::removeHandler);
+        SDK.setUseParentHandlers(false);
+        SDK.setLevel(Level.WARNING);
+        SDK.addHandler(new SdkLog(System::nanoTime));
+    }
+
+    @Override
+    public synchronized void publish(LogRecord line) {
+        long now = clock.getAsLong();
+        Long last = loggedNanos.get(line.getLoggerName());
+        if (last == null || now - last >= PERIOD_NANOS) {
+            loggedNanos.put(line.getLoggerName(), now);
+            LOG.warn("tracing: {}{}", line.getMessage(), line.getThrown() == null ? "" : " " + line.getThrown());
+        }
+    }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void close() {}
+}
