@@ -17,6 +17,7 @@ import dev.akkad.member.watch.StreamSummary;
 import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -65,6 +66,11 @@ public final class Inspection implements Diagnosis {
     /** From the reports at hand; see {@link ReportExchange#askPeers}. */
     public Situation situation() {
         return new Observer(member, node, clock().monotonicMillis() - PeerReports.CURRENT_MILLIS).look();
+    }
+
+    /** When a peer last answered a ping, by {@link #clock}. */
+    public OptionalLong lastHeardMillis(long peer) {
+        return member.peerState().connections.lastHeardMillis(peer);
     }
 
     /** Rises with every change of users, roles or passwords; 0 until the state is whole. */
