@@ -96,7 +96,10 @@ export const Members = ({ live }) => html`<section class="members wide" aria-lab
   <h2 id="members">Members</h2>
   <table>
     <thead><tr>
-      ${['Name and ID', 'Status', 'Address', 'Version'].map((title) => html`<th scope="col">${title}</th>`)}
+      <th scope="col">Name and ID</th>
+      <th scope="col">Status</th>
+      <th scope="col" class="minor">Address</th>
+      <th scope="col" class="minor">Version</th>
       <th scope="col" class="numeric">Requests/s</th>
       <th scope="col" class="numeric">Mean latency</th>
       <th scope="col" class="numeric" title="Committed entries that it has not applied">Lag</th>
