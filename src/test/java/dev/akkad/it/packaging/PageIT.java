@@ -146,7 +146,7 @@ final class PageIT {
                         .runWithInput(value, "put", "hoard/big")
                         .toString()
                         .contains("database space exceeded"));
-        browser.open(page(0) + "#/now").shows("Cannot write", "reached their quota", "hoard/", "alarm disarm");
+        browser.open(page(0) + "#/now").shows("Cannot write", "Puts are refused", "hoard/", "alarm disarm");
         browser.audit("now-no-space");
     }
 
