@@ -10,6 +10,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.api.GrpcClient;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;
@@ -21,6 +22,9 @@ import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.SleepingClient;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.server.config.ExitCode;
+import dev.akkad.wire.pb.standbypb.StandbyChange;
+import dev.akkad.wire.pb.standbypb.StandbyMode;
+import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -75,7 +79,8 @@ final class ObserveIT {
     void everyMetricOfTheDashboardAndTheRulesIsThereAndMoves() {
         try (TestCluster withCertificate = TestCluster.create(1, "--peer-auto-tls")) {
             withCertificate.member(0).peersOverTls();
-            look(withCertificate.started());
+            fence(withCertificate.started());
+            look(withCertificate);
         }
         try (TestCluster cluster =
                 TestCluster.of(3, "--metrics=extensive", "--election-timeout=2000", "--warning-apply-duration=1ns")) {
@@ -92,6 +97,15 @@ final class ObserveIT {
                 return still().isEmpty();
             });
             assertThat(MonitoringFiles.labels()).hasSizeGreaterThan(60).allMatch(labels::has);
+        }
+    }
+
+    private static void fence(TestCluster cluster) {
+        StandbyChange.Builder change = StandbyChange.newBuilder()
+                .setClusterId(cluster.client(0).status().getHeader().getClusterId());
+        change.getTransitionBuilder().setMode(StandbyMode.FENCED).setNextStateId(1);
+        try (GrpcClient client = new GrpcClient(cluster.member(0).clientPort())) {
+            client.unary("standbypb.Standby/Change", change.build(), StandbyStatus.getDefaultInstance());
         }
     }
 
