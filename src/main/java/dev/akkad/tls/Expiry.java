@@ -8,34 +8,51 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
-/** A certificate that an endpoint depends on, and its file. */
-record Expiry(Path file, Validity validity) {
+/**
+ * A certificate that an endpoint depends on, and its file.
+ *
+ * @param mayBeRetired an authority that only the other side may need. It counts until it has expired
+ */
+record Expiry(Path file, Validity validity, boolean mayBeRetired) {
+    /** A larger bundle is the system's, in which some authority is always about to expire. */
+    private static final int OWN_AUTHORITIES_MAX = 10;
+
     private static final Comparator<X509Certificate> BY_END = Comparator.comparing(X509Certificate::getNotAfter);
 
-    /**
-     * The candidates of one chain. A bundle of authorities may keep expired ones, so of those only the newest issuer
-     * counts.
-     */
+    /** The candidates of one chain. Of authorities with the same subject, only the newest counts. */
     static List<Expiry> of(
             Path file, List<X509Certificate> chain, @Nullable Path bundle, List<X509Certificate> authorities) {
         List<Expiry> all = new ArrayList<>();
-        chain.forEach(certificate -> all.add(new Expiry(file, Validity.of(certificate))));
+        chain.forEach(certificate -> all.add(new Expiry(file, Validity.of(certificate), false)));
         if (bundle != null) {
             X500Principal issuer = chain.get(chain.size() - 1).getIssuerX500Principal();
             authorities.stream()
                     .max(Comparator.comparing((X509Certificate each) ->
                                     each.getSubjectX500Principal().equals(issuer))
                             .thenComparing(BY_END))
-                    .ifPresent(authority -> all.add(new Expiry(bundle, Validity.of(authority))));
+                    .ifPresent(authority -> all.add(new Expiry(bundle, Validity.of(authority), false)));
+        }
+        if (bundle != null && authorities.size() <= OWN_AUTHORITIES_MAX) {
+            authorities.stream()
+                    .collect(Collectors.toMap(
+                            X509Certificate::getSubjectX500Principal, each -> each, BinaryOperator.maxBy(BY_END)))
+                    .values()
+                    .forEach(authority -> all.add(new Expiry(bundle, Validity.of(authority), true)));
         }
         return all;
     }
 
     /** Of those that are due, the first to expire; if none is, the first to be due. */
-    static Optional<Expiry> mostUrgent(List<Expiry> all, Instant now) {
+    static Optional<Expiry> mostUrgent(List<Expiry> candidates, Instant now) {
+        List<Expiry> all = candidates.stream()
+                .filter(each ->
+                        !each.mayBeRetired() || now.isBefore(each.validity().notAfter()))
+                .toList();
         return all.stream()
                 .filter(each -> each.isDue(now))
                 .min(Comparator.comparing(each -> each.validity().notAfter()))

@@ -65,5 +65,8 @@ final class ExpiryTest {
 
         Files.writeString(bundle, Files.readString(authority.certificate()), StandardOpenOption.APPEND);
         assertThat(open(files).validity(day(400)).orElseThrow().notAfter()).isAfter(day(400));
+        assertThat(open(files).validity(day(350)).orElseThrow().notAfter())
+                .as("clients may still need it")
+                .isEqualTo(day(365));
     }
 }
