@@ -50,6 +50,8 @@ final class ClientCostIT {
     private static final String PUTS = "--workload=put --clients=300 --connections=30";
     private static final String LISTS = "--workload=list --clients=50 --connections=5";
 
+    private static final Path AKKAD = Program.CHECKOUT.resolve("bin/akkad");
+
     private static Path goLoad;
 
     @TempDir
@@ -63,18 +65,23 @@ final class ClientCostIT {
         goLoad = GoProgram.find(Program.CHECKOUT, System.getenv(), System.out::println);
     }
 
+    /** With the optimizing compiler, which the members of other tests lack. */
+    private static ClusterMember start(Path program, String... flags) {
+        TestCluster cluster = TestCluster.create(1, flags);
+        cluster.member(0).program(program).environment("AKKAD_JAVA_OPTS", "-Xmx2g");
+        return cluster.started().member(0);
+    }
+
     /** One member, where the client port has its largest share. */
     @Test
     void fullThroughput() {
         Map<String, ClusterMember> members = new LinkedHashMap<>();
-        members.put("akkad", TestCluster.single(Program.AKKAD));
-        members.put("audited", TestCluster.single(Program.AKKAD, "--audit-log=" + directory.resolve("audit.jsonl")));
+        members.put("akkad", start(AKKAD));
+        members.put("audited", start(AKKAD, "--audit-log=" + directory.resolve("audit.jsonl")));
         members.put("etcd", TestCluster.single(Program.ETCD));
         String baseline = System.getProperty("akkad.clients.baseline");
         if (baseline != null) {
-            TestCluster cluster = TestCluster.create(1);
-            cluster.member(0).program(Path.of(baseline));
-            members.put("baseline", cluster.started().member(0));
+            members.put("baseline", start(Path.of(baseline)));
         }
         members.values().forEach(member -> puts(member, ROUNDS * SECONDS)); // warms up
         for (int round = 0; round < ROUNDS; round++) {
@@ -97,8 +104,8 @@ final class ClientCostIT {
         String url = "https://127.0.0.1:" + Ports.free(1).get(0);
         Path limits = Files.writeString(
                 directory.resolve("limits.yaml"), "- {client: limited, calls-per-second: 200, bytes-per-second: 5MiB}");
-        TestCluster.single(
-                Program.AKKAD,
+        start(
+                AKKAD,
                 "--client-limits=" + limits,
                 "--listen-client-urls=" + url,
                 "--advertise-client-urls=" + url,
