@@ -8,10 +8,12 @@ import java.util.stream.Collectors;
 /** Some fields of a line, as JSON. Without a library, because lines are made on the threads that answer requests. */
 final class AuditFields {
     /** Each field begins with a comma. */
-    private final StringBuilder json = new StringBuilder(128);
+    private final StringBuilder json = new StringBuilder(192);
 
     AuditFields text(String name, String text) {
-        return bytes(name, Bytes.utf8(text));
+        AuditText.append(name(name).append('"'), text);
+        json.append('"');
+        return this;
     }
 
     AuditFields bytes(String name, Bytes bytes) {

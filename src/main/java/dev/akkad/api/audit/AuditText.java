@@ -17,21 +17,40 @@ final class AuditText {
     private AuditText() {}
 
     /** Appends the inside of a JSON string. */
+    static void append(StringBuilder json, String text) {
+        int plain = 0;
+        while (plain < text.length() && isPlain(text.charAt(plain))) {
+            plain++;
+        }
+        if (plain == text.length() && plain <= BYTES_MAX) {
+            json.append(text);
+        } else {
+            append(json, Bytes.utf8(text));
+        }
+    }
+
+    /** Copies plain runs whole: appending byte by byte would double the audit log's time. */
     static void append(StringBuilder json, Bytes bytes) {
+        byte[] array = bytes.unsafeBacking();
         int end = Math.min(bytes.length(), BYTES_MAX);
         int at = 0;
         while (at < end) {
-            int next = bytes.at(at) & 0xff;
-            if (next >= ' ' && next < 0x7f && next != '"' && next != '\\') {
-                json.append((char) next);
+            int from = at;
+            while (at < end && isPlain(array[bytes.offset() + at])) {
                 at++;
-            } else {
+            }
+            json.append(new String(array, bytes.offset() + from, at - from, StandardCharsets.ISO_8859_1));
+            if (at < end) {
                 at += appendOther(json, bytes.slice(at, Math.min(end, at + 4)));
             }
         }
         if (end < bytes.length()) {
             json.append(CUT);
         }
+    }
+
+    private static boolean isPlain(int c) {
+        return c >= ' ' && c < 0x7f && c != '"' && c != '\\';
     }
 
     /** Returns how many of the bytes it took. */

@@ -51,6 +51,7 @@ final class AuditWriter {
 
     // Of the writing thread.
     private final Queue<Line> taken = new ArrayDeque<>();
+    private final StringBuilder text = new StringBuilder();
     private volatile boolean isFailing;
 
     private record Line(long wallMillis, String fields) {
@@ -148,7 +149,7 @@ final class AuditWriter {
     }
 
     private void writeChunk() throws IOException {
-        StringBuilder text = new StringBuilder();
+        text.setLength(0);
         int lines = 0;
         long formattedMillis = -1;
         String time = "";
