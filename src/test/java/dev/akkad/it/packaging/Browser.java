@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 final class Browser implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final Path SCREENSHOTS = Path.of("target/screenshots");
+    private static final String TEXT = "document.body?.innerText ?? ''";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<String> CONTROLS = Set.of("button", "link", "textbox", "combobox", "slider", "image");
     private static final Map<String, Integer> KEY_CODES = Map.of("Enter", 13, "Escape", 27, "Tab", 9);
@@ -95,13 +96,20 @@ final class Browser implements AutoCloseable {
     }
 
     private JsonNode call(String method, Map<String, Object> parameters) {
+        return result(method, send(method, parameters));
+    }
+
+    private JsonNode send(String method, Map<String, Object> parameters) {
         int id = lastId.incrementAndGet();
         CompletableFuture<JsonNode> reply = new CompletableFuture<>();
         calls.put(id, reply);
         String request = JSON.valueToTree(Map.of("id", id, "method", method, "params", parameters))
                 .toString();
         socket.sendText(request, true).join();
-        JsonNode answer = reply.orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+        return reply.orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+    }
+
+    private static JsonNode result(String method, JsonNode answer) {
         assertThat(answer.has("error")).as("%s: %s", method, answer).isFalse();
         return answer.path("result");
     }
@@ -127,14 +135,21 @@ final class Browser implements AutoCloseable {
     }
 
     String text() {
-        return evaluate("document.body?.innerText ?? ''").asText();
+        return evaluate(TEXT).asText();
+    }
+
+    /** A document that a reload or a log-out is replacing shows nothing. */
+    private boolean isShown(String... texts) {
+        JsonNode answer = send("Runtime.evaluate", Map.of("expression", TEXT));
+        return !answer.at("/error/message").asText().startsWith("Inspected target navigated")
+                && Stream.of(texts)
+                        .allMatch(result(TEXT, answer).at("/result/value").asText()::contains);
     }
 
     /** Waits until all of these are shown at once. */
     Browser shows(String... texts) {
         try {
-            Eventually.holds(
-                    "the page shows " + List.of(texts), () -> Stream.of(texts).allMatch(text()::contains));
+            Eventually.holds("the page shows " + List.of(texts), () -> isShown(texts));
             return this;
         } catch (AssertionError e) {
             screenshot("failure");
