@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Prints what the audit log costs and what a limit is worth, through etcd's Go client. It asserts no time.
  *
- * <p>The manual's figures are from {@code -Dakkad.clients.seconds=5 -Dakkad.clients.rounds=9}. The top clients cannot
+ * <p>The manual's figures are from {@code -Dakkad.clients.seconds=5 -Dakkad.clients.rounds=7}. The top clients cannot
  * be switched off: {@code -Dakkad.clients.baseline=OTHER/bin/akkad} compares with a build without them.
  */
 @Tier.Judges
