@@ -1,6 +1,7 @@
 package dev.akkad.ctl.command;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.base.Shell;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
@@ -218,11 +219,6 @@ final class AuditCommand {
 
     private static String shellWord(ByteString key) {
         String text = Arguments.text(key);
-        if (text.matches("[\\w/.:@=+,-]+")) {
-            return text;
-        }
-        return Visible.line(text).equals(text)
-                ? "'" + text.replace("'", "'\\''") + "'"
-                : "$'" + GoText.hexEscapes(key.toByteArray()) + "'";
+        return Visible.line(text).equals(text) ? Shell.quote(text) : "$'" + GoText.hexEscapes(key.toByteArray()) + "'";
     }
 }
