@@ -1,5 +1,6 @@
 package dev.akkad.ctl.backup;
 
+import dev.akkad.ctl.cli.PrivateFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -15,10 +16,10 @@ import java.util.stream.Stream;
 
 /** Buffers a stream, and writes it to each target on a thread of its own. Flush it before closing. */
 final class AsyncOutput extends OutputStream {
-    private static final int BUFFER_BYTES = 1 << 18;
+    private static final int BUFFER_BYTES = PrivateFile.BLOCK_BYTES;
 
     /** Enough that the slowest target stays busy while the other threads wait for a processor. */
-    private static final int BUFFERS = 64;
+    private static final int BUFFERS = 6;
 
     private record Target(OutputStream out, ExecutorService thread) {
         Future<ByteBuffer> write(ByteBuffer full) {

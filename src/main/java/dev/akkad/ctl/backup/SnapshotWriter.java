@@ -77,7 +77,7 @@ public final class SnapshotWriter {
         });
     }
 
-    /** Returns the records to drop. As in etcd, a tombstone at exactly the compact revision stays. */
+    /** Returns the superseded records to drop. */
     private BitSet compact() throws IOException {
         long revision = history.compactRevision();
         if (revision == 0) {
@@ -86,20 +86,17 @@ public final class SnapshotWriter {
         Bytes encoded = RevisionCodec.encode(new Revision(revision, 0));
         bucket(Bucket.META).put(History.SCHEDULED_COMPACTION, encoded);
         bucket(Bucket.META).put(History.FINISHED_COMPACTION, encoded);
-        BitSet dropped = history.supersededAt(revision);
-        history.heads().scan((number, head) -> {
-            if (head.isTombstone() && head.revision().main() < revision) {
-                dropped.set(number);
-            }
-        });
-        return dropped;
+        return history.supersededAt(revision);
     }
 
+    /** Adds the tombstones to {@code compacted}. As in etcd, one at exactly the compact revision stays. */
     private BoltLayout measure(BitSet compacted) throws IOException {
         BoltWriter writer = BoltWriter.measuring();
         writer.beginBucket(Bucket.REVISIONS_NAME);
         history.heads().scan((number, head) -> {
-            if (!compacted.get(number)) {
+            if (head.isTombstone() && head.revision().main() < history.compactRevision()) {
+                compacted.set(number);
+            } else if (!compacted.get(number)) {
                 writer.measure(head.storedKey(), head.bytes());
             }
         });

@@ -24,14 +24,19 @@ import java.util.concurrent.CompletionException;
  * until it is complete and synced; a failure or a signal deletes it.
  */
 public final class PrivateFile implements Closeable {
+    /** Writes of this length are the cheapest, and long enough that waiting for each keeps the disk busy. */
+    public static final int BLOCK_BYTES = 4 << 20;
+
     private static final long SYNC_BYTES = 64 << 20;
 
     private final Path file;
     private final Path part;
     private final FileChannel channel;
+    private final DirectChannel direct;
     private final Thread hook;
     private final String inode;
     private CompletableFuture<Void> sync = CompletableFuture.allOf();
+    private long length;
     private long unsyncedBytes;
 
     public PrivateFile(Path file) throws IOException {
@@ -45,6 +50,7 @@ public final class PrivateFile implements Closeable {
         this.hook = new Thread(() -> part.toFile().delete());
         Runtime.getRuntime().addShutdownHook(hook);
         this.channel = create(part);
+        this.direct = new DirectChannel(part);
         this.inode = inode(part);
         boolean unused = isLockedByAnother(channel);
     }
@@ -82,8 +88,10 @@ public final class PrivateFile implements Closeable {
     }
 
     public void write(ByteBuffer bytes) throws IOException {
+        length += direct.write(bytes, length);
+        unsyncedBytes += bytes.remaining();
         while (bytes.hasRemaining()) {
-            unsyncedBytes += channel.write(bytes);
+            length += channel.write(bytes, length);
         }
         // Otherwise the disk would idle until the end, and then write gigabytes.
         if (unsyncedBytes >= SYNC_BYTES && sync.isDone()) {
@@ -120,7 +128,8 @@ public final class PrivateFile implements Closeable {
 
     @Override
     public void close() throws IOException {
-        try (channel) {
+        try (channel;
+                direct) {
             Files.deleteIfExists(part);
             boolean unused = Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {

@@ -219,6 +219,10 @@ final class BackupCostIT {
 
             Shell.Result restore = run("bin/akkadutl", "backup", "restore", subject.target(), file);
 
+            // First, so that dd reads from the page cache and measures only the writing.
+            assertThat(Shell.run(LIMIT, Map.of(), List.of("bin/akkadutl", "hashkv", file.toString()))
+                            .ok())
+                    .isEqualTo(hash);
             Shell.Result copy = run("dd", "if=" + file, "of=" + file + ".copy", "bs=1M", "conv=fsync");
             System.out.printf(
                     "%s%s: restored in %.1f s, copied by dd in %.1f s, SHA-256 alone %.1f s;"
@@ -229,9 +233,6 @@ final class BackupCostIT {
                     copy.took().toMillis() / 1e3,
                     sha256Seconds(Files.size(file)),
                     snapshot);
-            assertThat(Shell.run(LIMIT, Map.of(), List.of("bin/akkadutl", "hashkv", file.toString()))
-                            .ok())
-                    .isEqualTo(hash);
         }
     }
 
