@@ -36,7 +36,10 @@ final class Outbox {
     /** How long a commit notice may wait for {@link #sendCommitNotices}; the next append usually comes much sooner. */
     static final Duration COMMIT_NOTICE_DELAY = Duration.ofMillis(5);
 
-    /** Entries follow closely when the last two appends were no further apart than this. */
+    /**
+     * Entries follow closely if they come this soon after the previous append or commit notice. Counted from the append
+     * alone, a single writer on a slow disk would never qualify.
+     */
     private static final long CLOSE_NANOS = 3_000_000;
 
     /** A payload arrives whole or not at all, so it must be short beside the time for which a slow link stays up. */
@@ -54,7 +57,7 @@ final class Outbox {
     private static final class Peer {
         private final List<Message> due = new ArrayList<>();
         private @Nullable AppendRequest commitNotice;
-        private long appendedNanos;
+        private long lastAppendNanos;
         private boolean isClose;
         private long askedNanos;
         private boolean hasAsked;
@@ -74,11 +77,6 @@ final class Outbox {
                 at--;
             }
             return at;
-        }
-
-        void appended(long nowNanos) {
-            isClose = nowNanos - appendedNanos < CLOSE_NANOS;
-            appendedNanos = nowNanos;
         }
     }
 
@@ -108,8 +106,6 @@ final class Outbox {
             Peer peer = peers.computeIfAbsent(message.to(), to -> new Peer());
             if (!(message instanceof AppendRequest append)) {
                 peer.due.add(message);
-            } else if (append.entries().isEmpty() && peer.mayWait(clock.monotonicNanos())) {
-                peer.commitNotice = append;
             } else {
                 add(peer, append);
             }
@@ -117,10 +113,17 @@ final class Outbox {
     }
 
     private void add(Peer peer, AppendRequest append) {
-        peer.commitNotice = null; // this append carries the same or a later commit index
-        peer.due.add(append);
-        if (!append.entries().isEmpty()) {
-            peer.appended(clock.monotonicNanos());
+        long now = clock.monotonicNanos();
+        boolean isNotice = append.entries().isEmpty();
+        if (!isNotice) {
+            peer.isClose = now - peer.lastAppendNanos < CLOSE_NANOS;
+        }
+        peer.lastAppendNanos = now;
+        if (isNotice && peer.mayWait(now)) {
+            peer.commitNotice = append;
+        } else {
+            peer.commitNotice = null; // this append carries the same or a later commit index
+            peer.due.add(append);
         }
     }
 

@@ -65,6 +65,22 @@ final class OutboxTest {
     }
 
     @Test
+    void aCommitNoticeWaitsForAWriterThatFollowsSlowCommitsAtOnce() {
+        send(entries(1, 0));
+        clock.advance(10 * MILLI);
+        send(news(1));
+        clock.advance(MILLI);
+        send(entries(2, 1));
+        clock.advance(10 * MILLI);
+        sent.clear();
+
+        outbox.addAll(List.of(news(2)));
+
+        assertThat(outbox.flush()).isTrue();
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
     void aHeldCommitNoticeIsSentBeforeOtherMessages() {
         sendCloseEntries();
         outbox.addAll(List.of(news(2)));
