@@ -52,8 +52,6 @@ final class PortVerticle extends VerticleBase {
     // Tokens and metadata are the only long headers.
     private static final int HEADER_LIST_BYTES_MAX = 256 * 1024;
     private static final int ACCEPT_BACKLOG = 1024;
-    /** Vert.x requires key material; {@link ListenTls} uses its own instead. */
-    private static final KeyCertOptions NOT_USED = KeyCertOptions.wrap(keyManagerFactory());
 
     private static final AtomicInteger SHARED_PORTS = new AtomicInteger();
 
@@ -82,6 +80,11 @@ final class PortVerticle extends VerticleBase {
         this.metricsListen = metricsListen;
         this.methods = methods;
         this.loops = loops;
+    }
+
+    /** Vert.x requires key material; {@link ListenTls} uses its own instead. Only a TLS port pays for loading it. */
+    private static final class NoKeys {
+        static final KeyCertOptions OPTIONS = KeyCertOptions.wrap(keyManagerFactory());
     }
 
     private static KeyManagerFactory keyManagerFactory() {
@@ -184,7 +187,7 @@ final class PortVerticle extends VerticleBase {
         options.setSsl(true)
                 .setUseAlpn(true)
                 .setSslEngineOptions(new ListenTlsOptions(new ListenTls(tls, rejections)))
-                .setKeyCertOptions(NOT_USED)
+                .setKeyCertOptions(NoKeys.OPTIONS)
                 .setEnabledSecureTransportProtocols(
                         new LinkedHashSet<>(tls.settings().protocols().versions()));
     }

@@ -1,7 +1,6 @@
 package dev.akkad.member.remote;
 
 import akka.actor.Address;
-import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -53,9 +52,7 @@ public final class RemoteConfig {
      */
     public static ActorSystem<Void> newSystem(RemoteSettings settings, RelayedOrigins origins) {
         requireOwnFraming();
-        // This thread may have inherited the loader of the local system, which hides the defaults of remoting.
-        ActorSystemSetup setup = ActorSystemSetup.create(
-                BootstrapSetup.create(of(settings)).withClassloader(RemoteConfig.class.getClassLoader()));
+        ActorSystemSetup setup = SystemConfig.remote(of(settings));
         TlsContext tls = settings.tls();
         if (tls != null) {
             setup = setup.withSetup(SSLEngineProviderSetup.create(system -> new PeerTls(tls, origins, system::uptime)));

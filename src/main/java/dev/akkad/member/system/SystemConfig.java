@@ -12,14 +12,14 @@ import java.util.concurrent.Executor;
  * akkad-member.conf}.
  */
 public final class SystemConfig {
-    private static final ClassLoader LOADER = SystemConfig.class.getClassLoader();
-    private static final ClassLoader LOCAL_LOADER = new LocalResources(LOADER);
-    private static final Config OVERRIDES = ConfigFactory.parseResources(LOADER, "akkad-member.conf");
-    private static final Config LOCAL = withDefaultsOf(LOCAL_LOADER);
+
+    private static final Config OVERRIDES =
+            ConfigFactory.parseResources(HiddenResources.FOR_LOCAL, "akkad-member.conf");
+    private static final Config LOCAL = withDefaultsOf(HiddenResources.FOR_LOCAL);
 
     /** Parsed when Artery starts, which readiness does not wait for. */
     private static final class Remote {
-        static final Config CONFIG = withDefaultsOf(LOADER);
+        static final Config CONFIG = withDefaultsOf(HiddenResources.FOR_REMOTING);
     }
 
     private SystemConfig() {}
@@ -34,6 +34,11 @@ public final class SystemConfig {
     /** For a system with remoting. */
     public static Config with(Map<String, ?> overrides) {
         return ConfigFactory.parseMap(overrides).withFallback(Remote.CONFIG);
+    }
+
+    /** @param config from {@link #with} */
+    public static ActorSystemSetup remote(Config config) {
+        return ActorSystemSetup.create(BootstrapSetup.create(config).withClassloader(HiddenResources.FOR_REMOTING));
     }
 
     /**
@@ -53,6 +58,7 @@ public final class SystemConfig {
                         BorrowedThread.class.getName()))
                 .withFallback(LOCAL);
         return ActorSystemSetup.create(
-                BootstrapSetup.create(config).withClassloader(LOCAL_LOADER), new BorrowedThread.Lender(raftThread));
+                BootstrapSetup.create(config).withClassloader(HiddenResources.FOR_LOCAL),
+                new BorrowedThread.Lender(raftThread));
     }
 }

@@ -9,9 +9,9 @@ import java.util.Collections;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
 
-class LocalResourcesTest {
-    private final ClassLoader all = LocalResourcesTest.class.getClassLoader();
-    private final ClassLoader local = new LocalResources(all);
+class HiddenResourcesTest {
+    private final ClassLoader all = HiddenResourcesTest.class.getClassLoader();
+    private final ClassLoader local = HiddenResources.FOR_LOCAL;
 
     @Test
     void theDefaultsOfRemotingAreHiddenAndTheOthersKeepTheirValues() {
@@ -26,5 +26,13 @@ class LocalResourcesTest {
     @Test
     void manifestsAreHidden() throws IOException {
         assertThat(Collections.list(local.getResources(JarFile.MANIFEST_NAME))).isEmpty();
+        assertThat(Collections.list(HiddenResources.FOR_REMOTING.getResources(JarFile.MANIFEST_NAME)))
+                .isEmpty();
+    }
+
+    @Test
+    void remotingSeesAllDefaults() {
+        assertThat(ConfigFactory.defaultReference(HiddenResources.FOR_REMOTING))
+                .isEqualTo(ConfigFactory.defaultReference(all));
     }
 }
