@@ -19,6 +19,9 @@ final class Training {
     /** More than a frame and a TLS record, as a secret of Kubernetes may be. */
     private static final String LARGE = "l".repeat(200_000);
 
+    /** Two clusters together exceed the number of calls at which a training run compiles a method. */
+    static final int ROUNDS = 48;
+
     private Training() {}
 
     /** Asks a new cluster for one of everything. */
@@ -35,7 +38,7 @@ final class Training {
             connection.call(TrainingCall.onLease("LeaseKeepAlive", LEASE));
             connection.call(TrainingCall.onLease("LeaseTimeToLive", LEASE));
             connection.call(TrainingCall.onLease("LeaseRevoke", LEASE));
-            liveOnce(connection, watch, OBJECTS + "second");
+            liveOnce(connection, watch, OBJECTS + "second", LARGE);
             connection.call(TrainingCall.count(OBJECTS));
             connection.call(TrainingCall.deleteRange(OBJECTS + "first"));
             connection.call(TrainingCall.compact(3));
@@ -43,6 +46,18 @@ final class Training {
             connection.call(TrainingCall.of("Maintenance/Status", ""));
         }
         gateway(sockets, url);
+    }
+
+    /** Repeats the frequent requests until their code is compiled, which the archive records; see {@code bin/akkad}. */
+    static void frequentKinds(SocketFactory sockets, EtcdUrl url) throws IOException {
+        try (TrainingConnection connection = new TrainingConnection(sockets, url)) {
+            int watch = connection.open(TrainingCall.watch(OBJECTS, 0));
+            for (int round = 0; round < ROUNDS; round++) {
+                connection.add(watch, TrainingCall.watch("unused/" + round, 0));
+                liveOnce(connection, watch, OBJECTS + round, OBJECT);
+                http(sockets, url, "POST /v3/kv/put", "{\"key\":\"a2V5\",\"value\":\"dg==\"}");
+            }
+        }
     }
 
     /** The calls of Patroni and APISIX. Keys and values are in Base64. */
@@ -64,10 +79,11 @@ final class Training {
     }
 
     /** The life of an object of Kubernetes, and a plain put. */
-    private static void liveOnce(TrainingConnection connection, int watch, String key) throws IOException {
+    private static void liveOnce(TrainingConnection connection, int watch, String key, String value)
+            throws IOException {
         connection.call(TrainingCall.create(key, OBJECT, 0));
         connection.call(TrainingCall.get(key));
-        connection.call(TrainingCall.update(key, LARGE));
+        connection.call(TrainingCall.update(key, value));
         connection.add(watch, TrainingCall.progress());
         connection.call(TrainingCall.list(OBJECTS));
         connection.call(TrainingCall.delete(key));

@@ -56,6 +56,8 @@ final class TrainingRun {
             awaitReady(secure);
             Training.everyKind(sockets(rsa), url(pair.get(0)));
             Training.everyKind(sockets(ec), url(pair.get(1)));
+            Training.frequentKinds(SocketFactory.getDefault(), url(all.get(0)));
+            Training.frequentKinds(sockets(ec), url(pair.get(1)));
             awaitAkkaCluster(members);
             awaitAkkaCluster(secure);
             members.get(0).stop();

@@ -27,6 +27,7 @@ class TrainingTest {
             member.ready().toCompletableFuture().get();
 
             Training.everyKind(SocketFactory.getDefault(), url);
+            Training.frequentKinds(SocketFactory.getDefault(), url);
 
             try (InputStream page = URI.create(url.text() + "/metrics").toURL().openStream()) {
                 List<String> metrics =
@@ -36,8 +37,8 @@ class TrainingTest {
                         .filteredOn(line -> !line.contains("\"Watch\""))
                         .isNotEmpty()
                         .allMatch(line -> line.contains("grpc_code=\"OK\""));
-                // Eleven writes: the conditions of all five transactions held.
-                assertThat(metrics).contains("etcd_debugging_mvcc_current_revision 12");
+                // Eleven writes, and five in each round: the conditions of all transactions held.
+                assertThat(metrics).contains("etcd_debugging_mvcc_current_revision " + (12 + 5 * Training.ROUNDS));
             }
         } finally {
             member.stop();
