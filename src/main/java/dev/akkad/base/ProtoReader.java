@@ -47,7 +47,7 @@ public final class ProtoReader {
     }
 
     public long varint() {
-        Checks.require(wireType == 0, "wire type of field %d: %d (expected: 0)", field, wireType);
+        requireWireType(0);
         return rawVarint();
     }
 
@@ -82,11 +82,20 @@ public final class ProtoReader {
     }
 
     private int length() {
-        Checks.require(wireType == 2, "wire type of field %d: %d (expected: 2)", field, wireType);
+        requireWireType(2);
         long length = rawVarint();
-        Checks.require(
-                length >= 0 && length <= input.length() - position, "length of field %d: %d (too long)", field, length);
+        if (length < 0 || length > input.length() - position) {
+            throw new IllegalArgumentException("length of field " + field + ": " + length + " (too long)");
+        }
         return (int) length;
+    }
+
+    /** Not {@link Checks#require}, which would allocate its arguments for every field. */
+    private void requireWireType(int expected) {
+        if (wireType != expected) {
+            throw new IllegalArgumentException(
+                    "wire type of field " + field + ": " + wireType + " (expected: " + expected + ")");
+        }
     }
 
     private void advance(int bytes) {

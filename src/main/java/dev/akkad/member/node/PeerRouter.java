@@ -15,6 +15,7 @@ import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.raft.Message;
 import dev.akkad.store.Identity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -76,9 +77,12 @@ final class PeerRouter implements PeerTransport.Receiver {
             return;
         }
         if (message instanceof PeerMessage.RaftBatch batch) {
-            List<Message> genuine = batch.messages().stream()
-                    .filter(m -> m.from() == from && m.to() == self)
-                    .toList();
+            List<Message> genuine = new ArrayList<>(batch.messages().size());
+            for (Message each : batch.messages()) {
+                if (each.from() == from && each.to() == self) {
+                    genuine.add(each);
+                }
+            }
             if (genuine.size() < batch.messages().size()) {
                 env.dropped(Reason.MISADDRESSED, from);
             }

@@ -123,7 +123,10 @@ public final class Generations {
             throw NoSpaceException.ifFull(e);
         }
         long first = Math.min(span.first(), all.get(0).sequence());
-        long bytes = span.bytes() + all.stream().mapToLong(ChainedRecord::bytes).sum();
+        long bytes = span.bytes();
+        for (ChainedRecord record : all) {
+            bytes += record.bytes();
+        }
         carried.clear();
         deleteFrom(first); // the one that was carried over
         spans.add(new Span(span.generation(), first, mark.last(), bytes));
