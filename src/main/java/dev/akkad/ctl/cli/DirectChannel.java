@@ -42,7 +42,7 @@ final class DirectChannel implements Closeable {
         }
     }
 
-    /** Takes only a whole {@link PrivateFile#BLOCK_BYTES}, and returns how much it wrote. The caller writes the rest. */
+    /** Takes only a whole {@link PrivateFile#BLOCK_BYTES}. Returns how much it wrote; the caller writes the rest. */
     int write(ByteBuffer bytes, long position) throws IOException {
         if (channel == null || bytes.remaining() != PrivateFile.BLOCK_BYTES || position % ALIGNMENT != 0) {
             return 0;
