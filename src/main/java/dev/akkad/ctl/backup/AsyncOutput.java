@@ -1,6 +1,5 @@
 package dev.akkad.ctl.backup;
 
-import dev.akkad.ctl.cli.PrivateFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -16,10 +15,9 @@ import java.util.stream.Stream;
 
 /** Buffers a stream, and writes it to each target on a thread of its own. Flush it before closing. */
 final class AsyncOutput extends OutputStream {
-    private static final int BUFFER_BYTES = PrivateFile.BLOCK_BYTES;
 
     /** Enough that the slowest target stays busy while the other threads wait for a processor. */
-    private static final int BUFFERS = 6;
+    private static final int QUEUED_BYTES = 16 << 20;
 
     private record Target(OutputStream out, ExecutorService thread) {
         Future<ByteBuffer> write(ByteBuffer full) {
@@ -34,9 +32,11 @@ final class AsyncOutput extends OutputStream {
 
     private final List<Target> targets;
     private final Queue<Pending> pending = new ArrayDeque<>();
-    private ByteBuffer filling = ByteBuffer.allocate(BUFFER_BYTES);
+    private ByteBuffer filling;
 
-    AsyncOutput(OutputStream... outs) {
+    /** @param writeBytes the length of each write, except at a flush */
+    AsyncOutput(int writeBytes, OutputStream... outs) {
+        this.filling = ByteBuffer.allocate(writeBytes);
         this.targets = Stream.of(outs)
                 .map(out -> new Target(out, Executors.newSingleThreadExecutor()))
                 .toList();
@@ -61,7 +61,8 @@ final class AsyncOutput extends OutputStream {
     private void swap() throws IOException {
         pending.add(new Pending(
                 filling, targets.stream().map(target -> target.write(filling)).toList()));
-        filling = pending.size() < BUFFERS ? ByteBuffer.allocate(BUFFER_BYTES) : awaitOldest();
+        int writeBytes = filling.capacity();
+        filling = pending.size() < QUEUED_BYTES / writeBytes ? ByteBuffer.allocate(writeBytes) : awaitOldest();
     }
 
     private ByteBuffer awaitOldest() throws IOException {

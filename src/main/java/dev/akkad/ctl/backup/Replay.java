@@ -59,7 +59,7 @@ public record Replay(Repository repository, Catalog catalog, Workspace workspace
     /** @param checksSha256 in addition to gzip's CRC */
     History open(Name snapshot, boolean checksSha256) throws IOException {
         ScratchFile file = new ScratchFile(workspace.directory());
-        try (AsyncOutput out = new AsyncOutput(file.out())) {
+        try (AsyncOutput out = new AsyncOutput(ScratchFile.BUFFER_BYTES, file.out())) {
             long bytes = repository.header(snapshot).getContentBytes();
             repository.read(snapshot, workspace.metered("fetching the snapshot", bytes, out));
             out.flush();

@@ -1,6 +1,7 @@
 package dev.akkad.ctl.backup;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.ctl.cli.PrivateFile;
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.mvcc.Revision;
@@ -35,7 +36,7 @@ public final class SnapshotWriter {
 
     public static void write(History history, OutputStream out) throws IOException {
         Sha256Stream sha = new Sha256Stream();
-        try (AsyncOutput pages = new AsyncOutput(sha, out)) {
+        try (AsyncOutput pages = new AsyncOutput(PrivateFile.BLOCK_BYTES, sha, out)) {
             new SnapshotWriter(history).writeDatabase(pages);
             pages.flush();
         }

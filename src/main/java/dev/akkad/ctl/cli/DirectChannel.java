@@ -23,6 +23,8 @@ final class DirectChannel implements Closeable {
     /** For a buffer on the heap, the JDK would allocate an aligned one at each write. */
     private @Nullable ByteBuffer aligned;
 
+    private boolean hasFailed;
+
     DirectChannel(Path file) {
         this.channel = open(file);
     }
@@ -43,19 +45,26 @@ final class DirectChannel implements Closeable {
     }
 
     /** Takes only a whole {@link PrivateFile#BLOCK_BYTES}. Returns how much it wrote; the caller writes the rest. */
-    int write(ByteBuffer bytes, long position) throws IOException {
-        if (channel == null || bytes.remaining() != PrivateFile.BLOCK_BYTES || position % ALIGNMENT != 0) {
+    int write(ByteBuffer bytes, long position) {
+        if (channel == null || hasFailed || bytes.remaining() != PrivateFile.BLOCK_BYTES || position % ALIGNMENT != 0) {
             return 0;
         }
         if (aligned == null) {
             aligned = ByteBuffer.allocateDirect(PrivateFile.BLOCK_BYTES + ALIGNMENT)
                     .alignedSlice(ALIGNMENT);
         }
-        int written = channel.write(aligned.clear().put(bytes.duplicate()).flip(), position);
-        bytes.position(bytes.position() + written);
-        return written;
+        try {
+            int written = channel.write(aligned.clear().put(bytes.duplicate()).flip(), position);
+            bytes.position(bytes.position() + written);
+            return written;
+        } catch (IOException e) {
+            // Some file systems refuse direct I/O only now. If the disk is full or broken, the caller's write says so.
+            hasFailed = true;
+            return 0;
+        }
     }
 
+    /** Also releases the locks that this process has on the file. */
     @Override
     public void close() throws IOException {
         if (channel != null) {

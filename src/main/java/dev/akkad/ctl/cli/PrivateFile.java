@@ -50,9 +50,9 @@ public final class PrivateFile implements Closeable {
         this.hook = new Thread(() -> part.toFile().delete());
         Runtime.getRuntime().addShutdownHook(hook);
         this.channel = create(part);
-        this.direct = new DirectChannel(part);
         this.inode = inode(part);
         boolean unused = isLockedByAnother(channel);
+        this.direct = new DirectChannel(part);
     }
 
     private static void requireAbandoned(Path part) throws IOException {

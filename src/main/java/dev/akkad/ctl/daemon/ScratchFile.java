@@ -17,7 +17,7 @@ import java.nio.file.StandardOpenOption;
 
 /** A temporary file that is unlinked at once, so that not even a kill leaves secrets behind. */
 public final class ScratchFile implements Closeable {
-    private static final int BUFFER_BYTES = 1 << 18;
+    public static final int BUFFER_BYTES = 1 << 18;
 
     private final Path directory;
     private final FileChannel channel;

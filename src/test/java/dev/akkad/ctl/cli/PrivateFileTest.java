@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,16 @@ final class PrivateFileTest {
                 List.of(BLOCK, BLOCK, 4096, 0, 32),
                 List.of(1 << 16, BLOCK, 1 << 16, BLOCK),
                 List.of(1, BLOCK, BLOCK - 1, BLOCK, BLOCK + 1));
+    }
+
+    @Test
+    void aDirectWriteThatFailsLeavesItsBytesToTheCaller(@TempDir Path directory) throws IOException {
+        DirectChannel direct = new DirectChannel(Files.createFile(directory.resolve("file")));
+        direct.close();
+        ByteBuffer block = ByteBuffer.allocate(BLOCK);
+
+        assertThat(direct.write(block, 0)).isZero();
+        assertThat(block.remaining()).isEqualTo(BLOCK);
     }
 
     @ParameterizedTest
