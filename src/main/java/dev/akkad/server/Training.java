@@ -7,10 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import javax.net.SocketFactory;
 
-/**
- * The workload of a training run for the class-data archive. One request of each common kind puts its classes into the
- * archive.
- */
+/** The workload of a training run, which puts the classes of common requests into the class-data archive. */
 final class Training {
     private static final String OBJECTS = "/registry/pods/";
     private static final String OBJECT = "o".repeat(1_000);
