@@ -115,7 +115,7 @@ public final class MemberNode implements Member {
         guardian = system;
     }
 
-    /** For a process that is about to exit without a shutdown: fails every pending request, and refuses later ones. */
+    /** Fails every pending request, and refuses later ones. */
     public void failRequests() {
         inFlight.beginStop();
         inFlight.pending.failAll(EtcdError.STOPPED);

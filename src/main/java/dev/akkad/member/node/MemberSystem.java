@@ -280,8 +280,7 @@ public final class MemberSystem {
         return node.handOver()
                 .completeOnTimeout(null, HAND_OVER_MILLIS_MAX, TimeUnit.MILLISECONDS)
                 .thenRun(() -> {
-                    member.inFlight().pending.failAll(EtcdError.STOPPED);
-                    member.inFlight().changes.failAll(EtcdError.STOPPED);
+                    node.failRequests();
                     node.endSnapshotStreams(EtcdError.STOPPED);
                 })
                 // Offline tools read the store, not the journal.

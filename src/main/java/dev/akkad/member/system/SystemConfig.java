@@ -12,7 +12,6 @@ import java.util.concurrent.Executor;
  * akkad-member.conf}.
  */
 public final class SystemConfig {
-
     private static final Config OVERRIDES =
             ConfigFactory.parseResources(HiddenResources.FOR_LOCAL, "akkad-member.conf");
     private static final Config LOCAL = withDefaultsOf(HiddenResources.FOR_LOCAL);
