@@ -35,6 +35,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Members are processes, because a kill within this JVM would leave the threads of the SDK running. */
+@AsProcesses
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 @SharesTheMachine
 final class TracingIT {
@@ -158,7 +160,6 @@ final class TracingIT {
 
     @Test
     @Tier.Faults
-    @AsProcesses
     void aShutdownSendsTheRemainingSpans() throws InterruptedException {
         WatchRequest create = WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.getDefaultInstance())
@@ -182,7 +183,6 @@ final class TracingIT {
 
     @Test
     @Tier.Faults
-    @AsProcesses
     void aHangingCollectorHoldsUpNeitherCallsNorShutdown() {
         collector.behave(Behaviour.HANG);
         try (TestCluster cluster = TestCluster.of(1, collector.flags(RATE_MAX))) {
@@ -199,7 +199,6 @@ final class TracingIT {
 
     @Test
     @Tier.Faults
-    @AsProcesses
     void aDeadCollectorCostsOneLineOfTheLog() {
         try (TestCluster cluster = TestCluster.of(1, collector.flags(RATE_MAX))) {
             collector.close();
@@ -216,7 +215,6 @@ final class TracingIT {
 
     @Test
     @Tier.Faults
-    @AsProcesses
     void tracingResumesAfterRefusals() {
         collector.behave(Behaviour.REFUSE);
         try (TestCluster cluster = TestCluster.of(1, collector.flags(RATE_MAX))) {
@@ -236,7 +234,6 @@ final class TracingIT {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tier.Packaging
-    @AsProcesses
     void theLibrariesAreLoadedOnlyWithTheFlag(boolean isEnabled) throws IOException {
         try (TestCluster cluster = TestCluster.create(1, collector.flags(RATE_MAX))) {
             Path classes = cluster.directory().resolve("classes.log");
