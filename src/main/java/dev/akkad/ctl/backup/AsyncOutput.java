@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 
 /** Buffers a stream, and writes it to each target on a thread of its own. Flush it before closing. */
 final class AsyncOutput extends OutputStream {
-
     /** Enough that the slowest target stays busy while the other threads wait for a processor. */
     private static final int QUEUED_BYTES = 16 << 20;
 
