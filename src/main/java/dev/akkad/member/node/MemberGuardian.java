@@ -159,6 +159,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         ports.upkeep()
                 .onDamage(damage -> self.tell(
                         new Fatal(exitReason(ExitReason.DISK, damage), String.valueOf(damage.getMessage()), null)));
+        // Before any actor can send: a message for an unknown member would start Artery.
+        resolvePeers(env.settings().founding());
         this.readers = Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision);
         spawnWatchSessions(context);
         this.raft = supervision.spawn(
@@ -208,7 +210,6 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 DEFAULT);
         this.router = new PeerRouter(env, raftState, peerState, raft, context.getSelf(), probe);
         peerState.transport().receiver(router);
-        resolvePeers(env.settings().founding());
     }
 
     private void spawnWatchSessions(ActorContext<GuardianCommand> context) {
