@@ -40,6 +40,7 @@ type options struct {
 	compactEvery time.Duration
 	timeout      time.Duration
 	tokenFile    string
+	resume       bool
 	tls          transport.TLSInfo
 }
 
@@ -91,6 +92,7 @@ func parse(arguments []string, help io.Writer) (options, error) {
 	flags.StringVar(&o.tls.TrustedCAFile, "cacert", "", "TLS: the authority of the members' certificates")
 	flags.StringVar(&o.tls.CertFile, "cert", "", "TLS: the client's certificate")
 	flags.StringVar(&o.tls.KeyFile, "key", "", "TLS: the client's key")
+	flags.BoolVar(&o.resume, "resume", false, "for kubernetes: an earlier run has left its objects")
 	flags.StringVar(&o.tokenFile, "token-file", "", "for kubernetes: a file with the bearer token")
 	if err := flags.Parse(arguments); err != nil {
 		if errors.Is(err, flag.ErrHelp) {

@@ -24,6 +24,13 @@ class BenchClientRowsIT {
     }
 
     @Test
+    void anAgedControlPlaneTakesMoreLoad() {
+        assertThat(figures(
+                        "--rows=kubernetes-old", "--old-age=0", "--seconds=1", "--kubernetes=" + Judges.kubernetes()))
+                .hasSize(9);
+    }
+
+    @Test
     void watchersAndTheGatewayAreMeasured() {
         assertThat(figures("--rows=fan-out,gateway", "--load=go", "--seconds=1"))
                 .hasSize(13);

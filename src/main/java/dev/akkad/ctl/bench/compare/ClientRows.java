@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The rows in which other projects' clients meet a new cluster: {@link Topic#CLIENTS}. */
+/** The rows in which other projects' clients load a cluster: {@link Topic#CLIENTS}. */
 final class ClientRows {
     private static final List<Integer> WATCHERS = List.of(1_000, 10_000);
     private static final int EVENTS = 2_000_000;
@@ -36,10 +36,11 @@ final class ClientRows {
         List<Series> series = new ArrayList<>();
         for (int members : sizes(1)) {
             Series.Starter starter = (product, own) -> trials.startStore(product, members, own);
-            Overview.Trial old = cluster ->
-                    trials.old(cluster, options.oldAge(), options.seconds().orElse(OLD_SECONDS));
+            Series.Starter aged = (product, own) -> trials.age(starter.start(product, own), options.oldAge());
+            Overview.Trial old =
+                    cluster -> trials.old(cluster, options.seconds().orElse(OLD_SECONDS));
             series.add(new Series(Topic.KUBERNETES, starter, trials::firstMinute).labelled(Cluster.title(members)));
-            series.add(new Series(Topic.KUBERNETES_OLD, starter, old)
+            series.add(new Series(Topic.KUBERNETES_OLD, aged, old)
                     .labelled(Cluster.title(members) + ", from " + Figure.text(options.oldAge()) + " s"));
         }
         return series;

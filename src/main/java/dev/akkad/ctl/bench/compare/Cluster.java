@@ -38,6 +38,7 @@ final class Cluster {
     private long startNanos;
     private Instant startTime = Instant.EPOCH;
     private double readySeconds;
+    private Runnable endClients = () -> {};
 
     private Cluster(Product product, int members, Path directory, @Nullable Certificate certificate)
             throws IOException {
@@ -317,8 +318,14 @@ final class Cluster {
         processes.clear();
     }
 
+    /** @param endClients ends processes that use this cluster and its directory */
+    void onRemoval(Runnable endClients) {
+        this.endClients = endClients;
+    }
+
     /** Ends the processes and removes their directories. */
     void remove() throws InterruptedException, IOException {
+        endClients.run();
         stop();
         Cleanup.delete(directory);
     }

@@ -7,9 +7,12 @@ import dev.akkad.ctl.bench.kube.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
-/** Measures a new cluster under a real control plane. The Go load, which needs no warm-up, calls the API server. */
+/** Measures a cluster under a real control plane. The Go load, which needs no warm-up, calls the API server. */
 final class KubernetesTrials {
     /** A fast machine writes more than the default between two compactions. */
     private static final long QUOTA_BYTES = 8 * StorageOptions.GIB;
@@ -19,6 +22,7 @@ final class KubernetesTrials {
     private final Programs programs;
     private final Path goProgram;
     private final Pki pki;
+    private final Map<Cluster, ControlPlane> planes = new HashMap<>();
     private boolean clientIsWarm;
 
     KubernetesTrials(Programs programs, Path goProgram, Path directory) throws IOException, InterruptedException {
@@ -54,24 +58,32 @@ final class KubernetesTrials {
         }
     }
 
-    /** Cycles of the load for {@code age} seconds, then measured ones for at least {@code seconds}. */
-    List<Figure> old(Cluster cluster, double age, double seconds) throws IOException, InterruptedException {
-        try (ControlPlane plane = controlPlane(cluster)) {
+    /** Gives the cluster a control plane for the rest of its life, and loads it. Discards it if that fails. */
+    Cluster age(Cluster cluster, double seconds) throws IOException, InterruptedException {
+        try {
+            ControlPlane plane = controlPlane(cluster);
+            cluster.onRemoval(plane::close);
             start(plane, cluster, "");
-            ProcessorProbe probe = new ProcessorProbe(cluster.pids());
-            GoLoad.Outcome outcome = load(
-                    plane,
-                    age + seconds,
-                    probe,
-                    "--warmup=" + GoLoad.duration(age),
-                    "--duration=" + GoLoad.duration(seconds));
-            List<Figure> figures = new ArrayList<>(loadFigures(outcome));
-            figures.add(new Figure(
-                    "processor time of the store for a cycle, s",
-                    probe.sum() / outcome.report().count()));
-            figures.add(new Figure(Trials.MEMORY, cluster.residentMebibytes()));
-            return figures;
+            load(plane, seconds, Probe.NONE, seconds > 0 ? "--duration=" + GoLoad.duration(seconds) : "--total=1");
+            planes.put(cluster, plane);
+            return cluster;
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            cluster.discard();
+            throw e;
         }
+    }
+
+    /** Cycles of the load for at least {@code seconds}, on a cluster from {@link #age}. */
+    List<Figure> old(Cluster cluster, double seconds) throws IOException, InterruptedException {
+        ControlPlane plane = Objects.requireNonNull(planes.get(cluster));
+        ProcessorProbe probe = new ProcessorProbe(cluster.pids());
+        GoLoad.Outcome outcome = load(plane, seconds, probe, "--resume", "--duration=" + GoLoad.duration(seconds));
+        List<Figure> figures = new ArrayList<>(loadFigures(outcome));
+        figures.add(new Figure(
+                "processor time of the store for a cycle, s",
+                probe.sum() / outcome.report().count()));
+        figures.add(new Figure(Trials.MEMORY, cluster.residentMebibytes()));
+        return figures;
     }
 
     private ControlPlane controlPlane(Cluster cluster) throws IOException {

@@ -67,10 +67,15 @@ final class Overview {
      */
     boolean run(List<Series> clientRows) throws IOException, InterruptedException {
         try {
-            clientRows.forEach(series -> plan(series, 0));
+            clientRows.stream().filter(series -> !series.keepsClusters()).forEach(series -> plan(series, 0));
             plan(Topic.START, trials::start, 0);
             plan(Topic.START_TLS, trials::start, 0);
             runYoungRounds();
+            for (Series series : clientRows) {
+                if (series.keepsClusters()) {
+                    runOld(series);
+                }
+            }
             plan(Topic.YOUNG, trials::young, options.youngAge() + options.youngSeconds());
             plan(Topic.LISTS, trials::lists, START_SECONDS + options.youngSeconds());
             quiet();
@@ -107,6 +112,14 @@ final class Overview {
         once(topic, "warm-up", clusters, trials::warmUp);
         rounds(topic, clusters, trials::warm);
         discard(clusters);
+    }
+
+    private void runOld(Series series) throws IOException, InterruptedException {
+        if (topics.contains(series.topic())) {
+            List<Cluster> clusters = startEach(series.topic(), series.starter());
+            rounds(series.topic(), clusters, series.trial());
+            discard(clusters);
+        }
     }
 
     private void plan(Topic topic, Trial trial, double seconds) {
@@ -147,14 +160,18 @@ final class Overview {
 
     /** One cluster of each product, if any of these topics is wanted. */
     private List<Cluster> startEach(int members, Topic... users) throws IOException, InterruptedException {
-        List<Cluster> clusters = new ArrayList<>();
         for (Topic topic : users) {
             if (topics.contains(topic)) {
-                for (Product product : products) {
-                    clusters.addAll(start(topic, product, starter(topic, members)));
-                }
-                break;
+                return startEach(topic, starter(topic, members));
             }
+        }
+        return List.of();
+    }
+
+    private List<Cluster> startEach(Topic topic, Series.Starter starter) throws IOException, InterruptedException {
+        List<Cluster> clusters = new ArrayList<>();
+        for (Product product : products) {
+            clusters.addAll(start(topic, product, starter));
         }
         return clusters;
     }
