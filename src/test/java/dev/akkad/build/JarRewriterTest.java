@@ -1,7 +1,10 @@
 package dev.akkad.build;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.member.config.BinaryConfig;
+import dev.akkad.member.config.ConfigFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
@@ -12,8 +15,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.LocalDateTime;
+import java.util.Map;
 import java.util.RandomAccess;
 import java.util.function.Supplier;
+import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -105,6 +110,70 @@ class JarRewriterTest {
             assertThat(zip.getComment()).isEqualTo(JarRewriter.NOTICE);
             assertThat(zip.stream().map(ZipEntry::getTimeLocal)).containsExactly(MOMENT);
         }
+    }
+
+    @Test
+    void aScalaClassLosesItsMetadataButNotItsLineNumbers() throws IOException {
+        try (InputStream in = scala.Function2.class.getResourceAsStream("Function2.class")) {
+            byte[] original = in.readAllBytes();
+            String[] metadata = {"ScalaSignature", "LocalVariableTable", "$deserializeLambda$"};
+
+            assertThat(new String(original, ISO_8859_1)).contains(metadata);
+            assertThat(new String(BareScala.rewrite(original), ISO_8859_1))
+                    .doesNotContain(metadata)
+                    .contains("LineNumberTable");
+        }
+    }
+
+    @Test
+    void aJavaClassKeepsItsMetadata() throws IOException {
+        try (InputStream in = getClass().getResourceAsStream("JarRewriterTest.class")) {
+            byte[] original = in.readAllBytes();
+
+            assertThat(BareScala.rewrite(original)).isEqualTo(original);
+        }
+    }
+
+    @Test
+    void aManifestLosesOnlyItsEmptySections() throws IOException {
+        Path jar = jar(Map.of(JarFile.MANIFEST_NAME, "Manifest-Version: 1.0\n\nName: a\n\nName: b\nSealed: true\n"));
+
+        JarRewriter.rewrite(jar);
+
+        try (JarFile file = new JarFile(jar.toFile())) {
+            assertThat(file.getManifest().getEntries()).containsOnlyKeys("b");
+        }
+    }
+
+    @Test
+    void akkadsJarGetsTheDefaultsOfItsLibraries() throws IOException {
+        Path library = jar(Map.of("reference.conf", "a = 1, b = 2"));
+        Path jar = jar(Map.of(
+                JarFile.MANIFEST_NAME,
+                "Manifest-Version: 1.0\nClass-Path: " + library.getFileName() + "\n",
+                "akkad-member.conf",
+                "c = 3",
+                "reference.conf",
+                "a = ${b}"));
+
+        JarRewriter.rewrite(jar);
+
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            byte[] stored = zip.getInputStream(zip.getEntry(ConfigFiles.DEFAULTS.entry()))
+                    .readAllBytes();
+            assertThat(BinaryConfig.decode(stored).root().unwrapped()).isEqualTo(Map.of("a", 2, "b", 2));
+        }
+    }
+
+    private Path jar(Map<String, String> files) throws IOException {
+        Path jar = Files.createTempFile(directory, "", ".jar");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+            for (Map.Entry<String, String> file : files.entrySet()) {
+                out.putNextEntry(new ZipEntry(file.getKey()));
+                out.write(file.getValue().getBytes(ISO_8859_1));
+            }
+        }
+        return jar;
     }
 
     private Object rewritten(Class<?> type, String factory) throws Exception {

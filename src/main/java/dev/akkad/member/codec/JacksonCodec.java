@@ -9,8 +9,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
-import com.typesafe.config.ConfigFactory;
 import dev.akkad.base.Bytes;
+import dev.akkad.member.config.ConfigFiles;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import scala.Option;
@@ -62,7 +62,7 @@ final class JacksonCodec {
                         BINDING,
                         Option.apply(factory),
                         new JacksonObjectMapperFactory(),
-                        JacksonObjectMapperProvider.configForBinding(BINDING, ConfigFactory.defaultReference(loader)),
+                        JacksonObjectMapperProvider.configForBinding(BINDING, ConfigFiles.LOCAL_DEFAULTS.load()),
                         new ReflectiveDynamicAccess(loader),
                         Option.empty())
                 .setDefaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))

@@ -4,6 +4,7 @@ import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.akkad.member.config.ConfigFiles;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
@@ -12,22 +13,21 @@ import java.util.concurrent.Executor;
  * akkad-member.conf}.
  */
 public final class SystemConfig {
-    private static final Config OVERRIDES =
-            ConfigFactory.parseResources(HiddenResources.FOR_LOCAL, "akkad-member.conf");
-    private static final Config LOCAL = withDefaultsOf(HiddenResources.FOR_LOCAL);
+    private static final Config OVERRIDES = ConfigFiles.OVERRIDES.load();
+    private static final Config LOCAL = over(ConfigFiles.LOCAL_DEFAULTS);
 
-    /** Parsed when Artery starts, which readiness does not wait for. */
+    /** Loaded when Artery starts, which readiness does not wait for. */
     private static final class Remote {
-        static final Config CONFIG = withDefaultsOf(HiddenResources.FOR_REMOTING);
+        static final Config CONFIG = over(ConfigFiles.DEFAULTS);
     }
 
     private SystemConfig() {}
 
-    private static Config withDefaultsOf(ClassLoader loader) {
-        return OVERRIDES.withFallback(ConfigFactory.defaultReference(loader)).resolve();
+    private static Config over(ConfigFiles defaults) {
+        return OVERRIDES.withFallback(ConfigFactory.systemProperties()).withFallback(defaults.load());
     }
 
-    /** Parses the files of {@link #local}, unless that is done. */
+    /** Loads the files of {@link #local}, unless that is done. */
     public static void load() {}
 
     /** For a system with remoting. */
@@ -37,7 +37,7 @@ public final class SystemConfig {
 
     /** @param config from {@link #with} */
     public static ActorSystemSetup remote(Config config) {
-        return ActorSystemSetup.create(BootstrapSetup.create(config).withClassloader(HiddenResources.FOR_REMOTING));
+        return ActorSystemSetup.create(BootstrapSetup.create(config).withClassloader(HiddenResources.LOADER));
     }
 
     /**
@@ -57,7 +57,7 @@ public final class SystemConfig {
                         BorrowedThread.class.getName()))
                 .withFallback(LOCAL);
         return ActorSystemSetup.create(
-                BootstrapSetup.create(config).withClassloader(HiddenResources.FOR_LOCAL),
+                BootstrapSetup.create(config).withClassloader(HiddenResources.LOADER),
                 new BorrowedThread.Lender(raftThread));
     }
 }
