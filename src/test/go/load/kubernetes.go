@@ -39,7 +39,7 @@ type kubernetes struct {
 	seconds map[string]float64
 }
 
-// prepareKubernetes runs the warm-up. Without one or --resume, the store's latency counts from the API server's start.
+// prepareKubernetes runs the warm-up. Without one, the store's latency counts from the API server's start.
 func (l *load) prepareKubernetes(background context.Context) (window func() error, err error) {
 	k := &kubernetes{load: l, api: l.webs[0]}
 	var before histogram
@@ -47,8 +47,6 @@ func (l *load) prepareKubernetes(background context.Context) (window func() erro
 		if err := k.cycleFor(background, l.warmup); err != nil {
 			return nil, err
 		}
-	}
-	if l.warmup > 0 || l.resume {
 		if before, err = k.storeLatency(background); err != nil {
 			return nil, err
 		}

@@ -17,8 +17,7 @@ final class ClientRows {
     private static final int EVENTS = 2_000_000;
     private static final double FAN_OUT_SECONDS_MAX = 600;
     private static final double GATEWAY_SECONDS = 20;
-    /** One interval of the API server's compactions. */
-    private static final double OLD_SECONDS = 60;
+    private static final double OLD_SECONDS = 20;
 
     private final OverviewOptions options;
     private final Path goProgram;

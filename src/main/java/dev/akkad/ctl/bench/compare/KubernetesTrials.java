@@ -19,6 +19,12 @@ final class KubernetesTrials {
 
     private static final double CYCLE_SECONDS_MAX = 600;
 
+    /** Between two compactions. With the usual five minutes, a measured minute would hold the work of five, or none. */
+    private static final int COMPACTION_SECONDS = 60;
+
+    /** Shorter, because each round on an aged cluster first waits for two. */
+    private static final int OLD_COMPACTION_SECONDS = 10;
+
     private final Programs programs;
     private final Path goProgram;
     private final Pki pki;
@@ -44,7 +50,7 @@ final class KubernetesTrials {
     /** A start, one cycle of the load, and a start after SIGKILL. */
     List<Figure> firstMinute(Cluster cluster) throws IOException, InterruptedException {
         try (ControlPlane plane = controlPlane(cluster)) {
-            List<Figure> figures = new ArrayList<>(start(plane, cluster, ""));
+            List<Figure> figures = new ArrayList<>(start(plane, cluster, COMPACTION_SECONDS, ""));
             GoLoad.Outcome outcome = load(plane, 0, Probe.NONE, "--total=1");
             double processor = cluster.mean(ProcessFigures::processorSeconds)
                     * cluster.pids().size();
@@ -53,7 +59,7 @@ final class KubernetesTrials {
             figures.add(new Figure(Trials.MEMORY, cluster.residentMebibytes()));
             plane.kill();
             cluster.killAndRestart();
-            figures.addAll(start(plane, cluster, " after `kill -9` of all"));
+            figures.addAll(start(plane, cluster, COMPACTION_SECONDS, " after `kill -9` of all"));
             return figures;
         }
     }
@@ -63,7 +69,7 @@ final class KubernetesTrials {
         try {
             ControlPlane plane = controlPlane(cluster);
             cluster.onRemoval(plane::close);
-            start(plane, cluster, "");
+            start(plane, cluster, OLD_COMPACTION_SECONDS, "");
             load(plane, seconds, Probe.NONE, seconds > 0 ? "--duration=" + GoLoad.duration(seconds) : "--total=1");
             planes.put(cluster, plane);
             return cluster;
@@ -77,7 +83,15 @@ final class KubernetesTrials {
     List<Figure> old(Cluster cluster, double seconds) throws IOException, InterruptedException {
         ControlPlane plane = Objects.requireNonNull(planes.get(cluster));
         ProcessorProbe probe = new ProcessorProbe(cluster.pids());
-        GoLoad.Outcome outcome = load(plane, seconds, probe, "--resume", "--duration=" + GoLoad.duration(seconds));
+        // A write is compacted up to two intervals later: then this store compacts steadily, and the other is idle.
+        double warmup = 2 * OLD_COMPACTION_SECONDS;
+        GoLoad.Outcome outcome = load(
+                plane,
+                warmup + seconds,
+                probe,
+                "--resume",
+                "--warmup=" + GoLoad.duration(warmup),
+                "--duration=" + GoLoad.duration(seconds));
         List<Figure> figures = new ArrayList<>(loadFigures(outcome));
         figures.add(new Figure(
                 "processor time of the store for a cycle, s",
@@ -92,10 +106,9 @@ final class KubernetesTrials {
     }
 
     /** Each part starts when the one before is ready, so that no back-off is measured. Times include the store's. */
-    private static List<Figure> start(ControlPlane plane, Cluster cluster, String when)
+    private static List<Figure> start(ControlPlane plane, Cluster cluster, int compactionSeconds, String when)
             throws IOException, InterruptedException {
-        // With the usual five minutes, a measured minute would hold the work of five, or none.
-        plane.startApiServer(cluster.clientUrls(), "--etcd-compaction-interval=1m");
+        plane.startApiServer(cluster.clientUrls(), "--etcd-compaction-interval=" + compactionSeconds + "s");
         double apiServer = cluster.ageSeconds();
         plane.startControllers();
         return List.of(
