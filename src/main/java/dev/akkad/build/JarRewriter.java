@@ -26,7 +26,10 @@ import java.util.zip.ZipOutputStream;
  * ConfigFiles} to akkad's own. The same jars give the same bytes.
  */
 public final class JarRewriter {
-    /** The comment of a rewritten jar. The Apache licence asks for it, and a later build skips the jar by it. */
+    /**
+     * The comment of a rewritten jar. The Apache licence asks for it, and a later build skips the jar by it, so it must
+     * change whenever the rewriting does.
+     */
     static final String NOTICE =
             "Modified for akkad: lambdas are not serializable, metadata and comments are removed. See akkad's NOTICE.";
 
