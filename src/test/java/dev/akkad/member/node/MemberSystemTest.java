@@ -26,10 +26,10 @@ final class MemberSystemTest {
     @Test
     void theFoundersAreResolvedBeforeRaftStarts() {
         List<String> steps = new CopyOnWriteArrayList<>();
-        TestCluster cluster = TestCluster.create(Program.AKKAD, 2);
-        cluster.member(0).decoratedBy(new Recorder(steps));
-
-        cluster.startAll();
+        try (TestCluster cluster = TestCluster.create(Program.AKKAD, 2)) {
+            cluster.member(0).decoratedBy(new Recorder(steps));
+            cluster.startAll();
+        }
 
         assertThat(steps).startsWith("resolve", "raft");
     }
