@@ -36,6 +36,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * Runs Artery and the member's node of the Akka Cluster, in an actor system of their own. Thread-safe.
  *
  * <p>The system takes a second of processor time to start, and Raft needs it only beside members of former releases. So
- * it starts in the background: when somebody needs it, or some seconds after the member knows that it has peers.
+ * it starts in the background: when somebody needs it, or in the first quiet period after learning of peers.
  *
  * <p>A quarantine or a downing is permanent for an actor system, and its address is fixed. So this class replaces the
  * system when it is excluded, when it has terminated, and when the member's address changes. The member's own actors
@@ -60,8 +61,9 @@ public final class Remoting {
     /** Between two replacements, so that a lasting cause costs little processor time. */
     private static final long PAUSE_MILLIS = 1000;
 
-    /** From knowing of peers to the first system: the election and the first clients go first. */
-    private static final long DELAY_SECONDS = 5;
+    /** The first system waits for such an interval with few writes: the election and the first clients go first. */
+    private static final Executor AFTER_QUIET_INTERVAL =
+            CompletableFuture.delayedExecutor(5, TimeUnit.SECONDS, Runnable::run);
 
     private final MemberContext member;
     private final MemberSettings self;
@@ -213,6 +215,11 @@ public final class Remoting {
         return machine == null ? "" : machine.clusterVersion();
     }
 
+    private long appliedIndex() {
+        Machine machine = member.machineState().machine();
+        return machine == null ? 0 : machine.appliedIndex();
+    }
+
     private List<MemberRecord> appliedMembers() {
         Machine machine = member.machineState().machine();
         return machine == null ? List.of() : machine.members();
@@ -248,7 +255,7 @@ public final class Remoting {
         } else if (settings.otherwise() != null || !settings.greeted().isEmpty()) {
             start();
         } else if (after.size() > 1) {
-            var unused = needed.completeOnTimeout(null, DELAY_SECONDS, TimeUnit.SECONDS);
+            new QuietPeriod(this::appliedIndex, AFTER_QUIET_INTERVAL).thenRun(this::start);
         }
     }
 
