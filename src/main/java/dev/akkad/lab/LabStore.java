@@ -1,6 +1,7 @@
 package dev.akkad.lab;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.CheckpointStore;
@@ -120,6 +121,11 @@ final class LabStore implements CheckpointStore {
     @Nullable
     public Bytes revision(Revision revision) {
         return real.revision(revision);
+    }
+
+    @Override
+    public RecentLists recentLists() {
+        return real.recentLists();
     }
 
     @Override

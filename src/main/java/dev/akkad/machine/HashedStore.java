@@ -1,6 +1,7 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionHead;
 import java.util.function.Predicate;
@@ -79,6 +80,11 @@ record HashedStore(MachineStore store, StateHashes hashes) implements MachineSto
     @Override
     public @Nullable Bytes revision(Revision revision) {
         return store.revision(revision);
+    }
+
+    @Override
+    public RecentLists recentLists() {
+        return store.recentLists();
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.KeyVersion;
 import dev.akkad.mvcc.Keyspace;
+import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.StoredKeyValues;
 import dev.akkad.mvcc.VersionVisitor;
 import java.util.ArrayList;
@@ -72,14 +73,16 @@ final class RangeReader {
     }
 
     private Outcome walk(KeyRange range, long at, long current, RangeOptions options, ReadBudget budget) {
-        Walk walk = new Walk(options, budget);
+        Walk walk = new Walk(options, budget, keyspace.recentLists().find(range.key()));
         keyspace.visit(range, at, walk);
         if (walk.isRefused) {
             return TOO_LARGE;
         }
         // The rest of the interval is only counted.
         long count = walk.more ? keyspace.count(range, at) : walk.scanned;
-        return new Outcome.Done(new Response.Range(current, walk.kvs.build(), walk.more, count));
+        StoredKeyValues kvs = walk.kvs.build();
+        keyspace.recentLists().add(range.key(), kvs.shared());
+        return new Outcome.Done(new Response.Range(current, kvs, walk.more, count));
     }
 
     /** Loads versions during the scan, up to the limit. */
@@ -88,14 +91,16 @@ final class RangeReader {
         private final boolean keysOnly;
         private final long limit;
         private final ReadBudget budget;
+        private final RecentLists.Records previous;
         private long scanned;
         private boolean more;
         private boolean isRefused;
 
-        Walk(RangeOptions options, ReadBudget budget) {
+        Walk(RangeOptions options, ReadBudget budget, RecentLists.Records previous) {
             this.keysOnly = options.keysOnly();
             this.limit = options.limit() > 0 ? options.limit() : Long.MAX_VALUE;
             this.budget = budget;
+            this.previous = previous;
         }
 
         @Override
@@ -105,15 +110,23 @@ final class RangeReader {
                 return false;
             }
             scanned++;
-            Bytes encoded = keysOnly ? KeyValueCodec.encode(withoutValue(version)) : keyspace.stored(version);
+            Bytes encoded = keysOnly ? KeyValueCodec.encode(withoutValue(version)) : stored(version);
             if (encoded == null) {
                 return true; // removed by a concurrent compaction; the read will be retried
             }
-            isRefused = !budget.take(StoredKeyValues.ENTRY_BYTES + encoded.length());
-            if (!isRefused) {
+            long before = kvs.heldBytes();
+            if (keysOnly) {
                 kvs.add(encoded);
+            } else {
+                kvs.add(version.revision(), encoded);
             }
+            isRefused = !budget.take(kvs.heldBytes() - before);
             return !isRefused;
+        }
+
+        private @Nullable Bytes stored(KeyVersion version) {
+            Bytes shared = previous.get(version.revision());
+            return shared != null ? shared : keyspace.stored(version);
         }
     }
 

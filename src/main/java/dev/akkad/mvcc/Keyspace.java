@@ -140,6 +140,10 @@ public final class Keyspace {
         return encoded;
     }
 
+    public RecentLists recentLists() {
+        return store.recentLists();
+    }
+
     public @Nullable KeyValue get(Bytes key, long revision) {
         KeyVersion version = find(key, revision);
         return version == null ? null : load(version);

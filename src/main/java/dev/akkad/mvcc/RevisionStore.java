@@ -23,6 +23,14 @@ public interface RevisionStore {
     Bytes revision(Revision revision);
 
     /**
+     * For a store that copies each record from disk. One in memory has nothing to gain, and the number of its reads,
+     * at which a simulation injects faults, must not depend on the garbage collector.
+     */
+    default RecentLists recentLists() {
+        return RecentLists.NONE;
+    }
+
+    /**
      * Visits the revisions with {@code fromMain} ≤ main &lt; {@code toMain} in ascending order, staged ones included,
      * as of some moment during the call, until the visitor returns false.
      */

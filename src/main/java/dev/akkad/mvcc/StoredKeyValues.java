@@ -4,7 +4,10 @@ import dev.akkad.base.Bytes;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.RandomAccess;
 
@@ -14,6 +17,8 @@ import java.util.RandomAccess;
  * <p>A range of 200,000 keys can be hundreds of megabytes. As objects that would be a million, which the garbage
  * collector moves one by one during a pause; a few thousand arrays are copied as blocks. The bytes are also the wire
  * format, so a response needs no re-encoding.
+ *
+ * <p>A limited number of long elements stay unpacked, so that other lists can {@linkplain #shared share} them.
  */
 public final class StoredKeyValues extends AbstractList<KeyValue> implements RandomAccess {
     /** Overhead per element. */
@@ -21,61 +26,105 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
 
     private static final int CHUNK_BYTES_MIN = 512;
     private static final int CHUNK_BYTES_MAX = 32 * 1024;
-    /** A longer element is a chunk of its own, which spares a copy and the unused end of a shared chunk. */
+    /** A longer element is a chunk of its own, which spares a copy and the unused end of a packed chunk. */
     private static final int COPIED_BYTES_MAX = 8 * 1024;
 
-    private static final byte[] NO_CHUNK = {};
+    /** Further overhead per shared element, in four objects; hence the next two limits. */
+    static final int SHARED_ENTRY_BYTES = 150;
+
+    static final int SHARED_BYTES_MIN = 1024;
+
+    static final int SHARED_MAX = 16 * 1024;
+
+    private static final int CHUNK = 0;
+    private static final int BEGIN = 1;
+    private static final int LENGTH = 2;
+    private static final int PLACE_INTS = 3;
 
     private final Bytes[] chunks;
-    /** Per element: its end offset in the upper 32 bits, its chunk number in the lower. */
-    private final long[] ends;
+    /** Per element: its chunk's number, its offset in that chunk, and its length. */
+    private final int[] places;
 
-    private final long encodedBytes;
+    private final Map<Revision, Bytes> shared;
+    private final long heldBytes;
 
-    private StoredKeyValues(Bytes[] chunks, long[] ends, long encodedBytes) {
-        this.chunks = chunks;
-        this.ends = ends;
-        this.encodedBytes = encodedBytes;
+    private StoredKeyValues(Builder builder) {
+        this.chunks = builder.chunks.toArray(new Bytes[0]);
+        this.places = Arrays.copyOf(builder.places, builder.size * PLACE_INTS);
+        this.shared = Collections.unmodifiableMap(builder.shared);
+        this.heldBytes = builder.heldBytes;
     }
 
-    /** Takes encoded key-values in order. */
+    /** Takes encoded key-values in order, for one list. */
     public static final class Builder {
         private final List<Bytes> chunks = new ArrayList<>();
-        private byte[] last = NO_CHUNK;
+        private final Map<Revision, Bytes> shared = new HashMap<>();
+        private byte[] open = {};
+        private int openNumber;
         private int used;
-        private long[] ends = new long[CHUNK_BYTES_MIN / ENTRY_BYTES];
+        private int[] places = new int[16 * PLACE_INTS];
         private int size;
-        private long encodedBytes;
+        private long heldBytes;
+
+        /** @param stored the whole record of {@code revision}, which other lists may then share */
+        public void add(Revision revision, Bytes stored) {
+            if (stored.length() >= SHARED_BYTES_MIN && shared.size() < SHARED_MAX) {
+                shared.put(revision, stored);
+                heldBytes += SHARED_ENTRY_BYTES;
+                addChunk(stored);
+            } else {
+                add(stored);
+            }
+        }
 
         /** @param encoded as {@link KeyValueCodec} writes it */
         public void add(Bytes encoded) {
-            int length = encoded.length();
-            if (length > COPIED_BYTES_MAX) {
-                chunks.add(encoded);
-                last = NO_CHUNK;
-                used = 0;
+            if (encoded.length() > COPIED_BYTES_MAX) {
+                addChunk(encoded);
             } else {
-                if (last == NO_CHUNK || length > last.length - used) {
-                    last = new byte[Math.max(length, nextChunkBytes())];
-                    chunks.add(Bytes.wrap(last));
-                    used = 0;
-                }
-                encoded.copyTo(last, used);
+                pack(encoded);
             }
+        }
+
+        private void addChunk(Bytes encoded) {
+            place(chunks.size(), 0, encoded.length());
+            chunks.add(encoded);
+        }
+
+        private void pack(Bytes encoded) {
+            int length = encoded.length();
+            if (open.length == 0 || length > open.length - used) {
+                open = new byte[Math.max(length, nextChunkBytes())];
+                openNumber = chunks.size();
+                chunks.add(Bytes.wrap(open));
+                used = 0;
+            }
+            encoded.copyTo(open, used);
+            place(openNumber, used, length);
             used += length;
-            encodedBytes += length;
-            if (size == ends.length) {
-                ends = Arrays.copyOf(ends, 2 * size);
-            }
-            ends[size++] = place(chunks.size() - 1, used);
         }
 
         private int nextChunkBytes() {
-            return Math.min(CHUNK_BYTES_MAX, Math.max(CHUNK_BYTES_MIN, 2 * last.length));
+            return Math.min(CHUNK_BYTES_MAX, Math.max(CHUNK_BYTES_MIN, 2 * open.length));
+        }
+
+        private void place(int chunk, int begin, int length) {
+            int at = size++ * PLACE_INTS;
+            if (at == places.length) {
+                places = Arrays.copyOf(places, 2 * at);
+            }
+            places[at + CHUNK] = chunk;
+            places[at + BEGIN] = begin;
+            places[at + LENGTH] = length;
+            heldBytes += ENTRY_BYTES + length;
+        }
+
+        public long heldBytes() {
+            return heldBytes;
         }
 
         public StoredKeyValues build() {
-            return new StoredKeyValues(chunks.toArray(new Bytes[0]), Arrays.copyOf(ends, size), encodedBytes);
+            return new StoredKeyValues(this);
         }
     }
 
@@ -87,17 +136,22 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
 
     @Override
     public KeyValue get(int index) {
-        Objects.checkIndex(index, ends.length);
-        return KeyValueCodec.decode(chunk(index).copyOfRange(begin(index), end(index)));
+        Objects.checkIndex(index, size());
+        return KeyValueCodec.decode(chunk(index).copyOfRange(begin(index), begin(index) + encodedLength(index)));
     }
 
     @Override
     public int size() {
-        return ends.length;
+        return places.length / PLACE_INTS;
     }
 
     public int encodedLength(int index) {
-        return end(index) - begin(index);
+        return places[index * PLACE_INTS + LENGTH];
+    }
+
+    /** The records that another list can hold without retaining more of this one. Always the same object. */
+    public Map<Revision, Bytes> shared() {
+        return shared;
     }
 
     /** Writes one element, encoded as {@code mvccpb.KeyValue}. */
@@ -108,26 +162,14 @@ public final class StoredKeyValues extends AbstractList<KeyValue> implements Ran
 
     /** The approximate heap size of the list. */
     public long heldBytes() {
-        return encodedBytes + (long) ENTRY_BYTES * ends.length;
+        return heldBytes;
     }
 
     private Bytes chunk(int index) {
-        return chunks[chunkNumber(index)];
+        return chunks[places[index * PLACE_INTS + CHUNK]];
     }
 
     private int begin(int index) {
-        return index == 0 || chunkNumber(index - 1) != chunkNumber(index) ? 0 : end(index - 1);
-    }
-
-    private int chunkNumber(int index) {
-        return (int) ends[index];
-    }
-
-    private int end(int index) {
-        return (int) (ends[index] >>> Integer.SIZE);
-    }
-
-    private static long place(int chunkNumber, int end) {
-        return (long) end << Integer.SIZE | chunkNumber;
+        return places[index * PLACE_INTS + BEGIN];
     }
 }

@@ -3,6 +3,7 @@ package dev.akkad.store;
 import static dev.akkad.base.Checks.check;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.StagingArea.Part;
@@ -47,6 +48,7 @@ public final class TableStore implements CheckpointStore {
     static final long SCARCE_BYTES = 1 << 20;
 
     private final Tables tables;
+    private final RecentLists recentLists = new WeakLists();
     private final SpaceGuard space;
     private final Buckets buckets;
     private final PendingRevisions revisions = new PendingRevisions();
@@ -147,6 +149,11 @@ public final class TableStore implements CheckpointStore {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public RecentLists recentLists() {
+        return recentLists;
     }
 
     @Override

@@ -21,16 +21,19 @@ class StoredKeyValuesTest {
         StoredKeyValues.Builder builder = new StoredKeyValues.Builder();
         long bytes = 0;
         for (int i = 0; i < 2_000; i++) {
-            // Some are longer than any shared chunk of memory.
-            int length = i % 100 == 0 ? 40_000 : random.nextInt(600);
+            // Some are longer than any packed chunk.
+            int length = i % 100 == 0 ? 40_000 : random.nextInt(1_500);
             KeyValue kv = new KeyValue(Bytes.utf8("k" + i), 2, 3 + i, 1, Bytes.wrap(new byte[length]), i % 3);
             expected.add(kv);
             Bytes encoded = KeyValueCodec.encode(kv);
             bytes += encoded.length();
+            bytes += encoded.length() < StoredKeyValues.SHARED_BYTES_MIN ? 0 : StoredKeyValues.SHARED_ENTRY_BYTES;
             // As the store returns it: within its block.
-            builder.add(new CompositeBytes(List.of(Bytes.of(1, 2), encoded, Bytes.of(3)))
-                    .joined()
-                    .slice(2, 2 + encoded.length()));
+            builder.add(
+                    new Revision(3L + i, 0),
+                    new CompositeBytes(List.of(Bytes.of(1, 2), encoded, Bytes.of(3)))
+                            .joined()
+                            .slice(2, 2 + encoded.length()));
         }
 
         StoredKeyValues stored = builder.build();
@@ -59,6 +62,22 @@ class StoredKeyValuesTest {
         });
 
         assertThat(allocated).isLessThan(100 * large.length() / 20);
+    }
+
+    @Test
+    void onlyALimitedNumberOfLongElementsIsShared() {
+        Bytes longEnough = Bytes.wrap(new byte[StoredKeyValues.SHARED_BYTES_MIN]);
+        StoredKeyValues.Builder builder = new StoredKeyValues.Builder();
+        builder.add(new Revision(2, 0), longEnough.slice(1, longEnough.length()));
+        for (int sub = 0; sub <= StoredKeyValues.SHARED_MAX; sub++) {
+            builder.add(new Revision(3, sub), longEnough);
+        }
+
+        StoredKeyValues stored = builder.build();
+
+        assertThat(stored.size()).isEqualTo(StoredKeyValues.SHARED_MAX + 2);
+        assertThat(stored.shared()).hasSize(StoredKeyValues.SHARED_MAX).doesNotContainKey(new Revision(2, 0));
+        assertThat(stored.shared().get(new Revision(3, 0))).isSameAs(longEnough);
     }
 
     @Test

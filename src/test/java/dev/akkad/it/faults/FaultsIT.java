@@ -45,6 +45,7 @@ final class FaultsIT {
         try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
+            assertAllUp(cluster); // under load the Akka Cluster would not have formed yet
             load.awaitProgress(WARM_UP_WRITES, LIMIT);
             int leader = cluster.leader();
             cluster.member(leader).kill();
@@ -105,6 +106,7 @@ final class FaultsIT {
         try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
+            assertAllUp(cluster);
             load.awaitProgress(WARM_UP_WRITES, LIMIT);
             int old = cluster.leader();
 
