@@ -316,6 +316,7 @@ final class MembershipIT {
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             Changes changes = new Changes(cluster);
+            cluster.awaitAllUp(LIMIT);
             load.awaitProgress(20, LIMIT);
             ClusterMember leader = cluster.member(cluster.leader());
             String id = changes.id(0, leader.name());
