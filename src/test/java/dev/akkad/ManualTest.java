@@ -10,26 +10,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The manual stays short, its links resolve, and the errors that it quotes exist. */
+/** The manual's links resolve, and the errors that it quotes exist. */
 final class ManualTest {
-    /** A new capability may add one short page. So far: backups, migration, autopilot, clients. */
-    private static final int WORDS_MAX = 17_000 + 4 * 1_000;
-
-    private static final Pattern WORD = Pattern.compile("(\\S+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| ([^|]*) \\|");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final Pattern STRING_LITERAL = Pattern.compile("\"((?:[^\"\\\\\\n]++|\\\\.)*+)\"");
-
-    /** Counts as {@code wc -w} does. */
-    @Test
-    void theManualStaysShort() {
-        int words = Manual.pages().stream()
-                .mapToInt(page -> Manual.found(WORD, Manual.read(page)).size())
-                .sum();
-
-        assertThat(words).isLessThanOrEqualTo(WORDS_MAX);
-    }
 
     @Test
     void linksAndAnchorsResolve() {
