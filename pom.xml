@@ -64,7 +64,7 @@
     <jacoco.version>0.8.15</jacoco.version>
 
     <skipITs>false</skipITs>
-    <!-- bin/check sets these for each tier; see Tier. -->
+    <!-- bin/check sets these for the default tier and for each group; see Tier and Group. -->
     <akkad.tier>any</akkad.tier>
     <akkad.tags>any() | none()</akkad.tags>
     <akkad.reports>${project.build.directory}/test-reports/any</akkad.reports>
@@ -1077,7 +1077,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The tiers that build no packages take the classes of akkad-embed from the compiler. -->
+      <!-- The runs that build no packages take the classes of akkad-embed from the compiler. -->
       <id>unpackaged</id>
       <activation>
         <property>

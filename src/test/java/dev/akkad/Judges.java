@@ -64,7 +64,7 @@ public final class Judges {
         String given = System.getenv().getOrDefault("AKKAD_OLDER_ETCD", "");
         Path directory = (given.isEmpty() ? FETCHED.getParent() : Path.of(given)).resolve("etcd-" + version);
         assertThat(directory.resolve("etcd"))
-                .as("run 'bin/check --long judges', or set AKKAD_OLDER_ETCD to a directory with etcd-3.5 and etcd-3.6")
+                .as("run 'bin/check --long follow', or set AKKAD_OLDER_ETCD to a directory with etcd-3.5 and etcd-3.6")
                 .isExecutable();
         return directory;
     }
@@ -126,7 +126,7 @@ public final class Judges {
         String given = System.getenv().getOrDefault("AKKAD_KUBERNETES", "");
         Path directory = given.isEmpty() ? FETCHED.resolveSibling("kubernetes/bin") : Path.of(given);
         assertThat(directory)
-                .as("Kubernetes: install micromamba and run 'bin/check --long judges', or set AKKAD_KUBERNETES")
+                .as("Kubernetes: install micromamba and run 'bin/check --long kubernetes', or set AKKAD_KUBERNETES")
                 .isDirectory();
         return directory;
     }

@@ -69,7 +69,7 @@ final class ParsersTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.CommandLine
     void numbersAndDurations() {
         Damage.checkText(List.of("-1h30m1.5s", ".5µs"), GoDuration::parse, IllegalArgumentException.class);
         List<String> numbers = List.of("0", "-0x_1F", "1_000", "0o17", "017", "0b11", "09");

@@ -8,13 +8,13 @@ import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 
 /**
- * The tiers of {@code bin/check}. A test without any of these annotations is in {@link #CHECK}. A test with several,
- * on its class and its method together, runs once in each of those tiers and may ask {@link #current} for its size.
+ * The tiers of {@code bin/check}: the default one, and three that consist of {@linkplain Group groups}. A test that runs
+ * in the default tier and in a group may ask {@link #current} for its size.
  */
 public enum Tier {
     /** {@code bin/check}: ten minutes on two cores. */
     CHECK,
-    /** {@code bin/check --long faults}: member processes under faults, and all mutants. */
+    /** {@code bin/check --long faults}: members under faults, as processes unless a test says otherwise. */
     FAULTS,
     /** {@code bin/check --long packaging}: packages, upgrades, the manual's walks, the browser. */
     PACKAGING,
@@ -32,24 +32,9 @@ public enum Tier {
         return current() == CHECK ? inCheck : full;
     }
 
-    /** Keeps a test in {@link #CHECK} although it is in a long tier too. */
+    /** Keeps a test in {@link #CHECK} although it is in a {@link Group} too. */
     @Tag("check")
     @Target({ElementType.TYPE, ElementType.METHOD})
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Check {}
-
-    @Tag("faults")
-    @Target({ElementType.TYPE, ElementType.METHOD})
-    @Retention(RetentionPolicy.RUNTIME)
-    public @interface Faults {}
-
-    @Tag("packaging")
-    @Target({ElementType.TYPE, ElementType.METHOD})
-    @Retention(RetentionPolicy.RUNTIME)
-    public @interface Packaging {}
-
-    @Tag("judges")
-    @Target({ElementType.TYPE, ElementType.METHOD})
-    @Retention(RetentionPolicy.RUNTIME)
-    public @interface Judges {}
 }

@@ -6,14 +6,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Every test runs in some tier of {@code bin/check}. */
+/** Every test runs in the default tier of {@code bin/check} or in a group. */
 final class TierTest {
     private static final Pattern HAS_TESTS = Pattern.compile(
             "(?m)^\\s*@(Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest|EtcdWorlds|BothDrivers)\\b");
@@ -22,6 +24,9 @@ final class TierTest {
     /** The endings of the class names that Maven does not find, and the file that must name each such class. */
     private static final Map<String, Path> RUN_BY_NAME =
             Map.of("Trials", TestSources.find("WorldsIT").orElseThrow(), "FrameworkSamples", Path.of("bin/check"));
+
+    /** The rows of {@code src/test/groups} for which {@code bin/check} has commands of their own. */
+    private static final List<String> WITHOUT_ANNOTATION = List.of("check check", "holes faults", "on-etcd judges");
 
     /** The source of each class that has tests. */
     private static final Map<Path, String> SOURCES = new HashMap<>();
@@ -69,15 +74,34 @@ final class TierTest {
     }
 
     @Test
-    void theScriptsKnowEveryLongTier() throws IOException {
-        String[] known = Files.readAllLines(Path.of("src/test/tools/common.sh")).stream()
-                .filter(line -> line.startsWith("readonly long_tiers=("))
-                .flatMap(line -> Stream.of(line.replaceAll(".*\\(|\\)", "").split(" ", -1)))
-                .toArray(String[]::new);
+    void theTableHasEveryGroupInItsTier() throws IOException {
+        Stream<String> annotated = Stream.of(Group.class.getDeclaredClasses())
+                .map(group -> Stream.of(group.getAnnotationsByType(Tag.class))
+                        .map(Tag::value)
+                        .collect(Collectors.joining(" ")));
 
-        assertThat(Tier.class.getDeclaredClasses())
-                .filteredOn(tier -> tier != Tier.Check.class)
-                .extracting(tier -> tier.getAnnotation(Tag.class).value())
-                .containsExactlyInAnyOrder(known);
+        assertThat(table().map(row -> row[0] + " " + row[1]))
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(annotated, WITHOUT_ANNOTATION.stream()).toList());
+    }
+
+    @Test
+    void everyGroupHasTests() {
+        assertThat(Group.class.getDeclaredClasses())
+                .allMatch(group -> SOURCES.values().stream()
+                        .anyMatch(source -> source.contains("@Group." + group.getSimpleName() + "\n")));
+    }
+
+    @Test
+    void noGroupIsListedWithMoreThanTwelveMinutes() throws IOException {
+        assertThat(table()).allSatisfy(row -> assertThat(Integer.parseInt(row[2]))
+                .as(row[0])
+                .isBetween(1, 12 * 60));
+    }
+
+    private static Stream<String[]> table() throws IOException {
+        return Files.readAllLines(Path.of("src/test/groups")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(" +", -1));
     }
 }

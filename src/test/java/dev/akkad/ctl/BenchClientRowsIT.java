@@ -3,8 +3,8 @@ package dev.akkad.ctl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.akkad.Group;
 import dev.akkad.Judges;
-import dev.akkad.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rows of {@code bench compare} that other projects' clients make, once and on one member. */
-@Tier.Judges
+@Group.Bench
 class BenchClientRowsIT {
     @TempDir
     Path directory;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.akkad.Group;
 import dev.akkad.Judges;
-import dev.akkad.Tier;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The comparison that fills docs/BENCHMARKS.md, at a small scale. */
-@Tier.Packaging
+@Group.Bench
 class BenchCompareIT {
     private static final String ROWS = "put100,range10,restart1000";
     private static final String POSITIVE = "[0-9.]*[1-9][0-9.]*";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.Form;
@@ -32,7 +33,7 @@ final class DifferentialIT {
 
     @Test
     @Tier.Check
-    @Tier.Judges
+    @Group.Clients
     void akkadAnswersAsEtcdDoes() {
         Sweep here = new Sweep(Sweep.akkadIn(Form.THIS_JVM));
         Sweep process = new Sweep(Sweep.akkadIn(Form.PROCESS));
@@ -55,7 +56,7 @@ final class DifferentialIT {
     }
 
     @Test
-    @Tier.Judges
+    @Group.Clients
     void aReplicaAnswersAsEtcdDoes() {
         Sweep replica = new Sweep(Sweep.akkadReplica());
         replica.run(SEED, REQUESTS / 5);
@@ -65,9 +66,9 @@ final class DifferentialIT {
                 .isGreaterThan(0.9);
     }
 
-    /** Only this tier builds akkad-embed. */
+    /** In this group, because it builds akkad-embed. */
     @Test
-    @Tier.Packaging
+    @Group.Embedding
     void anEmbeddedMemberAnswersAsEtcdDoes() {
         Sweep embedded = new Sweep(Sweep.akkadEmbedded());
 

@@ -2,7 +2,7 @@ package dev.akkad.differ;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.Tier;
+import dev.akkad.Group;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * <p>One round by default. Properties that begin with {@code akkad.extremes.}: {@code minutes} for which further rounds
  * begin, {@code seed}, seeded {@code requests} in a round, and their highest {@code rate} a second.
  */
-@Tier.Faults
+@Group.Limits
 final class ExtremesIT {
     private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("akkad.extremes.minutes", 0));
     private static final long SEED = Long.getLong("akkad.extremes.seed", 1);

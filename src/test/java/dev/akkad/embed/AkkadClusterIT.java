@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
@@ -44,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(UnpackagedEngine.class)
 @SharesTheMachine
 @Tier.Check
-@Tier.Packaging
+@Group.Embedding
 final class AkkadClusterIT {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 7})

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.embed.jetcd.Etcd;
@@ -35,7 +36,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 @ExtendWith(UnpackagedEngine.class)
 @SharesTheMachine
 @Tier.Check
-@Tier.Packaging
+@Group.Embedding
 final class AkkadExtensionIT {
     private static final List<AkkadCluster> SEEN = new CopyOnWriteArrayList<>();
 

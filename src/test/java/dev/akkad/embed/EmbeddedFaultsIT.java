@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(UnpackagedEngine.class)
 @SharesTheMachine
 @Tier.Check
-@Tier.Packaging
+@Group.Embedding
 final class EmbeddedFaultsIT {
     /** The long form is 1000. */
     private static final int RESTARTS = Integer.getInteger("akkad.embed.restarts", Tier.size(3, 30));

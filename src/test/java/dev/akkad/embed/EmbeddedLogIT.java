@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(UnpackagedEngine.class)
 @SharesTheMachine
 @Tier.Check
-@Tier.Packaging
+@Group.Embedding
 final class EmbeddedLogIT {
     private static AkkadCluster start(String... flags) {
         return AkkadCluster.builder().withAdditionalArgs(List.of(flags)).start();

@@ -4,9 +4,9 @@ import static dev.akkad.embed.Jetcd.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.embed.jetcd.Etcd;
 import dev.akkad.embed.jetcd.EtcdCluster;
 import dev.akkad.embed.jetcd.EtcdClusterExtension;
@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests in the style of jetcd-test and jetcd-launcher, with our imports. */
 @ExtendWith(UnpackagedEngine.class)
 @SharesTheMachine
-@Tier.Packaging
+@Group.Embedding
 final class JetcdMigrationIT {
     @RegisterExtension
     static final EtcdClusterExtension ETCD =

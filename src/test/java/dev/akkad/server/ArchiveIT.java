@@ -2,8 +2,8 @@ package dev.akkad.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Jdks;
-import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Shell;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The launcher lets Java ignore unknown options, so only the compiler's log shows that its options work. */
-@Tier.Packaging
+@Group.Packages
 @AsProcesses
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class ArchiveIT {

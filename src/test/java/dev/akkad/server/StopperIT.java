@@ -2,8 +2,8 @@ package dev.akkad.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.LogSettings;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** An uncaught exception halts the process, whatever happens to its log line. */
 @Timeout(120)
 @SharesTheMachine
-@Tier.Faults
+@Group.Lifecycle
 final class StopperIT {
     @ParameterizedTest
     @CsvSource({"stderr, works", "stderr, throws", "/dev/full, works", "/dev/null, works"})

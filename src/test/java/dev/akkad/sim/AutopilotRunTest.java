@@ -2,6 +2,7 @@ package dev.akkad.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.Tier;
@@ -22,7 +23,7 @@ final class AutopilotRunTest {
     @ParameterizedTest
     @MethodSource("losses")
     @Tier.Check
-    @Tier.Faults
+    @Group.Simulation
     void aClusterHealsUnlessAllMembersDiffer(DataLoss loss) {
         Tally tally = new Tally();
         for (long seed = 1; seed <= Tier.size(1, 4); seed++) {
@@ -38,7 +39,7 @@ final class AutopilotRunTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Simulation
     void aRebuildRunsTheSameAgain() {
         Options options = options(DataLoss.JOURNAL, 1);
 

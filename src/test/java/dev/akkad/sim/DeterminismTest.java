@@ -2,9 +2,9 @@ package dev.akkad.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
-import dev.akkad.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class DeterminismTest {
     /** Other identity hashes, other salts of immutable sets, another order of class loading, another JDK. */
     @ParameterizedTest
     @MethodSource("dev.akkad.Jdks#all")
-    @Tier.Faults
+    @Group.Simulation
     void aFreshJvmGivesTheSameRun(Path jdk) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 jdk.resolve("bin/java").toString(),
@@ -74,7 +74,7 @@ final class DeterminismTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Simulation
     void worldsOnSeveralThreadsAreIndependent() throws InterruptedException {
         ConcurrentMap<Long, String> together = new ConcurrentHashMap<>();
         Sweep sweep = new Sweep(

@@ -2,6 +2,7 @@ package dev.akkad.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.Tier;
@@ -38,7 +39,7 @@ final class MutantsTest {
     @ParameterizedTest
     @MethodSource("mutants")
     @Tier.Check
-    @Tier.Faults
+    @Group.Simulation
     void isConvicted(Mutant mutant) {
         Report report = mutant.convict();
 
@@ -52,7 +53,7 @@ final class MutantsTest {
 
     /** Without bit rot every checksum is right, so this run shows that the other patches do nothing while off. */
     @Test
-    @Tier.Faults
+    @Group.Simulation
     void aMutantWhoseBugIsNotReachedRunsAsTheShippedClasses() {
         Options options = Options.of(3).with(Setting.SECONDS, 6).with(Fault.BIT_ROT, 0);
 

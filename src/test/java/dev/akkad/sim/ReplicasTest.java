@@ -2,6 +2,7 @@ package dev.akkad.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.Tier;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Three voters go on, whatever happens to five replicas. */
 @ExtendWith(Quiet.class)
 @Slow
-@Tier.Faults
+@Group.Simulation
 final class ReplicasTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final int VALUE_BYTES = 20_000;

@@ -2,6 +2,7 @@ package dev.akkad.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.Tier;
@@ -22,7 +23,7 @@ final class ScenariosTest {
     @ParameterizedTest
     @MethodSource("scenarios")
     @Tier.Check
-    @Tier.Faults
+    @Group.Simulation
     void akkadPasses(Scenario scenario) {
         Options options = scenario.options(1);
 
@@ -30,7 +31,7 @@ final class ScenariosTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Simulation
     void aDayWithoutAFollowerChangesNoRevision() {
         Options options = Scenario.IDLE_STANDBY.options(1).with(Setting.SECONDS, 86_400);
 

@@ -2,6 +2,7 @@ package dev.akkad.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.Tier;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class SweepTest {
     @Test
     @Tier.Check
-    @Tier.Faults
+    @Group.Simulation
     void aShortSweepIsSound() throws InterruptedException {
         List<Report> failed = new ArrayList<>();
         long last = Tier.size(102, 112);
@@ -34,7 +35,7 @@ final class SweepTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Simulation
     void aFailingRunIsShrunk() {
         Report failing = Mutant.CANARY.convict();
 

@@ -2,9 +2,9 @@ package dev.akkad.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
-import dev.akkad.Tier;
 import dev.akkad.machine.LastBackup;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Request;
@@ -127,7 +127,7 @@ final class VerdictTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tier.Faults
+    @Group.Simulation
     void everyOtherMemberNamesAFaultyFollowerOrLeader(Minority fault) {
         Kind expected = switch (fault) {
             case DEAD, DEAF, MUTE -> Kind.MEMBER_GONE;
@@ -167,7 +167,7 @@ final class VerdictTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Simulation
     void theThirdMemberNamesABrokenLink() {
         play(CALM, stage -> {
             SimMember cut = stage.followers().get(0);
@@ -182,7 +182,7 @@ final class VerdictTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Simulation
     void aLostMajorityAndASlowStartAreNamed() {
         play(CALM, stage -> {
             SimMember last = stage.leader();
@@ -198,7 +198,7 @@ final class VerdictTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Simulation
     void aSlowWatcherOfAnotherMemberIsNamed() {
         play(CALM, stage -> {
             SimMember slow = stage.followers().get(0);
@@ -229,7 +229,7 @@ final class VerdictTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Simulation
     void flappingIsNamedAlsoByALearnerAndHidesNothing() {
         play(CALM, stage -> {
             addLearner(stage);
@@ -247,7 +247,7 @@ final class VerdictTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Simulation
     void leadersThatCrashInTurnAreFlapping() {
         play(CALM, stage -> {
             for (SimMember next : stage.world.members()) {
@@ -285,7 +285,7 @@ final class VerdictTest {
     @EnumSource(
             names = {"SPLIT_VOTE", "SLOW_DISKS", "ANY_ACTOR", "SNAPSHOT_RACE", "STUCK_STORE", "REBORN_RAFT", "REPLICAS"
             })
-    @Tier.Faults
+    @Group.Simulation
     void aClusterThatHasRecoveredFromRandomFaultsIsHealthy(Scenario scenario) {
         inWorld(scenario.options(1), world -> {
             world.start();

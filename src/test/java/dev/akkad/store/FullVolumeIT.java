@@ -3,8 +3,8 @@ package dev.akkad.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.faults.SmallVolume;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.level.Directories;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that it writes. It says so, stays readable and whole, and goes on when there is space.
  */
 @SharesTheMachine
-@Tier.Faults
+@Group.Disk
 final class FullVolumeIT {
     private static final int PAGE_BYTES = 4096;
     private static final StoreScript SCRIPT = new StoreScript(14_000, 5_000);

@@ -2,8 +2,8 @@ package dev.akkad.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Slow;
-import dev.akkad.Tier;
 import dev.akkad.store.level.LevelDriver;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A killed process loses no write that was acknowledged as durable, while generations roll and tables are copied. */
 @Slow
-@Tier.Faults
+@Group.Disk
 final class KillTest {
     private static final int ROUNDS = 3;
 

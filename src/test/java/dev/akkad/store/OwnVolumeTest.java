@@ -3,9 +3,9 @@ package dev.akkad.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
-import dev.akkad.Tier;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A volume that holds one data directory and nothing else, with the real marks and buffers. */
 @ExtendWith(Quiet.class)
 @Slow
-@Tier.Faults
+@Group.Disk
 final class OwnVolumeTest {
     private static final int MIB = 1 << 20;
 

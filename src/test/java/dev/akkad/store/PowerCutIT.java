@@ -4,8 +4,8 @@ import static dev.akkad.store.PowerCuts.promise;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.SystemCalls;
 import dev.akkad.store.journal.HistoryReplay;
@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * disk must then open, hold everything acknowledged, and accept more writes.
  */
 @SharesTheMachine
-@Tier.Faults
+@Group.Disk
 @Timeout(600)
 final class PowerCutIT {
     private static final Identity ME = new Identity(1, 2, "m");

@@ -2,8 +2,8 @@ package dev.akkad.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.RawHttp;
-import dev.akkad.Tier;
 import dev.akkad.api.FakeMember;
 import dev.akkad.api.PortFixture;
 import dev.akkad.api.call.ApiSettings;
@@ -156,7 +156,7 @@ final class HttpPagesTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Membership
     void aReplicaIsReadyUntilItLags() {
         MemberStatus well = FakeMember.LEADING;
         fixture.member.status = new MemberStatus(

@@ -3,8 +3,8 @@ package dev.akkad.api.service;
 import static dev.akkad.api.service.QueueFixture.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Slow;
-import dev.akkad.Tier;
 import dev.akkad.api.FakeMember;
 import dev.akkad.api.GrpcClient;
 import dev.akkad.api.MachineMember;
@@ -339,7 +339,7 @@ final class LockCallsTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Limits
     void aThousandWaitersCostNoThread() throws InterruptedException {
         for (int i = 0; i < CROWD; i++) {
             member.done(new Request.LeaseGrant(10_000 + i, 3600));

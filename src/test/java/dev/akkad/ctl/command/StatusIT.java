@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.ctl.OfflineAkkadctl;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Form;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code akkadctl status} against real members. Its advice is pasted into a shell. */
 @SharesTheMachine
-@Tier.Faults
+@Group.Monitoring
 final class StatusIT {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final int WARNING = 7;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.akkad.Eventually;
-import dev.akkad.Tier;
+import dev.akkad.Group;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.TestWorkspace;
 import dev.akkad.ctl.backup.Tools;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Cut-overs under clients, and under faults. */
-@Tier.Faults
+@Group.Follow
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class CutOverIT {
     @ParameterizedTest

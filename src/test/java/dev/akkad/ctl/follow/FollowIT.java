@@ -4,6 +4,7 @@ import static dev.akkad.it.cluster.Program.AKKAD;
 import static dev.akkad.it.cluster.Program.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is copied and what is refused, with one member on each side. */
-@Tier.Judges
+@Group.Follow
 @SharesTheMachine
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class FollowIT {

@@ -3,7 +3,7 @@ package dev.akkad.ctl.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
-import dev.akkad.Tier;
+import dev.akkad.Group;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Etcdctl;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Prints how fast the follower replays, beside how fast etcd writes. It asserts only that the copy is equal. */
-@Tier.Faults
+@Group.Follow
 @AsProcesses
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 final class FollowSpeedIT {

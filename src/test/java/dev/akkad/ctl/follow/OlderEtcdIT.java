@@ -2,10 +2,10 @@ package dev.akkad.ctl.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.Tools;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** In from etcd 3.5 and 3.6 and back, with three members on each side and mutual TLS. */
-@Tier.Judges
+@Group.Follow
 @SharesTheMachine
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class OlderEtcdIT {

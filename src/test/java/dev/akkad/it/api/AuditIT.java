@@ -8,10 +8,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Empty;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.api.GrpcClient;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
@@ -347,7 +347,7 @@ final class AuditIT {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Monitoring
     @AsProcesses
     void aMemberThatExitsForItsDiskWritesItsLastLines(@TempDir Path directory) {
         Path file = directory.resolve("audit.jsonl");

@@ -6,10 +6,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Shell;
@@ -149,7 +149,7 @@ final class GatewayIT {
 
     @Test
     @AsProcesses
-    @Tier.Faults
+    @Group.Limits
     void aRangeOfManyMegabytesComesThroughASmallHeap() {
         TestCluster own = TestCluster.of(1);
         String value = "x".repeat(1_000_000);
@@ -168,7 +168,7 @@ final class GatewayIT {
     }
 
     @Test
-    @Tier.Judges
+    @Group.Clients
     void etcd3gwFindsEverythingItCalls() {
         for (String path : List.of("/v3/", "/v3beta/")) {
             assertThat(python("etcd3gw_session.py", path))
@@ -179,7 +179,7 @@ final class GatewayIT {
     }
 
     @Test
-    @Tier.Judges
+    @Group.Clients
     void patroniKeepsItsStateThere() {
         assertThat(python("patroni_session.py"))
                 .contains("one leads", "the leader is seen", "the other leads")

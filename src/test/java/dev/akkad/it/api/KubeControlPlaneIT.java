@@ -3,9 +3,9 @@ package dev.akkad.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
-import dev.akkad.Tier;
 import dev.akkad.ctl.bench.kube.ApiClient;
 import dev.akkad.ctl.bench.kube.ControlPlane;
 import dev.akkad.ctl.bench.kube.Pki;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The real API server, controller manager and scheduler on three members with kubeadm's mutual TLS. */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
-@Tier.Judges
+@Group.Kubernetes
 @AsProcesses
 final class KubeControlPlaneIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);

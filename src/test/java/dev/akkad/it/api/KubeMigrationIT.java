@@ -5,9 +5,9 @@ import static dev.akkad.it.api.KubeControlPlaneIT.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
-import dev.akkad.Tier;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.bench.kube.ApiClient;
 import dev.akkad.ctl.bench.kube.ControlPlane;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real control plane at work moves from three etcd members to three of akkad and back, with kubeadm's mutual TLS. */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
-@Tier.Judges
+@Group.Kubernetes
 final class KubeMigrationIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int WRITES = 100;

@@ -3,6 +3,7 @@ package dev.akkad.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Check
-@Tier.Judges
+@Group.Kubernetes
 final class KubeProgressIT {
     private static final String PODS = "/registry/pods/";
     private static final String LEASES = "/registry/leases/";

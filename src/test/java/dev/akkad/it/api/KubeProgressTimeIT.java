@@ -3,7 +3,7 @@ package dev.akkad.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
-import dev.akkad.Tier;
+import dev.akkad.Group;
 import dev.akkad.it.cluster.KubeStorage;
 import dev.akkad.it.cluster.KubeWatch;
 import dev.akkad.it.cluster.Program;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A requested progress notification that comes late delays every consistent read of kube-apiserver. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
-@Tier.Faults
+@Group.Kubernetes
 final class KubeProgressTimeIT {
     private static final String PODS = "/registry/pods/";
     private static final String LEASES = "/registry/leases/";

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
-import dev.akkad.Tier;
 import dev.akkad.ctl.bench.kube.ApiClient;
 import dev.akkad.ctl.bench.kube.ControlPlane;
 import dev.akkad.ctl.bench.kube.Pki;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The API server begins each compaction with a put, which NOSPACE refuses; so the autopilot must compact. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tier.Judges
+@Group.Kubernetes
 @AsProcesses
 final class KubeQuotaIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);

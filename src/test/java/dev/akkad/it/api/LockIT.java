@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.EtcdClient;
 import dev.akkad.it.cluster.Jetcd;
@@ -203,7 +203,7 @@ final class LockIT {
     /** Waiting takes neither a thread nor much memory: the member has 256 MiB in all. */
     @Test
     @AsProcesses
-    @Tier.Faults
+    @Group.Limits
     void aThousandWaitersCostNoThread() {
         TestCluster own = TestCluster.of(Program.AKKAD, 1);
         try (Client client = Jetcd.client(own, 0)) {

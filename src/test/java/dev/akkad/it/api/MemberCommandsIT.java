@@ -2,10 +2,10 @@ package dev.akkad.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Program;
@@ -75,7 +75,7 @@ final class MemberCommandsIT {
     /** Each of its commands starts a JVM. */
     @ParameterizedTest
     @EnumSource(names = {"AKKADCTL_ON_AKKAD", "AKKADCTL_ON_ETCD"})
-    @Tier.Judges
+    @Group.CommandLine
     void akkadctlPrintsTheSame(Pairing pairing) {
         memberCommandsPrintTheSame(pairing);
     }

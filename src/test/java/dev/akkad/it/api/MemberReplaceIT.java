@@ -3,9 +3,9 @@ package dev.akkad.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.ctl.Akkadctl;
 import dev.akkad.ctl.command.Io;
 import dev.akkad.it.cluster.ClusterMember;
@@ -41,13 +41,13 @@ final class MemberReplaceIT {
     Path directory;
 
     @Test
-    @Tier.Faults
+    @Group.Membership
     void replacesAMemberOfAkkad() {
         resumesAfterEachStepWithAuthenticationAndAlarms(Program.AKKAD);
     }
 
     @Test
-    @Tier.Judges
+    @Group.Membership
     void replacesAMemberOfEtcd() {
         resumesAfterEachStepWithAuthenticationAndAlarms(Program.ETCD);
     }
@@ -93,7 +93,7 @@ final class MemberReplaceIT {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Membership
     void movesTheMemberButNeitherAddsNorClearsItsAlarmWhileTheOthersDiffer() {
         TestCluster cluster = TestCluster.of(3);
         cluster.etcdctl(1).patient().run("put", "k", "right").ok();
@@ -121,7 +121,7 @@ final class MemberReplaceIT {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Membership
     void changesNothingWithoutASoundMajorityOrWithBadInput() throws IOException {
         TestCluster cluster = TestCluster.of(3);
         cluster.member(2).terminate(Duration.ofMinutes(1));

@@ -1,8 +1,8 @@
 package dev.akkad.it.api;
 
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The Node client etcd3, unmodified, on akkad and on etcd alike. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Judges
+@Group.Clients
 final class NodeIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

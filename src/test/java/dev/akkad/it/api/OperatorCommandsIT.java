@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.ctl.Akkadutl;
 import dev.akkad.ctl.command.Io;
 import dev.akkad.it.cluster.LocalAkkadctl;
@@ -152,7 +152,7 @@ final class OperatorCommandsIT {
     }
 
     @Test
-    @Tier.Judges
+    @Group.CommandLine
     void membersAreAddressedByName() {
         try (TestCluster three = TestCluster.of(3, "--strict-reconfig-check=false")) {
             int follower = three.follower();
@@ -179,7 +179,7 @@ final class OperatorCommandsIT {
     }
 
     @Test
-    @Tier.Judges
+    @Group.CommandLine
     void withoutAMajorityTopWorksAndASnapshotWarns() {
         try (TestCluster two = TestCluster.of(2)) {
             String left = two.member(0).clientUrl();
@@ -203,7 +203,7 @@ final class OperatorCommandsIT {
     }
 
     @Test
-    @Tier.Judges
+    @Group.CommandLine
     void theLogNamesWhoDeletedAKey() throws InterruptedException {
         try (TestCluster own = TestCluster.of(Program.AKKAD, 1)) {
             Stream.of("put k v", "user add root:pw", "auth enable", "del k --user=root:pw")

@@ -2,9 +2,9 @@ package dev.akkad.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.command.Session;
 import dev.akkad.ctl.command.Tree;
@@ -74,7 +74,7 @@ final class ParityIT {
     }
 
     @Test
-    @Tier.Judges
+    @Group.CommandLine
     void theSameLinesPrintTheSameOnEtcd() {
         theSameLinesPrintTheSame(Program.ETCD);
     }

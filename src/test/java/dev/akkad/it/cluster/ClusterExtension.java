@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Deque;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -18,7 +20,8 @@ import org.opentest4j.TestAbortedException;
 
 /**
  * Closes every cluster and member after the test that created it, or after the class if no test was running. Their logs
- * stay only after a failure. {@code junit-platform.properties} registers it for all tests.
+ * stay only after a failure, and their ends go into the {@link FailureReport}. {@code junit-platform.properties}
+ * registers it for all tests.
  */
 public final class ClusterExtension
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
@@ -30,6 +33,7 @@ public final class ClusterExtension
         private final ExtensionContext context;
         private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
         private final Deque<Path> directories = new ConcurrentLinkedDeque<>();
+        private final Queue<ClusterMember> members = new ConcurrentLinkedQueue<>();
         private boolean hasFailed;
 
         private Scope(ExtensionContext context) {
@@ -73,6 +77,11 @@ public final class ClusterExtension
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    static void register(ClusterMember member) {
+        innermost().members.add(member);
+        closeAtTheEnd(member::close);
     }
 
     /** @param closer must be idempotent, because the test may close earlier */
@@ -135,6 +144,8 @@ public final class ClusterExtension
                 .filter(thrown -> !(thrown instanceof TestAbortedException))
                 .isPresent()) {
             SCOPES.forEach(scope -> scope.hasFailed = true);
+            FailureReport.add(
+                    context, SCOPES.stream().flatMap(scope -> scope.members.stream()).toList());
         }
         SCOPES.pop().close();
     }

@@ -66,7 +66,7 @@ public final class ClusterMember implements AutoCloseable {
         this.directory = directory;
         this.clientPort = clientPort;
         this.peerPort = peerPort;
-        ClusterExtension.closeAtTheEnd(this::close);
+        ClusterExtension.register(this);
     }
 
     /** Later starts have this form, unless the program is etcd. */
@@ -310,9 +310,13 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     /** Reports cut long messages at their end, where a log has the cause. */
-    private String lastLines() {
+    String lastLines() {
         List<String> lines = log().lines().toList();
         return String.join("\n", lines.subList(Math.max(0, lines.size() - 20), lines.size()));
+    }
+
+    boolean hasStarted() {
+        return run != null;
     }
 
     public void pause() {

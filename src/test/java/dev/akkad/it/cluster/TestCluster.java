@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
  * A cluster of 1 to 5 members on loopback, with free ports and new data directories.
  *
  * <p>Members of akkad run in this JVM. They are processes if the test says so ({@link AsProcesses}, {@link #in}), and
- * outside {@link dev.akkad.Tier#CHECK} also if the test is about faults or etcd is the program under test.
+ * outside {@link dev.akkad.Tier#CHECK} also if the test's group is one of the tier {@code faults} or etcd is the
+ * program under test.
  *
  * <p>{@link ClusterExtension} closes every cluster, and keeps the logs if the test failed.
  */

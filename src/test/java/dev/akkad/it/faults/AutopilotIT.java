@@ -3,8 +3,8 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Pki;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each member keeps one command line, whatever happens to its disk. */
-@Tier.Faults
+@Group.Membership
 @AsProcesses
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class AutopilotIT {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
-import dev.akkad.Tier;
+import dev.akkad.Group;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
  * of 1 GiB.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
-@Tier.Faults
+@Group.Limits
 @AsProcesses
 final class CapacityIT {
     private static final boolean FULL = "full".equals(System.getProperty("akkad.it.capacity"));

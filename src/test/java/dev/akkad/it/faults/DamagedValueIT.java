@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
@@ -96,7 +97,7 @@ final class DamagedValueIT {
     /** With {@code --prev-kv} the applying thread reads the value. */
     @ParameterizedTest
     @ValueSource(strings = {"get key", "put key new --prev-kv", "watch key --rev=4", "snapshot save", "defrag"})
-    @Tier.Faults
+    @Group.Disk
     void isNeverServed(String command) throws IOException {
         try (TestCluster cluster = TestCluster.of(1)) {
             ClusterMember member = cluster.member(0);

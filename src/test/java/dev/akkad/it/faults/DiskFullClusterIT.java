@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.AsProcesses;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** One member's disk fills up: no member dies, no acknowledged write is lost, and all converge in the end. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Faults
+@Group.Disk
 @AsProcesses
 final class DiskFullClusterIT {
     /** The member with the small volume. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
@@ -41,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @SharesTheMachine
 @Tier.Check
-@Tier.Faults
+@Group.Disk
 @AsProcesses
 final class DurabilityIT {
     private static final int MEMBERS = 3;

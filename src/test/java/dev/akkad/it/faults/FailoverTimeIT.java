@@ -3,7 +3,7 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.AlsoOnEtcd;
-import dev.akkad.Tier;
+import dev.akkad.Group;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.Load;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** How long writes stop when the leader crashes. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
-@Tier.Faults
+@Group.Crashes
 @AlsoOnEtcd
 final class FailoverTimeIT {
     private static final int KILLS = 3;

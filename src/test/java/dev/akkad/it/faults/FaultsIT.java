@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 /** Members crash, freeze and stay down under load: acknowledged writes survive, and no read is stale. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Faults
+@Group.Crashes
 @AsProcesses
 final class FaultsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -3,8 +3,8 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.AsProcesses;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Faults
+@Group.Network
 @AsProcesses
 final class HostileTrafficIT {
     private static final int RANDOM_BYTES = 1_000_000;

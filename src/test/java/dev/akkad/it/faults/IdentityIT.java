@@ -2,9 +2,9 @@ package dev.akkad.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.Changes;
 import dev.akkad.it.cluster.ClusterMember;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A process that cannot be the member that it was started as exits, and the commands that it logs work. */
 @Timeout(240)
 @SharesTheMachine
-@Tier.Faults
+@Group.Membership
 final class IdentityIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 

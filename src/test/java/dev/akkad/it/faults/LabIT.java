@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.AsProcesses;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Faults
+@Group.Crashes
 @AsProcesses
 final class LabIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.akkad.Eventually;
-import dev.akkad.Tier;
+import dev.akkad.Group;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>Runs alone: a large put must not delay heartbeats until the election time-out.
  */
-@Tier.Faults
+@Group.Limits
 @AsProcesses
 final class LargeRequestIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);

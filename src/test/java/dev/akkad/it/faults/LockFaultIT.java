@@ -3,8 +3,8 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Jetcd;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The leader is killed while many clients wait for one lock: at most one holds it at any time, in queue order. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Faults
+@Group.Crashes
 final class LockFaultIT {
     private static final int LOCKERS = 18;
     private static final int SERVED_BEFORE_THE_KILL = 4;

@@ -3,9 +3,9 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.LoggedLines;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.MortalCluster;
 import dev.akkad.machine.MemberChange;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A follower whose peer URL changes restarts its node of the Akka Cluster, and goes on forwarding writes. */
 @SharesTheMachine
-@Tier.Faults
+@Group.Membership
 final class PeerUrlChangeIT {
     private static final int CHANGES = 2;
     /** So that a write times out because it is lost, not because the machine is busy. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Tier.Check
-@Tier.Faults
+@Group.Crashes
 final class QuorumIT {
     private static final Duration ELECTION = Duration.ofSeconds(30);
     private static final Duration WITHOUT_QUORUM = Duration.ofMillis(Tier.size(500, 2_000));

@@ -3,6 +3,7 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** One voter and its replicas, as clients and operators see them. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Faults
+@Group.Membership
 final class ReplicaIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

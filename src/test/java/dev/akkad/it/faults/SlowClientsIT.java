@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
-import dev.akkad.Tier;
+import dev.akkad.Group;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Clients that request a lot and read slowly or never do not affect other clients. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-@Tier.Faults
+@Group.Limits
 @AsProcesses
 @AlsoOnEtcd
 final class SlowClientsIT {

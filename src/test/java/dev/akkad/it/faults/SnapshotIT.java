@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
@@ -36,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A member that lags behind the compacted log gets a snapshot, whichever member dies meanwhile. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Faults
+@Group.Crashes
 final class SnapshotIT {
     private static final Duration CATCH_UP_LIMIT = Duration.ofMinutes(3);
     private static final Duration MOMENT_LIMIT = Duration.ofMinutes(2);

@@ -2,8 +2,8 @@ package dev.akkad.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Changes;
@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * starting at {@code -Dakkad.it.soak.seed=S}; odd seeds have five members, even seeds three.
  */
 @SharesTheMachine
-@Tier.Faults
+@Group.Crashes
 @AsProcesses
 final class SoakIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);

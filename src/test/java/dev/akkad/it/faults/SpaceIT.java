@@ -3,8 +3,8 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
 import dev.akkad.it.cluster.CallFailedException;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 /** Quotas, alarms, compactions by schedule and defragmenting: with the real etcdctl, and beside the real etcd. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Faults
+@Group.Disk
 final class SpaceIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final int QUOTA = 65_536;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.HttpPage;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 /** Very many watches, very long ones, and very short ones. */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 @SharesTheMachine
-@Tier.Faults
+@Group.Limits
 @AsProcesses
 @AlsoOnEtcd
 final class StreamsIT {

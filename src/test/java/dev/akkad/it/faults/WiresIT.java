@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.AsProcesses;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @SuppressWarnings("ImmutableEnumChecker") // functions without a state
 @SharesTheMachine
-@Tier.Faults
+@Group.Network
 @AsProcesses
 final class WiresIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

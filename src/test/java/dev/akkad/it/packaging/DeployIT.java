@@ -3,9 +3,9 @@ package dev.akkad.it.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Debian package, installed into a private root: its contents, that it runs, and what removal leaves behind. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
-@Tier.Packaging
+@Group.Packages
 @AsProcesses
 final class DeployIT {
     private static final Path PACKAGE = Program.CHECKOUT.resolve("target/akkad.deb");

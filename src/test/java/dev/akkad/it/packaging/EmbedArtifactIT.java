@@ -3,9 +3,9 @@ package dev.akkad.it.packaging;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Jdks;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.embed.HarmProbe;
 import dev.akkad.embed.StartTimes;
 import dev.akkad.it.cluster.Shell;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What {@code akkad-embed} holds, and what it does to a JVM. */
 @SharesTheMachine
-@Tier.Packaging
+@Group.Embedding
 final class EmbedArtifactIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final Path JAR = Samples.PACKED.resolve("akkad-embed.jar");

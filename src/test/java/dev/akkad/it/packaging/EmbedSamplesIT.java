@@ -2,9 +2,9 @@ package dev.akkad.it.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Jdks;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The samples of {@code src/it}, and a build that starts 120 members beside other versions of the engine's libraries.
  */
 @SharesTheMachine
-@Tier.Packaging
+@Group.Embedding
 final class EmbedSamplesIT {
     private static final Path PARALLEL = Path.of("src/test/resources/embed/parallel");
     private static final int MODULES = 4;

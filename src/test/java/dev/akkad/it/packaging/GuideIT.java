@@ -1,7 +1,7 @@
 package dev.akkad.it.packaging;
 
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,14 +36,14 @@ final class GuideIT {
                 "docs/MIGRATION.md",
                 "docs/SECURITY.md"
             })
-    @Tier.Packaging
+    @Group.Manual
     void theCommandsOfThePageWork(String page) throws IOException {
         GuideRun.run(page, Files.readAllLines(Program.CHECKOUT.resolve(page)), directory);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"failures", "pod", "security"})
-    @Tier.Packaging
+    @Group.Manual
     void theScenarioPasses(String name) throws IOException {
         String file = "src/test/resources/walks/" + name + ".md";
 

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.contentOf;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Jdks;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Leftovers;
@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The image, made by the Dockerfile's script in a root that has no Java, and run as its users and kubeadm run it. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Packaging
+@Group.Packages
 final class ImageIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String AKKAD = "10001:10001";

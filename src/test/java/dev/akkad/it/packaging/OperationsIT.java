@@ -2,9 +2,9 @@ package dev.akkad.it.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Manual;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Program;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the commands of the operators' manual, and longer scenarios in the same format: see {@link Guide}. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Packaging
+@Group.Manual
 final class OperationsIT {
     private static final String WALKS = "src/test/resources/walks/";
 

@@ -2,8 +2,8 @@ package dev.akkad.it.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Shell;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the package's scripts ask of systemd, in a namespace where a script stands in for systemctl. */
 @SharesTheMachine
-@Tier.Packaging
+@Group.Packages
 final class PackageScriptsIT {
     private static final String SYSTEMCTL = """
             #!/bin/sh

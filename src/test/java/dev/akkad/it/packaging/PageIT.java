@@ -3,9 +3,9 @@ package dev.akkad.it.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Labs;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page of a cluster in trouble, in a browser. Screenshots land in target/screenshots. */
 @SharesTheMachine
-@Tier.Packaging
+@Group.Browser
 @AsProcesses
 final class PageIT {
     private static final Map<String, String> LAST_WORDS = Map.of(

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** What clients have stored, watched and leased, in a browser. */
 @SharesTheMachine
-@Tier.Packaging
+@Group.Browser
 @AsProcesses
 final class PageKeysIT {
     private static final List<String> PAYLOADS = List.of(

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The screen Leases on every member of a cluster, in a browser. */
 @SharesTheMachine
-@Tier.Packaging
+@Group.Browser
 final class PageLeasesIT {
     private static final String IDS = "[aria-labelledby=leases] tbody th";
 

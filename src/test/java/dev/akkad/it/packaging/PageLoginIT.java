@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** A restricted user's session, in a browser. */
 @SharesTheMachine
-@Tier.Packaging
+@Group.Browser
 final class PageLoginIT {
     private final int port = Ports.free(1).get(0);
     private final String page = "http://127.0.0.1:" + port;

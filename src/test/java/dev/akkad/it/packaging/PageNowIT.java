@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Shell;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** The screens Now, Clients and Raft of a running cluster, in a browser. */
 @SharesTheMachine
-@Tier.Packaging
+@Group.Browser
 final class PageNowIT {
     private static final ByteString VALUE = ByteString.copyFromUtf8("x".repeat(1000));
 

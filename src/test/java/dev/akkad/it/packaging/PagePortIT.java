@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
@@ -148,7 +148,7 @@ final class PagePortIT {
     }
 
     @Test
-    @Tier.Packaging
+    @Group.Browser
     void withoutTheClientPortsCertificateOnlyHealthIsShown(@TempDir Path directory) throws IOException {
         Pki authority = new Pki(directory, "authority");
         List<Integer> ports = Ports.free(3);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.HttpPage;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Folders, values and their changes, in a browser. */
 @SharesTheMachine
-@Tier.Packaging
+@Group.Browser
 final class PageValuesIT {
     private final String page = "http://127.0.0.1:" + Ports.free(1).get(0);
     private final ClusterMember member = TestCluster.single(Program.AKKAD, "--listen-page-url=" + page);

@@ -3,9 +3,9 @@ package dev.akkad.it.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Changes;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Form;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The page does not reassure wrongly, and its advice works when pasted. */
 @SharesTheMachine
-@Tier.Packaging
+@Group.Browser
 final class PageVerdictIT {
     private final List<Integer> ports = Ports.free(3);
 

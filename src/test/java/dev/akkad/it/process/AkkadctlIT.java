@@ -3,8 +3,8 @@ package dev.akkad.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** akkadctl as a process: long-running commands, commands on files, and commands that etcdctl lacks. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Judges
+@Group.CommandLine
 @AsProcesses
 final class AkkadctlIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);

@@ -2,8 +2,8 @@ package dev.akkad.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The tools in a shell: through the launcher, with pipes, full devices and a terminal. */
 @Timeout(240)
 @SharesTheMachine
-@Tier.Judges
+@Group.CommandLine
 final class AkkadctlShellIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 

@@ -3,14 +3,14 @@ package dev.akkad.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.AlsoOnEtcd;
-import dev.akkad.Tier;
+import dev.akkad.Group;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.TestCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** {@code etcdctl check perf}: a minute of 150 puts a second, of which it demands 90 %. */
-@Tier.Judges
+@Group.Clients
 @AsProcesses
 @AlsoOnEtcd
 final class CheckPerfIT {

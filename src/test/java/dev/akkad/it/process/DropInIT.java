@@ -1,10 +1,10 @@
 package dev.akkad.it.process;
 
 import dev.akkad.AlsoOnEtcd;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What operators do at a shell: the scripts in {@code drop-in}, on the program under test. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Judges
+@Group.CommandLine
 @AlsoOnEtcd
 final class DropInIT {
     private static final Path SCRIPTS = Program.CHECKOUT.resolve("src/test/resources/drop-in");

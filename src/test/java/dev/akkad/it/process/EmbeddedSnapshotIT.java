@@ -2,9 +2,9 @@ package dev.akkad.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.embed.AkkadCluster;
 import dev.akkad.it.cluster.Shell;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster in memory writes etcd's real file format. */
 @SharesTheMachine
-@Tier.Packaging
+@Group.Embedding
 final class EmbeddedSnapshotIT {
     @Test
     void etcdutlReadsItsSnapshot(@TempDir Path directory) {

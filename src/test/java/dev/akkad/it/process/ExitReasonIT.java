@@ -3,8 +3,8 @@ package dev.akkad.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Program;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(360)
 @SharesTheMachine
 @AsProcesses
-@Tier.Faults
+@Group.Lifecycle
 final class ExitReasonIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String SIGNAL = "received signal; shutting down";

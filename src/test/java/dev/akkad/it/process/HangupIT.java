@@ -3,11 +3,11 @@ package dev.akkad.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Jdks;
 import dev.akkad.Judges;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Program;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(360)
 @SharesTheMachine
 @AsProcesses
-@Tier.Faults
+@Group.Lifecycle
 final class HangupIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Program;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 /** The whole log of a member that compacts it, by {@code akkadutl log dump}. */
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
 @SharesTheMachine
-@Tier.Faults
+@Group.Disk
 final class KeepLogIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** Together more than a generation of the journal, which is moved whole. */

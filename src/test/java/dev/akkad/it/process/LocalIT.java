@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Program;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code bin/akkad local}: a whole cluster as one process. */
 @Timeout(value = 540, unit = TimeUnit.SECONDS)
-@Tier.Faults
+@Group.Lifecycle
 final class LocalIT {
     /** Two seconds are promised; the rest is for {@code kill} and for detecting the exit. */
     private static final Duration STOP_LIMIT = Duration.ofMillis(2_500);

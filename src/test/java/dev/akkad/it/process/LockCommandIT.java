@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.Etcdctl;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code akkadctl lock}, and the other long-running commands, while processes pause, exit and restart. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Judges
+@Group.CommandLine
 @AsProcesses
 final class LockCommandIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);

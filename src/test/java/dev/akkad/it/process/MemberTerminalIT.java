@@ -3,9 +3,9 @@ package dev.akkad.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A member and {@code akkad local} at a terminal, which {@code script} provides. */
 @Timeout(360)
 @SharesTheMachine
-@Tier.Faults
+@Group.Lifecycle
 final class MemberTerminalIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

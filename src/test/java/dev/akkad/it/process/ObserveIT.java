@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.api.GrpcClient;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an operator sees of running members: metrics that move, and logs that say what is slow and why. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Judges
+@Group.Monitoring
 @AsProcesses
 final class ObserveIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);

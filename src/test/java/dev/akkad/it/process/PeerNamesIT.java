@@ -3,9 +3,9 @@ package dev.akkad.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.TestCluster;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which certificates of the same authority peers accept, and members that have no certificate. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Faults
+@Group.Network
 final class PeerNamesIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

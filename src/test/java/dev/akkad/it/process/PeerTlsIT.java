@@ -3,10 +3,10 @@ package dev.akkad.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.CallFailedException;
 import dev.akkad.it.cluster.ClusterMember;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Mutual TLS between members, and peers without a valid certificate. */
 @Timeout(value = 540, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Faults
+@Group.Network
 final class PeerTlsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

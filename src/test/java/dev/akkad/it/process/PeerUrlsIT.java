@@ -3,9 +3,9 @@ package dev.akkad.it.process;
 import static dev.akkad.it.process.PeerTlsIT.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.TestCluster;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Peer URLs of every scheme, alone and mixed. */
 @Timeout(540)
 @SharesTheMachine
-@Tier.Faults
+@Group.Network
 final class PeerUrlsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

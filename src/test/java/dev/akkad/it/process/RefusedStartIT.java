@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.AlsoOnEtcd;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
@@ -112,7 +112,7 @@ final class RefusedStartIT {
 
     /** etcd ends with 1 when its log is damaged and panics, which is 2, when its store is. */
     @Test
-    @Tier.Faults
+    @Group.Disk
     void aDamagedDirectoryIsNamedAndLeftAsItIs() throws IOException {
         assumeTrue(Program.underTest() == Program.AKKAD, "another layout");
         try (TestCluster cluster = TestCluster.of(1)) {

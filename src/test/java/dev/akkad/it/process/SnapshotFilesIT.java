@@ -8,10 +8,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.ctl.SnapshotProgram;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
@@ -54,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Snapshot files go from akkad to the real etcd and back, through etcd's own tools. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Judges
+@Group.Backup
 @AsProcesses
 final class SnapshotFilesIT {
     private static final ObjectMapper JSON = new ObjectMapper();

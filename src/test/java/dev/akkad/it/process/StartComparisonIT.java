@@ -2,10 +2,10 @@ package dev.akkad.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Manual;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.StartAttempt;
 import dev.akkad.it.cluster.StartAttempt.Outcome;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * 500 draws try every case; three consecutive seeds try it as flags, as variables and in a file. {@code
  * akkad.starts.only} selects cases by a regular expression.
  */
-@Tier.Judges
+@Group.Lifecycle
 final class StartComparisonIT {
     private static final int DRAWS = Integer.getInteger("akkad.starts.draws", 30);
     private static final long SEED = Long.getLong("akkad.starts.seed", 1);

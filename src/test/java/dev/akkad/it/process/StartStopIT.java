@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
-import dev.akkad.Tier;
+import dev.akkad.Group;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.CallFailedException;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A member stops within two seconds of SIGTERM, hands over, and answers the requests in flight. */
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
-@Tier.Faults
+@Group.Lifecycle
 @AsProcesses
 final class StartStopIT {
     /** Two seconds are promised; the rest is for {@code kill} and for detecting the exit. */

@@ -2,11 +2,11 @@ package dev.akkad.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
@@ -244,7 +244,7 @@ final class TlsIT {
 
     @Test
     @AsProcesses
-    @Tier.Faults
+    @Group.Network
     void theJdkServesWhereTheLibraryCannotBeUnpacked() {
         String url = url();
         try (TestCluster cluster = TestCluster.create(1)) {
@@ -366,7 +366,7 @@ final class TlsIT {
      */
     @Test
     @AsProcesses
-    @Tier.Faults
+    @Group.Network
     void slowHandshakesBlockNoOtherClient() throws IOException {
         String url = url();
         List<Socket> slow = new ArrayList<>();

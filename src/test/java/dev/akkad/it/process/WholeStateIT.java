@@ -3,8 +3,8 @@ package dev.akkad.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 /** What a member answers between opening its client port and having a whole state. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Faults
+@Group.Crashes
 @AsProcesses
 final class WholeStateIT {
     private static final String FAILPOINTS = "GOFAIL_FAILPOINTS";

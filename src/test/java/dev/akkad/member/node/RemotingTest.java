@@ -9,10 +9,10 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import akka.remote.RemoteActorRefProvider;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
-import dev.akkad.Tier;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
@@ -109,7 +109,7 @@ final class RemotingTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void theAkkaClusterCarriesReportsAndAMemberThatOthersReachIsNotAbsent() {
         Observed third = members.get(follower.id % SIZE);
         Inspection seen = third.system.inspection();
@@ -134,7 +134,7 @@ final class RemotingTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void reportsThatTheAkkaClusterLosesAreFetchedOnThePeerLink() {
         members.forEach(member -> member.system.node().exchange.publishThrough((to, lost) -> true));
 
@@ -151,7 +151,7 @@ final class RemotingTest {
 
     /** The member's threads outlive the system, and must not keep it and its buffers in a thread-local cache. */
     @Test
-    @Tier.Faults
+    @Group.Network
     void aReplacedActorSystemIsGarbageCollected() {
         WeakReference<Object> replaced = new WeakReference<>(leader.akka.classicSystem());
 
@@ -165,20 +165,20 @@ final class RemotingTest {
 
     /** Akka removes the downed node only once its failure detector has given up on it. */
     @Test
-    @Tier.Faults
+    @Group.Network
     void aDownedNodeJoinsAgain() {
         heals(follower, this::downTheFollower);
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void theEndOfTheActorSystemThatRunsArteryCostsNothing() {
         heals(leader, () -> leader.akka.terminate());
         heals(follower, () -> follower.akka.terminate());
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void aQuarantineOfEveryMemberCostsNothing() {
         List<ActorSystem<?>> before =
                 members.stream().<ActorSystem<?>>map(member -> member.akka).toList();
@@ -190,7 +190,7 @@ final class RemotingTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void aNewPeerUrlOfTheLeaderCostsNothing() {
         heals(leader, () -> move(leader, "http://localhost:" + ports.get(leader.id - 1)));
 
@@ -200,7 +200,7 @@ final class RemotingTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void aLeaderReturnsFromAPeerUrlWhereItDoesNotListen() {
         move(leader, url(SIZE + 1));
         serveUntil("it has moved", () -> leader.akka.address().getPort().get().equals(ports.get(SIZE)));

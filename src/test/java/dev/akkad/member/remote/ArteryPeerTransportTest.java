@@ -10,9 +10,9 @@ import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Slow;
-import dev.akkad.Tier;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.member.meter.Drops;
@@ -252,7 +252,7 @@ class ArteryPeerTransportTest {
 
     /** Akka compresses frequently used references, and may have seen this one before its actor existed. */
     @Test
-    @Tier.Faults
+    @Group.Network
     void aPeerContactedBeforeItListensStaysReachable() throws Exception {
         one.transport.resolve(3, List.of(Node.peerUrl(ports.get(2))));
         Config config = ConfigFactory.parseString(
@@ -301,7 +301,7 @@ class ArteryPeerTransportTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void anAbsentPeerBlocksNoOther() throws Exception {
         connect();
         two.close();

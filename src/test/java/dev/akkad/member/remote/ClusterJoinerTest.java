@@ -8,9 +8,9 @@ import akka.remote.RemoteActorRefProvider;
 import akka.remote.UniqueAddress;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Slow;
-import dev.akkad.Tier;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport.Lane;
@@ -86,7 +86,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void aSilentMemberDoesNotKeepTheOthersApart() throws Exception {
         startAll(3);
         kill(3);
@@ -113,7 +113,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void allRestartedTogetherBecomeOneClusterAgain() throws Exception {
         startAll(3);
         leader(1);
@@ -129,7 +129,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void raftTrafficFlowsAtOnceWhenOneRestartsWhileAnotherIsGone() throws Exception {
         startAll(3);
         leader(1);
@@ -154,7 +154,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void aMemberRemovedFromRaftIsDownedByTheLeaderAndMakesRoomForARestartedOne() throws Exception {
         startAll(3);
         leader(1);
@@ -173,7 +173,7 @@ class ClusterJoinerTest {
      * It could not move to its registered address. A member removed at the same time shows when the leader has decided.
      */
     @Test
-    @Tier.Faults
+    @Group.Network
     void aMemberThatConnectsFromAnotherAddressIsNotDowned() throws Exception {
         startAll(4);
         leader(1);
@@ -190,7 +190,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void anUnreachableMemberIsNeverDowned() throws Exception {
         startAll(3);
         leader(1);
@@ -236,7 +236,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Network
     void anIslandAsksToBeRebuilt() throws Exception {
         startAll(2);
         Node one = nodes.get(0);
@@ -254,7 +254,7 @@ class ClusterJoinerTest {
 
     /** The founder welcomed the third and died before the second learned of it, so the second ignores its gossip. */
     @Test
-    @Tier.Faults
+    @Group.Network
     void aMemberThatDoesNotKnowTheLeaderAsksToBeRebuiltAlthoughTheLeaderKnowsIt() throws Exception {
         startAll(2);
         leader(2);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Damage;
+import dev.akkad.Group;
 import dev.akkad.Slow;
-import dev.akkad.Tier;
 import dev.akkad.member.MemberSettings.AutoCompaction;
 import dev.akkad.member.MemberSettings.AutoCompaction.Mode;
 import dev.akkad.tls.TlsSettings.Allowed;
@@ -277,7 +277,7 @@ class ConfigFileTest {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Lifecycle
     void damagedInput() {
         Damage.check(
                 Damage.utf8(List.of(YAML, "a: &a {name: [\"\\u00e9\", 1e3]}\n<<: *a\n")),

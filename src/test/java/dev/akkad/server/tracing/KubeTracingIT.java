@@ -3,9 +3,9 @@ package dev.akkad.server.tracing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
-import dev.akkad.Tier;
 import dev.akkad.ctl.bench.kube.ControlPlane;
 import dev.akkad.ctl.bench.kube.Pki;
 import dev.akkad.ctl.bench.kube.Programs;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The real API server and a member send their spans to one collector. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-@Tier.Judges
+@Group.Kubernetes
 @AsProcesses
 final class KubeTracingIT {
     private static final String KEY = "/registry/namespaces/traced";

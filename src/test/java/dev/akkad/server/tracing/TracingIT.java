@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.api.GrpcClient;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Program;
@@ -92,7 +92,7 @@ final class TracingIT {
     }
 
     @Test
-    @Tier.Judges
+    @Group.Monitoring
     void etcdSendsTheSameSpans() throws InterruptedException {
         assumeFalse(Judges.isEtcd35(), "without Go, as bin/check --without-go");
         assertSpans(Program.ETCD);
@@ -159,7 +159,7 @@ final class TracingIT {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Monitoring
     void aShutdownSendsTheRemainingSpans() throws InterruptedException {
         WatchRequest create = WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.getDefaultInstance())
@@ -182,7 +182,7 @@ final class TracingIT {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Monitoring
     void aHangingCollectorHoldsUpNeitherCallsNorShutdown() {
         collector.behave(Behaviour.HANG);
         try (TestCluster cluster = TestCluster.of(1, collector.flags(RATE_MAX))) {
@@ -198,7 +198,7 @@ final class TracingIT {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Monitoring
     void aDeadCollectorCostsOneLineOfTheLog() {
         try (TestCluster cluster = TestCluster.of(1, collector.flags(RATE_MAX))) {
             collector.close();
@@ -214,7 +214,7 @@ final class TracingIT {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Monitoring
     void tracingResumesAfterRefusals() {
         collector.behave(Behaviour.REFUSE);
         try (TestCluster cluster = TestCluster.of(1, collector.flags(RATE_MAX))) {
@@ -233,7 +233,7 @@ final class TracingIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tier.Packaging
+    @Group.Monitoring
     void theLibrariesAreLoadedOnlyWithTheFlag(boolean isEnabled) throws IOException {
         try (TestCluster cluster = TestCluster.create(1, collector.flags(RATE_MAX))) {
             Path classes = cluster.directory().resolve("classes.log");

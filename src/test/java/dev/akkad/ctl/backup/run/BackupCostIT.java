@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
-import dev.akkad.Tier;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.Tools;
 import dev.akkad.ctl.client.Client;
@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>The manual's figures are from {@code -Dakkad.backup.seconds=20 -Dakkad.backup.rounds=3 -Dakkad.backup.keys=50000
  * -Dakkad.backup.snapshots=true -Dakkad.backup.mebibytes=1024}.
  */
-@Tier.Faults
+@Group.Backup
 @AsProcesses
 @Timeout(value = 60, unit = TimeUnit.MINUTES)
 final class BackupCostIT {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.Tools;
 import dev.akkad.it.cluster.Etcdctl;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A running backup whose storage, cluster or process fails. */
 @AlsoOnEtcd
-@Tier.Faults
+@Group.Backup
 @SharesTheMachine
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 final class BackupFaultsIT {

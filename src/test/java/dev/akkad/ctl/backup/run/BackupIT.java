@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
@@ -62,7 +63,7 @@ final class BackupIT {
 
     @Test
     @Tier.Check
-    @Tier.Faults
+    @Group.Backup
     void randomRevisionsRestoreWithTheClustersHash() {
         Random random = new Random(1);
         Map<Long, String> hashes = new TreeMap<>();
@@ -113,7 +114,7 @@ final class BackupIT {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Backup
     void aKeyLeasedAfterTheSnapshotExpiresAfterARestoreAndAlarmsAreGone() {
         subject.call(
                 MaintenanceCalls.ALARM,
@@ -186,7 +187,7 @@ final class BackupIT {
     /** The second restore from one file has the cluster id of the first. */
     @ParameterizedTest
     @CsvSource({"0, went back from revision 4", "2, revision 4 no longer matches", "3, revision 4 no longer matches"})
-    @Tier.Faults
+    @Group.Backup
     void aRestoredClusterBeginsAGeneration(int writes, String reason) {
         subject.put("a", "");
         subject.backUpOnce();
@@ -286,7 +287,7 @@ final class BackupIT {
     }
 
     @Test
-    @Tier.Faults
+    @Group.Backup
     void aClusterWithABumpedRevisionIsBackedUp() {
         subject.put("k", "");
         subject.backUpOnce();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Ports;
-import dev.akkad.Tier;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.Tools;
 import dev.akkad.it.cluster.Etcdctl;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The AWS SDK against SeaweedFS. */
-@Tier.Judges
+@Group.Backup
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class S3StorageIT extends StorageContract {
     private static SeaweedFs server;

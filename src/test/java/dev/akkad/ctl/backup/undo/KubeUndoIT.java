@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
-import dev.akkad.Tier;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.bench.kube.ApiClient;
 import dev.akkad.ctl.bench.kube.ControlPlane;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A namespace that the real controller manager has emptied comes back from a backup. */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
-@Tier.Judges
+@Group.Kubernetes
 @AsProcesses
 final class KubeUndoIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.AlsoOnEtcd;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.ctl.backup.Subject;
@@ -87,7 +88,7 @@ final class UndoIT {
 
     @Test
     @Tier.Check
-    @Tier.Faults
+    @Group.Backup
     void undoingALargeDeleteSparesAKeyWrittenSince() {
         subject.putMany("app/", Tier.size(600, 10_000));
         Map<String, String> expected = new HashMap<>(subject.keys());

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The manual's figures are from {@code -Dakkad.clients.seconds=5 -Dakkad.clients.rounds=7}. The top clients cannot
  * be switched off: {@code -Dakkad.clients.baseline=OTHER/bin/akkad} compares with a build without them.
  */
-@Tier.Judges
+@Group.Bench
 @AsProcesses
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 final class ClientCostIT {

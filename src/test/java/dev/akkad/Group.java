@@ -1,0 +1,131 @@
+package dev.akkad;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * The groups of long tests, each tagged with its name and its {@link Tier}. {@code src/test/groups} has their subjects
+ * and durations. Choose a test's group by its subject; when a group grows too long, split its subject.
+ *
+ * <p>A test without a group runs in the default tier, and so does one that is also marked {@link Tier.Check}.
+ */
+public final class Group {
+    private Group() {}
+
+    @Tag("disk")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Disk {}
+
+    @Tag("crashes")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Crashes {}
+
+    @Tag("membership")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Membership {}
+
+    @Tag("network")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Network {}
+
+    @Tag("limits")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Limits {}
+
+    @Tag("lifecycle")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Lifecycle {}
+
+    @Tag("monitoring")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Monitoring {}
+
+    @Tag("backup")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Backup {}
+
+    @Tag("follow")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Follow {}
+
+    @Tag("simulation")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Simulation {}
+
+    @Tag("packages")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Packages {}
+
+    @Tag("upgrade")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Upgrade {}
+
+    @Tag("manual")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Manual {}
+
+    @Tag("browser")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Browser {}
+
+    @Tag("embedding")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Embedding {}
+
+    @Tag("command-line")
+    @Tag("judges")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface CommandLine {}
+
+    @Tag("clients")
+    @Tag("judges")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Clients {}
+
+    @Tag("kubernetes")
+    @Tag("judges")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Kubernetes {}
+
+    @Tag("bench")
+    @Tag("judges")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Bench {}
+}
