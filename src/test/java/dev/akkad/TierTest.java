@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Every test runs in the default tier of {@code bin/check} or in a group. */
+/** Every test runs in the default tier of {@code bin/check} or in a group, which {@code .ci/run} rotates. */
 final class TierTest {
     private static final Pattern HAS_TESTS = Pattern.compile(
             "(?m)^\\s*@(Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest|EtcdWorlds|BothDrivers)\\b");

@@ -91,6 +91,18 @@ final class TestClusterIT {
     }
 
     @Test
+    void aFailureReportEndsEachStartedMembersLog() {
+        TestCluster cluster = inThisJvm(2, "--no-such-flag");
+        cluster.launch(0);
+        cluster.member(0).awaitEnd(LIMIT);
+
+        assertThat(FailureReport.text("aTest", cluster.members()))
+                .startsWith("The log of m1#1 at " + cluster.member(0).endpoint() + ", after aTest failed:\n")
+                .contains("no-such-flag")
+                .doesNotContain("The log of m2");
+    }
+
+    @Test
     void whatNeedsAProcessIsRefused() {
         TestCluster cluster = inThisJvm(1);
         cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx64m");
