@@ -120,7 +120,7 @@ final class MigrationTest {
 
     private static List<Released> ofFormat1() throws IOException {
         return Released.all().stream()
-                .filter(released -> !released.release().startsWith("format"))
+                .filter(released -> List.of("31d0aa7", "5741763", "92202e4").contains(released.release()))
                 .toList();
     }
 

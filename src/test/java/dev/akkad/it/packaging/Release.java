@@ -28,6 +28,10 @@ enum Release {
     /** The last one of the fourth protocol; without its packages, which take longer than its classes. */
     SECOND("5741763", """
             ./mvnw -q -Dakkad.quick -Dmaven.test.skip=true package
+            """),
+    /** The first one of format 2. */
+    THIRD("c37a5dea", """
+            ./mvnw -q -Dmaven.test.skip=true package
             """);
 
     private static final Duration LIMIT = Duration.ofMinutes(10);

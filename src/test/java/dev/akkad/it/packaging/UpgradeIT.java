@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,8 +35,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A cluster changes to another release member by member, under load: nothing is lost, and no read is wrong. An upgrade
- * migrates the data directory, so the way back is to replace the member.
+ * A cluster changes to another release member by member, under load: nothing is lost, and no read is wrong. Where an
+ * upgrade migrates the data directory, the way back is to replace the member.
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
@@ -66,8 +67,8 @@ final class UpgradeIT {
                                     root(member).resolve("var/cache/akkad").toString());
                 },
                 member -> assertThat(root(member).install(Dist.PACKAGE)).doesNotContain("downgrading"),
-                member -> assertThat(root(member).install(first))
-                        .contains("going back from " + Build.VERSION + " to 0.1.0~SNAPSHOT"));
+                replacing(member -> assertThat(root(member).install(first))
+                        .contains("going back from " + Build.VERSION + " to 0.1.0~SNAPSHOT")));
     }
 
     @Test
@@ -76,7 +77,21 @@ final class UpgradeIT {
         rollThereAndBack(
                 member -> member.program(second),
                 member -> member.program(Program.AKKAD.executable()),
-                member -> member.program(second));
+                replacing(member -> member.program(second)));
+    }
+
+    /** It has the same format, so each member keeps its directory. */
+    @Test
+    void rollsFromTheThirdReleaseToThisOneAndBack() {
+        Path third = Release.THIRD.executable();
+        rollThereAndBack(
+                member -> member.program(third),
+                member -> member.program(Program.AKKAD.executable()),
+                (cluster, load) -> roll(cluster, load, member -> member.program(third)));
+    }
+
+    private static BiConsumer<TestCluster, Load> replacing(Consumer<ClusterMember> downgrade) {
+        return (cluster, load) -> replaceEach(cluster, load, downgrade);
     }
 
     private PackageRoot root(ClusterMember member) {
@@ -88,7 +103,7 @@ final class UpgradeIT {
      * release.
      */
     private static void rollThereAndBack(
-            Consumer<ClusterMember> install, Consumer<ClusterMember> upgrade, Consumer<ClusterMember> downgrade) {
+            Consumer<ClusterMember> install, Consumer<ClusterMember> upgrade, BiConsumer<TestCluster, Load> wayBack) {
         try (TestCluster cluster = TestCluster.create(3, "--snapshot-count=20", "--snapshot-catchup-entries=5")) {
             cluster.members().forEach(install);
             cluster.startAll();
@@ -98,7 +113,7 @@ final class UpgradeIT {
                 roll(cluster, load, upgrade);
                 load.throttled(() -> awaitProtocolOfAll(cluster));
                 load.awaitProgress(WRITES, LIMIT);
-                replaceEach(cluster, load, downgrade);
+                wayBack.accept(cluster, load);
                 List<Op> ops = load.stop();
 
                 cluster.awaitSameHash(LIMIT);

@@ -71,7 +71,7 @@ final class MemberContents {
 
     private void leases() throws Exception {
         Response.LeaseLeases leases = (Response.LeaseLeases) answer(member::leases);
-        for (long id : leases.ids()) {
+        for (long id : leases.ids().stream().sorted().toList()) { // they come in the order of their expiry
             Response.LeaseTimeToLive lease =
                     (Response.LeaseTimeToLive) answer(reply -> member.timeToLive(id, true, reply));
             add(

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Data directories and backups written by released versions must always open, with unchanged contents. */
 final class ReleasedDataTest {
     private static final long LIMIT_SECONDS = 60;
+    private static final Path BACKUPS = Path.of("src/test/resources/released-backups");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root;
@@ -45,9 +46,9 @@ final class ReleasedDataTest {
 
     /** The hashes are those that the cluster gave while it was backed up. */
     @ParameterizedTest
-    @ValueSource(strings = {"format-1", "format-1-indexed"})
-    void aReleasedBackupRestoresEveryRevision(String format) throws IOException {
-        Path sample = Path.of("src/test/resources/released-backups", format);
+    @ValueSource(strings = {"format-1", "format-1-indexed", "c37a5dea"})
+    void aReleasedBackupRestoresEveryRevision(String name) throws IOException {
+        Path sample = BACKUPS.resolve(name);
         Path backup = sample.resolve("backup");
         Path file = root.resolve("out.db");
 
@@ -61,7 +62,16 @@ final class ReleasedDataTest {
                             .ok();
                     assertThat(Tools.akkadutl("hashkv", file).ok()).isEqualTo(hash);
                 });
-        Tools.akkadutl("backup", "restore", backup, file, "--rev=5").ok();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"format-1", "format-1-indexed"})
+    void aReleasedBackupRestoresALeaseFromItsChanges(String name) throws IOException {
+        Path file = root.resolve("out.db");
+
+        Tools.akkadutl("backup", "restore", BACKUPS.resolve(name).resolve("backup"), file, "--rev=5")
+                .ok();
+
         try (SnapshotFile snapshot = SnapshotFile.open(file)) {
             List<Long> ttls = new ArrayList<>();
             snapshot.database()
@@ -71,6 +81,18 @@ final class ReleasedDataTest {
                                     ttls.add(Lease.decode(Bytes.wrap(value)).ttlSeconds()));
             assertThat(ttls).containsExactly(3600L);
         }
+    }
+
+    @Test
+    void aMemberRestoredFromAReleasedBackupHasItsKeysLeasesAndUsers() throws Exception {
+        Path sample = BACKUPS.resolve("c37a5dea");
+        Path file = root.resolve("out.db");
+        Path data = root.resolve("data");
+
+        Tools.akkadutl("backup", "restore", sample.resolve("backup"), file).ok();
+        Tools.akkadutl("snapshot", "restore", file, "--data-dir=" + data).ok();
+
+        assertThat(contents(data)).isEqualTo(Files.readString(sample.resolve("expected.txt")));
     }
 
     @Test
