@@ -57,6 +57,10 @@ public record StartAttempt(Path directory, int clientPort, List<String> flags, M
         return directory.resolve("output");
     }
 
+    private Path putLog() {
+        return directory.resolve("put");
+    }
+
     private Result observe(MemberRun member) throws IOException {
         boolean hasServed;
         boolean wasAlive;
@@ -81,7 +85,9 @@ public record StartAttempt(Path directory, int clientPort, List<String> flags, M
             return new Result(Outcome.CRASHED, log);
         }
         if (wasAlive) {
-            return new Result(hasServed ? Outcome.SERVED : Outcome.NO_PUT, log);
+            return hasServed
+                    ? new Result(Outcome.SERVED, log)
+                    : new Result(Outcome.NO_PUT, log + "etcdctl put: " + Files.readString(putLog()));
         }
         boolean isClear = !log.isBlank() && !log.contains("Exception");
         return new Result(
@@ -102,7 +108,7 @@ public record StartAttempt(Path directory, int clientPort, List<String> flags, M
         ProcessRun put = ProcessRun.start(
                 List.of(Judges.etcdctl().toString(), endpoint, "--dial-timeout=15s", Etcdctl.PATIENT, "put", "k", "v"),
                 Map.of(),
-                directory.resolve("put"));
+                putLog());
         try {
             Eventually.holds("the end of the put", LIMIT, () -> !put.isAlive() || !member.isAlive());
             return !put.isAlive() && put.exitCode() == 0;

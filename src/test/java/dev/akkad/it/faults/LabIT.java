@@ -28,13 +28,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Fault injection on real processes: what {@code --lab} allows, and that nothing is possible without it.
- * {@code -Dakkad.it.lab=full} covers every kind of failpoint, and takes twice as long.
- */
+/** Fault injection on real processes: what {@code --lab} allows, and that nothing is possible without it. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Group.Crashes
@@ -42,7 +40,7 @@ import org.junit.jupiter.api.Timeout;
 final class LabIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int SOME_WRITES = 60;
-    private static final boolean IS_FULL = "full".equals(System.getProperty("akkad.it.lab"));
+    private static final int ROUNDS = Integer.getInteger("akkad.it.lab.rounds", 1);
     private static final String FSYNC_SUM = "etcd_disk_wal_fsync_duration_seconds_sum";
 
     @Test
@@ -175,41 +173,58 @@ final class LabIT {
     }
 
     @Test
-    void nothingIsLostWhereverAMemberCrashes() {
+    void nothingIsLostWhenTheJournalIsInterrupted() {
+        crashUnderLoad((labs, load) -> {
+            for (int round = 0; round < ROUNDS; round++) {
+                interruptTheJournal(labs, load);
+            }
+        });
+    }
+
+    @Test
+    void nothingIsLostWhereverAFollowerCrashes() {
+        crashUnderLoad((labs, load) -> {
+            crashAFollower(labs, load);
+            crashInTheMiddleOfASnapshot(labs, load);
+        });
+    }
+
+    private static void crashUnderLoad(BiConsumer<Labs, Load> crashes) {
         try (Labs labs = Labs.start(3, "--snapshot-count=100", "--snapshot-catchup-entries=10");
                 Watchers watchers = Watchers.start(labs.cluster());
                 Load load = Load.start(labs.cluster())) {
-            TestCluster cluster = labs.cluster();
             load.awaitProgress(SOME_WRITES, LIMIT);
-
-            int leader = cluster.leader();
-            assertThat(labs.put(leader, "raftBeforeSave", "1*off->1*panic")).isEqualTo(204);
-            labs.awaitEndAndRestart(leader, Labs.CRASHED, "failpoint panic: raftBeforeSave");
-            load.awaitProgress(SOME_WRITES, LIMIT);
-            int next = cluster.leader();
-            labs.ask(next, "crash", "--at", "raftAfterSave");
-            labs.awaitEndAndRestart(next, Labs.CRASHED, "failpoint panic: raftAfterSave");
-            load.awaitProgress(SOME_WRITES, LIMIT);
-            int follower = cluster.follower();
-            labs.ask(follower, "disk", "--file", "journal", "--fail-next", "1");
-            labs.awaitEndAndRestart(follower, ExitCode.DISK, "cannot write the journal");
-            load.awaitProgress(SOME_WRITES, LIMIT);
-            if (IS_FULL) {
-                assertThat(labs.put(follower, "raftBeforeFollowerSend", "panic"))
-                        .isEqualTo(204);
-                labs.awaitEndAndRestart(follower, Labs.CRASHED, "failpoint panic: raftBeforeFollowerSend");
-                load.awaitProgress(SOME_WRITES, LIMIT);
-                labs.ask(follower, "crash", "--at", "beforeCommit");
-                labs.awaitEndAndRestart(follower, Labs.CRASHED, "failpoint panic: beforeCommit");
-                load.awaitProgress(SOME_WRITES, LIMIT);
-                labs.ask(follower, "crash");
-                labs.awaitEndAndRestart(follower, Labs.CRASHED, "crash: the process ends here");
-                load.awaitProgress(SOME_WRITES, LIMIT);
-                crashInTheMiddleOfASnapshot(labs, load);
-            }
-
-            judge(cluster, load.stop(), watchers);
+            crashes.accept(labs, load);
+            judge(labs.cluster(), load.stop(), watchers);
         }
+    }
+
+    private static void interruptTheJournal(Labs labs, Load load) {
+        int leader = labs.cluster().leader();
+        assertThat(labs.put(leader, "raftBeforeSave", "1*off->1*panic")).isEqualTo(204);
+        labs.awaitEndAndRestart(leader, Labs.CRASHED, "failpoint panic: raftBeforeSave");
+        load.awaitProgress(SOME_WRITES, LIMIT);
+        int next = labs.cluster().leader();
+        labs.ask(next, "crash", "--at", "raftAfterSave");
+        labs.awaitEndAndRestart(next, Labs.CRASHED, "failpoint panic: raftAfterSave");
+        load.awaitProgress(SOME_WRITES, LIMIT);
+        int follower = labs.cluster().follower();
+        labs.ask(follower, "disk", "--file", "journal", "--fail-next", "1");
+        labs.awaitEndAndRestart(follower, ExitCode.DISK, "cannot write the journal");
+        load.awaitProgress(SOME_WRITES, LIMIT);
+    }
+
+    private static void crashAFollower(Labs labs, Load load) {
+        int follower = labs.cluster().follower();
+        assertThat(labs.put(follower, "raftBeforeFollowerSend", "panic")).isEqualTo(204);
+        labs.awaitEndAndRestart(follower, Labs.CRASHED, "failpoint panic: raftBeforeFollowerSend");
+        load.awaitProgress(SOME_WRITES, LIMIT);
+        labs.ask(follower, "crash", "--at", "beforeCommit");
+        labs.awaitEndAndRestart(follower, Labs.CRASHED, "failpoint panic: beforeCommit");
+        load.awaitProgress(SOME_WRITES, LIMIT);
+        labs.ask(follower, "crash");
+        labs.awaitEndAndRestart(follower, Labs.CRASHED, "crash: the process ends here");
+        load.awaitProgress(SOME_WRITES, LIMIT);
     }
 
     private static void crashInTheMiddleOfASnapshot(Labs labs, Load load) {
