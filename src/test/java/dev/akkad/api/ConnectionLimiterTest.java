@@ -120,8 +120,9 @@ final class ConnectionLimiterTest {
         assertThat(rest(connect(begin))).doesNotContain("200 OK");
     }
 
+    /** Before the first record is complete, TLS has no time-out of its own that could close the connection. */
     @ParameterizedTest
-    @ValueSource(strings = {"", "GET / HTTP/1.1\r\n"})
+    @ValueSource(strings = {"", "\26\3\1", "\26\3\1\1\0\1", "GET / HTTP/1.1\r\n"})
     void aSlowHandshakeIsClosed(String begin) throws IOException, TlsException {
         listen(SHORT, tls());
 
