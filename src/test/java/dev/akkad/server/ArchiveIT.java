@@ -20,32 +20,38 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The launcher lets Java ignore unknown options, so only the compiler's log shows that its options work. */
+/**
+ * The launcher lets Java ignore unknown options and an archive that does not fit, so a member starts even if its tuning
+ * has no effect. Which methods are compiled varies from run to run; {@code akkad bench compare} measures the result.
+ */
 @Group.Packages
 @AsProcesses
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 final class ArchiveIT {
     @ParameterizedTest
     @MethodSource("dev.akkad.Jdks#all")
-    void java25CompilesFrequentRequestsWithoutProfiling(Path jdk, @TempDir Path directory) throws IOException {
+    void aMemberUsesItsArchiveAndJava25KnowsItsOptions(Path jdk, @TempDir Path directory) throws IOException {
         Shell.run(Duration.ofMinutes(8), Map.of("JAVA_HOME", jdk.toString()), List.of("bin/akkad", "--make-archive"))
                 .ok();
-        Path log = directory.resolve("compiler.log");
+        Path classes = directory.resolve("classes.log");
+        boolean isTuned = Jdks.feature(jdk) == 25;
+        String options = "-XX:+PrintFlagsFinal -Xlog:class+load:file=" + classes
+                + (isTuned ? " -XX:-IgnoreUnrecognizedVMOptions" : "");
 
-        try (TestCluster cluster = TestCluster.create(1)) {
-            cluster.member(0)
-                    .environment("JAVA_HOME", jdk.toString())
-                    // With -Xbatch, a method is compiled before the call goes on.
-                    .environment("AKKAD_JAVA_OPTS", "-Xbatch -Xlog:jit+compilation=debug:" + log);
-            cluster.startAll();
-            for (int i = 0; i < 200; i++) {
-                cluster.client(0).execute(Action.Write.put("key", "value"), Duration.ofSeconds(30));
-            }
+        TestCluster cluster = TestCluster.create(1);
+        cluster.member(0).environment("JAVA_HOME", jdk.toString()).environment("AKKAD_JAVA_OPTS", options);
+        cluster.startAll();
+        cluster.client(0).execute(Action.Write.put("key", "value"), Duration.ofSeconds(30));
+
+        assertThat(Files.readString(classes))
+                .as("the training has loaded what a put needs")
+                .contains(" dev.akkad.mvcc.Keyspace source: shared objects file")
+                .contains(" dev.akkad.wire.pb.etcdserverpb.PutRequest source: shared objects file");
+        if (isTuned) {
+            assertThat(cluster.member(0).log())
+                    .as("the archive's methods are compiled without profiling")
+                    .containsPattern(" AOTReplayTraining += true ")
+                    .containsPattern(" Tier2ProfileDelayFactor += 200 ");
         }
-
-        assertThat(Files.readAllLines(log))
-                .isNotEmpty()
-                .filteredOn(line -> line.matches(".* 2 +dev.akkad.mvcc.Keyspace::put \\(\\d+ bytes\\)"))
-                .hasSize(Jdks.feature(jdk) == 25 ? 1 : 0);
     }
 }

@@ -9,6 +9,7 @@ import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.LogSettings;
 import dev.akkad.server.log.LogProvider;
 import dev.akkad.server.log.Logging;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,11 +20,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An uncaught exception halts the process, whatever happens to its log line. */
+/** An uncaught exception halts the process, whatever happens to its log line; a signal, whatever its members do. */
 @Timeout(120)
 @SharesTheMachine
 @Group.Lifecycle
 final class StopperIT {
+    private static final String STUCK = "stuck";
+
     @ParameterizedTest
     @CsvSource({"stderr, works", "stderr, throws", "/dev/full, works", "/dev/null, works"})
     void theFailureIsNamedOnStandardError(String output, String logging) {
@@ -40,6 +43,11 @@ final class StopperIT {
         assertThat(run("stderr", "blocks").exit()).isEqualTo(ExitCode.INTERNAL);
     }
 
+    @Test
+    void aMemberThatNeverStopsDoesNotPreventTheHalt() {
+        assertThat(run("stderr", STUCK).exit()).isEqualTo(ExitCode.STOPPED);
+    }
+
     private static Shell.Result run(String output, String logging) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return Shell.run(
@@ -48,10 +56,15 @@ final class StopperIT {
                 List.of(java, StopperIT.class.getName(), output, logging));
     }
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException {
         LogProvider.install();
-        Stopper.install();
+        Stopper stopper = Stopper.install();
         Logging.apply(new LogSettings("fatal", List.of(arguments[0]), false, null));
+        if (arguments[1].equals(STUCK)) {
+            stopper.beforehand(new Semaphore(0)::acquireUninterruptibly);
+            new ProcessBuilder("sh", "-c", "kill $PPID").start();
+            new Semaphore(0).acquireUninterruptibly();
+        }
         throw new Failure(arguments[1]);
     }
 

@@ -7,7 +7,6 @@ import dev.akkad.check.Action;
 import dev.akkad.check.Commit;
 import dev.akkad.check.LinearizabilityCheck;
 import dev.akkad.check.Op;
-import dev.akkad.check.Result;
 import dev.akkad.check.RevisionCheck;
 import dev.akkad.check.WatchCheck;
 import dev.akkad.check.WatchRecord;
@@ -110,18 +109,5 @@ public final class Evidence {
                     .as("revisions %d to %d", from, from + WINDOW_REVISIONS)
                     .isNotEqualTo(LinearizabilityCheck.Verdict.ILLEGAL);
         }
-    }
-
-    /** The time until the first acknowledgement of a write that was sent after this moment. */
-    public static Duration firstWriteAfter(long nanos, List<Op> ops) {
-        return ops.stream()
-                .filter(op -> op.result() instanceof Result.Wrote wrote && wrote.changed())
-                .filter(op -> op.calledAt() > nanos)
-                .mapToLong(op -> op.returnedAt() - nanos)
-                .min()
-                .stream()
-                .mapToObj(Duration::ofNanos)
-                .findFirst()
-                .orElseThrow();
     }
 }

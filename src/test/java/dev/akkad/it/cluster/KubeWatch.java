@@ -127,8 +127,8 @@ public final class KubeWatch implements ClientResponseObserver<WatchRequest, Wat
         return requestedProgress;
     }
 
-    /** Waits for progress up to a revision, and returns the nanoseconds waited. */
-    public synchronized long awaitProgress(long revision) {
+    /** Waits for progress up to a revision. */
+    public synchronized void awaitProgress(long revision) {
         long begin = System.nanoTime();
         try {
             while (requestedProgress < revision) {
@@ -142,7 +142,6 @@ public final class KubeWatch implements ClientResponseObserver<WatchRequest, Wat
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
-        return System.nanoTime() - begin;
     }
 
     public synchronized List<WatchResponse> responses() {

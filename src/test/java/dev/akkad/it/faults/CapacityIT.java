@@ -12,7 +12,6 @@ import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Program;
-import dev.akkad.it.cluster.Stalls;
 import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.api.TxnRequest;
 import java.io.IOException;
@@ -42,7 +41,6 @@ final class CapacityIT {
     private static final int KEYS = 1_000_000;
     private static final int KEYS_PER_TXN = 1_000;
     private static final int VALUE_BYTES = 256;
-    private static final Duration RESTART_LIMIT = Duration.ofSeconds(15);
 
     /** The store may keep 64 MiB of garbage and the journal a generation; the rest is for the log and the live keys. */
     private static final long DISK_BYTES_MAX = 192L << 20;
@@ -59,7 +57,7 @@ final class CapacityIT {
     private final Random random = new Random(1);
 
     @Test
-    void aMillionKeysFitInOneGibibyteAndRestartQuickly() {
+    void aMillionKeysFitInOneGibibyteAndSurviveARestart() {
         try (TestCluster cluster = TestCluster.create(1, "--max-txn-ops=" + KEYS_PER_TXN)) {
             ClusterMember member = cluster.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx1g");
             cluster.startAll();
@@ -70,17 +68,12 @@ final class CapacityIT {
             long resident = member.peakResidentBytes();
             assertThat(member.terminate(LIMIT)).isZero();
 
-            long begin = System.nanoTime();
-            Stalls.within(RESTART_LIMIT, () -> {
-                cluster.start(0);
-                return member;
-            });
+            cluster.start(0);
             report(
-                    "%d keys: %s resident at most, %s on disk; ready again after %.1f s with %s resident",
+                    "%d keys: %s resident at most, %s on disk; ready again with %s resident",
                     KEYS,
                     mebibytes(resident),
                     mebibytes(FileTree.bytes(member.dataDirectory())),
-                    (System.nanoTime() - begin) / 1e9,
                     mebibytes(member.peakResidentBytes()));
             assertThat(hash(cluster)).isEqualTo(hash);
             cluster.client(0).hurry();

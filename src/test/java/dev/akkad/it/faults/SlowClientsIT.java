@@ -14,7 +14,6 @@ import dev.akkad.it.cluster.KubeStorage;
 import dev.akkad.it.cluster.KubeWatch;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.SleepingClient;
-import dev.akkad.it.cluster.Stalls;
 import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.Status;
@@ -48,29 +47,20 @@ final class SlowClientsIT {
     private static final int WATCHED_PUTS = Scale.of(500, 3_000);
     private static final int WATCHED_BYTES = 100_000;
     private static final int SLEEPING_WATCHERS = 100;
-
-    /** A client regards half a second as a stall; a garbage collection takes less. */
-    private static final Duration STALL = Duration.ofMillis(500);
+    private static final String EVENTS_SENT = "etcd_debugging_mvcc_events_total";
 
     private final Random random = new Random(5);
 
+    /** {@code akkad bench compare --rows lists} measures how long others wait. */
     @Test
-    void putsGoOnWhileAllIsListed() {
+    void wholeListsAndPutsShareASmallHeap() {
         try (TestCluster cluster = filled(HEAP);
-                KubeStorage storage = new KubeStorage(cluster.member(0).endpoint());
-                Stalls stalls = Stalls.watch()) {
-            Duration alone = slowestPut(cluster, CompletableFuture.runAsync(() -> Eventually.pass(STALL)));
-            Duration before = stalls.total();
-            Duration during = slowestPut(cluster, CompletableFuture.runAsync(() -> listAll(storage)));
-            Duration machine = stalls.total().minus(before);
-            System.err.printf(
-                    "slow clients: slowest put %d ms alone, %d ms beside lists of %d; machine stalled %d ms; %d MiB%n",
-                    alone.toMillis(),
-                    during.toMillis(),
-                    LIST_KEYS,
-                    machine.toMillis(),
-                    cluster.member(0).peakResidentBytes() >> 20);
-            assertThat(during).isLessThan(STALL.plus(alone).plus(machine));
+                KubeStorage storage = new KubeStorage(cluster.member(0).endpoint())) {
+            CompletableFuture<Void> lists = CompletableFuture.runAsync(() -> listAll(storage));
+            for (int i = 0; !lists.isDone(); i++) {
+                cluster.client(0).execute(Action.Write.put("/p/" + i % 100, "value " + i), LIMIT);
+            }
+            lists.join();
         }
     }
 
@@ -83,18 +73,6 @@ final class SlowClientsIT {
                 assertThat(streamed.getKvsList()).isEqualTo(list.getKvsList());
             }
         }
-    }
-
-    /** Puts sequentially until the concurrent work is done. */
-    private static Duration slowestPut(TestCluster cluster, CompletableFuture<Void> work) {
-        long slowest = 0;
-        for (int i = 0; !work.isDone(); i++) {
-            long begin = System.nanoTime();
-            cluster.client(0).execute(Action.Write.put("/p/" + i % 100, "value " + i), LIMIT);
-            slowest = Math.max(slowest, System.nanoTime() - begin);
-        }
-        work.join();
-        return Duration.ofNanos(slowest);
     }
 
     /** Together they ask for ten times the heap; each holds on to what it was given. */
@@ -154,24 +132,18 @@ final class SlowClientsIT {
         try (TestCluster cluster = TestCluster.create(1)) {
             cluster.member(0).environment("AKKAD_JAVA_OPTS", HEAP);
             cluster.startAll();
-            putAndBeTold(cluster); // warms up
-            Duration alone = putAndBeTold(cluster);
             for (int i = 0; i < SLEEPING_WATCHERS; i++) {
                 SleepingClient sleeper = new SleepingClient(cluster.member(0).endpoint());
                 sleepers.add(sleeper);
                 sleeper.watch("/w/");
             }
-            Duration first = putAndBeTold(cluster);
-            // Their buffers are full by now. Work for each of them would multiply the time by far more.
-            Duration then = Stalls.within(alone.multipliedBy(5), () -> putAndBeTold(cluster));
-            System.err.printf(
-                    "slow clients: %d puts told in %s alone, in %s and %s beside %d that sleep; %d MiB%n",
-                    WATCHED_PUTS,
-                    alone,
-                    first,
-                    then,
-                    SLEEPING_WATCHERS,
-                    cluster.member(0).peakResidentBytes() >> 20);
+            putAndBeTold(cluster);
+            double before = cluster.member(0).metric(EVENTS_SENT);
+            putAndBeTold(cluster);
+
+            assertThat(cluster.member(0).metric(EVENTS_SENT) - before)
+                    .as("with their buffers full, the sleepers are sent nothing")
+                    .isLessThan(SLEEPING_WATCHERS * WATCHED_PUTS / 10.0);
             assertThat(cluster.member(0).log()).doesNotContain("OutOfMemory", "OutOfDirectMemory", "LEAK");
             assertThat(sleepers).allMatch(sleeper -> sleeper.refusals().isEmpty());
         } finally {
@@ -179,14 +151,13 @@ final class SlowClientsIT {
         }
     }
 
-    private Duration putAndBeTold(TestCluster cluster) {
+    private void putAndBeTold(TestCluster cluster) {
         try (Bulk bulk = new Bulk(cluster.member(0).endpoint());
                 KubeStorage storage = new KubeStorage(cluster.member(0).endpoint());
                 KubeWatch watch = storage.watch()) {
             long id = watch.create("/w/", 0, false);
             byte[] value = new byte[WATCHED_BYTES];
             random.nextBytes(value);
-            long begin = System.nanoTime();
             for (int i = 0; i < WATCHED_PUTS; i++) {
                 bulk.put("/w/" + i % 20, ByteString.copyFrom(value));
                 if (i % 50 == 49) { // not more at once than a heap of this size takes
@@ -194,7 +165,6 @@ final class SlowClientsIT {
                 }
             }
             watch.awaitEvent(id, bulk.await());
-            return Duration.ofNanos(System.nanoTime() - begin);
         }
     }
 

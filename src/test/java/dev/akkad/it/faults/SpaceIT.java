@@ -11,18 +11,15 @@ import dev.akkad.it.cluster.CallFailedException;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
+import dev.akkad.it.cluster.Labs;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -151,9 +148,10 @@ final class SpaceIT {
     }
 
     @Test
-    void defragmentingGivesSpaceBackWhileEverythingGoesOn() throws Exception {
+    void defragmentingGivesSpaceBackWhileEverythingGoesOn() {
         int keys = 20;
-        try (TestCluster cluster = TestCluster.of(1)) {
+        try (Labs labs = Labs.start(1)) {
+            TestCluster cluster = labs.cluster();
             String value = "v".repeat(20_000);
             for (int i = 0; i < 1_000; i++) {
                 cluster.client(0).execute(Action.Write.put("k" + i % keys, value + i), LIMIT);
@@ -166,31 +164,22 @@ final class SpaceIT {
             assertThat(size(cluster)).isGreaterThan(10L * keys * value.length());
             String hash = cluster.client(0).hashKv(revision);
 
-            AtomicBoolean done = new AtomicBoolean();
-            CompletableFuture<List<Instant>> writer = CompletableFuture.supplyAsync(() -> putUntil(cluster, done));
-            List<Span> times = new ArrayList<>();
-            // One may be over before the writer has had its turn.
-            for (int i = 0; i < 5; i++) {
-                assertThat(cluster.etcdctl()
-                                .run(LIMIT, "defrag", "--command-timeout=30s")
-                                .ok())
-                        .startsWith("Finished defragmenting etcd member["
-                                + cluster.member(0).endpoint() + "]");
-                Eventually.holds("space is given back", LIMIT, () -> size(cluster) < 2 * inUse(cluster));
-                times.add(new Span(
-                        logged(cluster, "starting to defragment the store"),
-                        logged(cluster, "finished defragmenting the store")));
+            assertThat(labs.put(0, "defragBeforeCopy", "sleep(600000)")).isEqualTo(204);
+            CompletableFuture<Shell.Result> defrag = CompletableFuture.supplyAsync(
+                    () -> cluster.etcdctl().run(LIMIT, "defrag", "--command-timeout=" + LIMIT.toSeconds() + "s"));
+            Eventually.holds("it has begun", LIMIT, () -> cluster.member(0).metric("etcd_disk_defrag_inflight") == 1);
+            for (int i = 0; i < keys; i++) {
+                cluster.client(0).execute(Action.Write.put("meanwhile", "x" + i), LIMIT);
             }
-            done.set(true);
+            assertThat(defrag).isNotDone();
+            labs.heal(0);
 
-            long meanwhile = writer.get(30, TimeUnit.SECONDS).stream()
-                    .filter(at -> times.stream().anyMatch(span -> span.has(at)))
-                    .count();
-            System.err.printf("space: %d puts answered while the store was rewritten%n", meanwhile);
-            assertThat(meanwhile).isGreaterThan(1);
+            assertThat(defrag.join().ok())
+                    .startsWith("Finished defragmenting etcd member[" + cluster.member(0).endpoint() + "]");
+            Eventually.holds("space is given back", LIMIT, () -> size(cluster) < 2 * inUse(cluster));
             assertThat(cluster.client(0).hashKv(revision)).isEqualTo(hash);
             assertThat(HttpPage.get(cluster.member(0).clientUrl() + "/metrics").body())
-                    .contains("etcd_disk_defrag_inflight 0", "etcd_disk_backend_defrag_duration_seconds_count 5");
+                    .contains("etcd_disk_defrag_inflight 0", "etcd_disk_backend_defrag_duration_seconds_count 1");
             assertNothingIsLostInTheMiddle(cluster);
         }
     }
@@ -203,39 +192,11 @@ final class SpaceIT {
             Eventually.holds(
                     "it has begun",
                     LIMIT,
-                    () -> cluster.member(0).log().split("starting to defragment", -1).length > 6 || !defrag.isAlive());
+                    () -> cluster.member(0).log().split("starting to defragment", -1).length > 2 || !defrag.isAlive());
             cluster.member(0).kill();
         }
         cluster.start(0);
         assertThat(cluster.client(0).hash()).isEqualTo(hash);
-    }
-
-    /** @return when each put was answered */
-    private static List<Instant> putUntil(TestCluster cluster, AtomicBoolean done) {
-        List<Instant> answered = new ArrayList<>();
-        while (!done.get()) {
-            cluster.client(0).execute(Action.Write.put("meanwhile", "x"), LIMIT);
-            answered.add(Instant.now());
-        }
-        return answered;
-    }
-
-    private record Span(Instant from, Instant to) {
-        private boolean has(Instant at) {
-            return at.isAfter(from) && at.isBefore(to);
-        }
-    }
-
-    /** The time of the last such log line; comparable with our clock, because the member runs on this machine. */
-    private static Instant logged(TestCluster cluster, String message) {
-        Matcher line = Pattern.compile("\"ts\":\"([^\"]*)\".*\"msg\":\"" + message)
-                .matcher(cluster.member(0).log());
-        assertThat(line.find()).as(message).isTrue();
-        String at = line.group(1);
-        while (line.find()) {
-            at = line.group(1);
-        }
-        return Instant.parse(at);
     }
 
     private static long size(TestCluster cluster) {

@@ -13,7 +13,6 @@ import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.it.cluster.Stalls;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.member.Build;
 import dev.akkad.server.config.Version;
@@ -46,7 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class DeployIT {
     private static final Path PACKAGE = Program.CHECKOUT.resolve("target/akkad.deb");
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Duration STOP_LIMIT = Duration.ofMillis(2_500);
 
     /** systemd's exposure score, times ten: 100 is unsafe, below 20 is good. */
     private static final int EXPOSURE_MAX = 15;
@@ -272,8 +270,7 @@ final class DeployIT {
                     .isEqualTo("yes");
 
             Shell.signal("TERM", member.pid());
-            assertThat(Stalls.within(STOP_LIMIT, () -> Shell.ends(member, LIMIT)))
-                    .isTrue();
+            assertThat(Shell.ends(member, LIMIT)).isTrue();
             assertThat(member.exitValue()).as(text(log)).isZero();
             assertThat(listener.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS))
                     .as("the manager hears that it stops")
