@@ -21,6 +21,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Disk {}
 
+    @Tag("power-cuts")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface PowerCuts {}
+
     @Tag("crashes")
     @Tag("faults")
     @Target({ElementType.TYPE, ElementType.METHOD})

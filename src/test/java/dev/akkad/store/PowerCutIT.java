@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * disk must then open, hold everything acknowledged, and accept more writes.
  */
 @SharesTheMachine
-@Group.Disk
+@Group.PowerCuts
 @Timeout(600)
 final class PowerCutIT {
     private static final Identity ME = new Identity(1, 2, "m");
