@@ -175,8 +175,9 @@ final class LabIT {
     @Test
     void nothingIsLostWhenTheJournalIsInterrupted() {
         crashUnderLoad((labs, load) -> {
+            crashTwoLeaders(labs, load);
             for (int round = 0; round < ROUNDS; round++) {
-                interruptTheJournal(labs, load);
+                failAFollowersJournal(labs, load);
             }
         });
     }
@@ -199,7 +200,7 @@ final class LabIT {
         }
     }
 
-    private static void interruptTheJournal(Labs labs, Load load) {
+    private static void crashTwoLeaders(Labs labs, Load load) {
         int leader = labs.cluster().leader();
         assertThat(labs.put(leader, "raftBeforeSave", "1*off->1*panic")).isEqualTo(204);
         labs.awaitEndAndRestart(leader, Labs.CRASHED, "failpoint panic: raftBeforeSave");
@@ -208,9 +209,14 @@ final class LabIT {
         labs.ask(next, "crash", "--at", "raftAfterSave");
         labs.awaitEndAndRestart(next, Labs.CRASHED, "failpoint panic: raftAfterSave");
         load.awaitProgress(SOME_WRITES, LIMIT);
+    }
+
+    /** From the second round on, the follower has just restarted and may still be catching up. */
+    private static void failAFollowersJournal(Labs labs, Load load) {
         int follower = labs.cluster().follower();
         labs.ask(follower, "disk", "--file", "journal", "--fail-next", "1");
-        labs.awaitEndAndRestart(follower, ExitCode.DISK, "cannot write the journal");
+        labs.cluster().member(follower).awaitEnd(LIMIT);
+        load.throttled(() -> labs.awaitEndAndRestart(follower, ExitCode.DISK, "cannot write the journal"));
         load.awaitProgress(SOME_WRITES, LIMIT);
     }
 
