@@ -45,8 +45,9 @@ record StartCase(List<String> words) {
         return flag.fallback().matches("\\d+(ms|s|m|h)") ? DURATIONS : List.of("");
     }
 
+    /** Autopilot creates the member later and may replace it, which a member inside the test's JVM cannot follow. */
     boolean needsProcess() {
-        return words.contains("process");
+        return words.contains("process") || words.contains("autopilot=true");
     }
 
     /** Whether both set the same flag, variable or file. */

@@ -54,7 +54,7 @@ final class StartComparisonIT {
             "URL with a password or impossible port; name not in UTF-8",
             "xxxxx@|:99999|not valid UTF-8",
             "invalid setting that only akkad reads",
-            "--lab|(?i:keep.log|listen.page.url)");
+            "--lab|(?i:keep.log|listen.page.url|leader.priority|nospace.compaction.retention)");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
