@@ -71,6 +71,20 @@ final class FollowIT {
         assertThat(move.cutOver().ok()).contains("The cut-over is complete");
     }
 
+    /** A delete for each key would be far larger than any request may be. */
+    @Test
+    void oneDeleteOfManyKeysIsReplayed() {
+        Move move = new Move(ETCD, AKKAD, 1).seeded();
+        RunningCommand follower = move.follow();
+        move.source.putMany("k", 100_000);
+        move.awaitEqual(follower);
+
+        move.source.deletePrefix("k");
+
+        move.awaitEqual(follower);
+        assertThat(move.target.hash()).isEqualTo(move.source.hash());
+    }
+
     @Test
     @Tier.Check
     void standbyServesStaleReadsAndWatchesUntilItIsPromoted() {

@@ -4,9 +4,11 @@ import static dev.akkad.it.cluster.EtcdClient.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.api.GrpcClient;
 import dev.akkad.it.cluster.Curl;
+import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.LocalAkkadctl;
 import dev.akkad.it.cluster.Shell;
@@ -20,6 +22,7 @@ import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -80,6 +83,44 @@ final class ClientLimitsIT {
                 .forEach(line -> run(line).ok());
         assertThat(cluster.client(0).status().getHeader().getRevision()).isOne();
         assertThat(limited("refused")).isEqualTo(3);
+    }
+
+    /** A lease that nobody renews shows when the other, which is older, would have expired. */
+    @Test
+    @Group.Limits
+    void aLimitedClientKeepsItsLeaseBesideItsOwnFlood() throws IOException {
+        start("- {client: 127.0.0.1, calls-per-second: 200}");
+        String lease = run("lease grant 10").ok().split(" ", -1)[1];
+        try (Etcdctl.Running renewal = cluster.etcdctl().start("lease", "keep-alive", lease)) {
+            Eventually.holds("the lease is renewed", () -> renewal.output().contains("keepalived"));
+            run("lease grant 20").ok();
+            ProcessBuilder builder = new ProcessBuilder(
+                            "bin/akkad",
+                            "bench",
+                            "put",
+                            "--endpoints=" + cluster.endpoints(),
+                            "--clients=500",
+                            "--seconds=180")
+                    .redirectErrorStream(true)
+                    .redirectOutput(directory.resolve("flood.log").toFile());
+            builder.environment().put("AKKAD_NO_BUILD", "1");
+            Process flood = builder.start();
+            try {
+                Eventually.holds("the flood exceeds the limit", Duration.ofMinutes(1), () -> limited("refused") > 0);
+                Eventually.holds(
+                        "the other lease expires",
+                        Duration.ofMinutes(1),
+                        () -> cluster.member(0).metric("etcd_debugging_server_lease_expired_total") > 0);
+
+                assertThat(run("lease keep-alive --once " + lease).ok()).contains("TTL(10)");
+                assertThat(renewal.isAlive()).as(renewal.output()).isTrue();
+                assertThat(flood.isAlive()).isTrue();
+                assertThat(cluster.member(0).metric("etcd_debugging_server_lease_expired_total"))
+                        .isOne();
+            } finally {
+                Shell.destroy(flood);
+            }
+        }
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.akkad.ctl.backup.Name.Kind;
 import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.storage.DirectoryStorage;
+import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
@@ -23,6 +24,7 @@ import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
 import dev.akkad.wire.pb.etcdserverpb.AlarmType;
+import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,6 +51,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SharesTheMachine
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class BackupIT {
+    private static final long SMALL_HEAP_BYTES = 160 << 20;
+
     private Subject subject;
 
     @BeforeEach
@@ -111,6 +115,51 @@ final class BackupIT {
             assertThat(catalog().all(Kind.INDEX)).hasSize(1);
         }
         assertThat(Files.size(subject.restore())).isLessThan(100_000);
+    }
+
+    @Test
+    @Group.Backup
+    void aStoreThatIsLargerThanTheHeapIsBackedUpAndRestored() throws IOException {
+        int keys = 100_000;
+        Path file = subject.cluster().directory().resolve("out.db");
+        Object[] backUp = {
+            "bin/akkadctl", "--endpoints", subject.cluster().endpoints(), "backup", "run", subject.target(), "--once"
+        };
+        Random random = new Random(1);
+        putLargeValues(keys, random);
+        runOnASmallHeap(backUp);
+        subject.compact(subject.revision());
+        putLargeValues(keys / 20, random);
+        runOnASmallHeap(backUp);
+
+        runOnASmallHeap("bin/akkadutl", "backup", "restore", subject.target(), file);
+
+        assertThat(Files.size(file)).isGreaterThan(SMALL_HEAP_BYTES);
+        assertThat(akkadutl("hashkv", file).ok()).isEqualTo(subject.hash());
+    }
+
+    /** Of random bytes, so that the backup cannot compress them. */
+    private void putLargeValues(int keys, Random random) {
+        byte[] value = new byte[2048];
+        for (int from = 0; from < keys; from += 100) {
+            TxnRequest.Builder txn = TxnRequest.newBuilder();
+            for (int key = from; key < from + 100; key++) {
+                random.nextBytes(value);
+                txn.addSuccessBuilder()
+                        .getRequestPutBuilder()
+                        .setKey(ByteString.copyFromUtf8("/registry/secrets/default/" + key))
+                        .setValue(ByteString.copyFrom(value));
+            }
+            subject.call(KvCalls.TXN, txn);
+        }
+    }
+
+    private static void runOnASmallHeap(Object... command) {
+        Shell.run(
+                        Duration.ofMinutes(4),
+                        Map.of("AKKAD_JAVA_OPTS", "-Xmx" + SMALL_HEAP_BYTES, "AKKAD_NO_BUILD", "1"),
+                        Stream.of(command).map(Object::toString).toList())
+                .ok();
     }
 
     @Test
