@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class SelfSigned {
     private static final String CERTIFICATE = "cert.pem";
     private static final String KEY = "key.pem";
+    private static final String ORGANIZATION = "2.5.4.10";
+    private static final String COMMON_NAME = "2.5.4.3";
     private static final int SERIAL_BITS = 127;
     private static final int DAYS_PER_YEAR = 365;
     private static final byte[] TRUE = {0x01, 0x01, (byte) 0xff};
@@ -42,13 +44,16 @@ public final class SelfSigned {
     private record Scheme(String key, AlgorithmParameterSpec parameters, String signature, String signatureOid) {}
 
     private final Scheme scheme;
+    private final byte[] subject;
     private final List<String> hosts;
     private final ZonedDateTime from;
     private final ZonedDateTime until;
     private final SecureRandom random;
 
-    private SelfSigned(Scheme scheme, List<String> hosts, Instant now, long years, SecureRandom random) {
+    private SelfSigned(
+            Scheme scheme, byte[] subject, List<String> hosts, Instant now, long years, SecureRandom random) {
         this.scheme = scheme;
+        this.subject = subject;
         this.hosts = hosts;
         this.from = now.atZone(ZoneOffset.UTC);
         this.until = from.plusDays(Math.multiplyExact(years, DAYS_PER_YEAR));
@@ -66,9 +71,20 @@ public final class SelfSigned {
         Path certificate = directory.resolve(CERTIFICATE);
         Path key = directory.resolve(KEY);
         if (!Files.exists(certificate) || !Files.exists(key)) {
-            new SelfSigned(EC, hosts, now, years, random).writeFiles(directory, null);
+            new SelfSigned(EC, subject(ORGANIZATION, "akkad"), hosts, now, years, random).writeFiles(directory, null);
         }
         return new TlsFiles(certificate, key, null, null, null, null);
+    }
+
+    /** Generates a certificate with a common name, valid for a year, for a client that a member is to tell apart. */
+    public static TlsFiles clientFiles(Path directory, String name, Instant now, SecureRandom random)
+            throws IOException {
+        new SelfSigned(EC, subject(COMMON_NAME, name), List.of(), now, 1, random).writeFiles(directory, null);
+        return new TlsFiles(directory.resolve(CERTIFICATE), directory.resolve(KEY), null, null, null, null);
+    }
+
+    private static byte[] subject(String attribute, String value) {
+        return Der.sequence(Der.tagged(Der.SET, Der.sequence(Der.oid(attribute), Der.text(value))));
     }
 
     /**
@@ -78,7 +94,7 @@ public final class SelfSigned {
     public static TlsFiles rsaFiles(Path directory, List<String> hosts, Instant now, SecureRandom random)
             throws IOException {
         Path authority = directory.resolve("ca.pem");
-        new SelfSigned(RSA, hosts, now, 1, random).writeFiles(directory, authority);
+        new SelfSigned(RSA, subject(ORGANIZATION, "akkad"), hosts, now, 1, random).writeFiles(directory, authority);
         return new TlsFiles(directory.resolve(CERTIFICATE), directory.resolve(KEY), null, null, authority, null);
     }
 
@@ -112,15 +128,14 @@ public final class SelfSigned {
     }
 
     private byte[] certificate(KeyPair pair, byte[] extensions) throws GeneralSecurityException {
-        byte[] organization = Der.sequence(Der.tagged(Der.SET, Der.sequence(Der.oid("2.5.4.10"), Der.text("akkad"))));
         byte[] algorithm = Der.sequence(Der.oid(scheme.signatureOid()));
         byte[] signed = Der.sequence(
                 Der.tagged(Der.FIELD, Der.integer(BigInteger.TWO)),
                 Der.integer(new BigInteger(SERIAL_BITS, random)),
                 algorithm,
-                organization,
+                subject,
                 Der.sequence(time(from), time(until)),
-                organization,
+                subject,
                 pair.getPublic().getEncoded(),
                 Der.tagged(Der.FIELD + 3, extensions));
         Signature signature = Signature.getInstance(scheme.signature());

@@ -62,6 +62,16 @@ class BenchProgramTest {
                 "compare --rows reopen --stored-keys 9 | --stored-keys: 9 (expected: at least 16)",
                 "compare --rows sustained --value-size 0 | --value-size: 0 (expected: 1 to 1500000)",
                 "compare --rows large --large-gib 0 | --large-gib: 0.0 (expected: the size of 16 to 2147483647 values)",
+                "compare --rows flood,put1 | --rows: put1 (expected beside storage rows: one of storage (sustained,"
+                        + " fixed-rate, reopen), large (large-catch-up, large-speed, large-defrag, large-start),"
+                        + " backup, restore, follow, follow-into-etcd, follow-delete, audit, flood)",
+                "compare --rows backup --members 1 | --members is only for other rows than backup",
+                "compare --rows restore,follow --rounds 2 | --rounds is only for other rows than restore, follow",
+                "compare --rows follow --servers etcd | --servers is only for other rows than follow",
+                "compare --rows large,flood --members 3 | --members is only for rows that also run etcd",
+                "compare --rows audit --keep file | --keep is only for rows with a number",
+                "compare --rows flood --baseline akkad | --baseline is only for the row audit",
+                "compare --rows put1 --until-snapshot | --until-snapshot is only for the row backup",
                 "compare --rows gateway --kubernetes k | --kubernetes is only for the rows"
                         + " kubernetes and kubernetes-old",
                 "compare --rows overview --kubernetes k | --kubernetes is only for the rows"

@@ -8,6 +8,9 @@ import dev.akkad.ctl.client.Rpcs.ClusterCalls;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
+import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;
+import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.etcdserverpb.MemberAddRequest;
 import dev.akkad.wire.pb.etcdserverpb.MemberRemoveRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
@@ -56,6 +59,24 @@ public final class Members {
         }
     }
 
+    /** Whether the member answers, and knows a leader. */
+    public static boolean hasLeader(Loops loops, Target endpoint) throws InterruptedException {
+        try {
+            return status(loops, endpoint).getLeader() != 0;
+        } catch (BenchException e) {
+            return false;
+        }
+    }
+
+    /** Whether the member answers, and has reached the revision. */
+    public static boolean hasRevision(Loops loops, Target endpoint, long revision) throws InterruptedException {
+        try {
+            return status(loops, endpoint).getHeader().getRevision() >= revision;
+        } catch (BenchException e) {
+            return false;
+        }
+    }
+
     /** Returns the new member's id. */
     public static long addLearner(Target endpoint, String peerUrl) throws BenchException, InterruptedException {
         try (Loops loops = new Loops(1)) {
@@ -85,15 +106,48 @@ public final class Members {
 
     /** Drops all history, and waits until the member has removed it. */
     public static void compact(Target endpoint) throws BenchException, InterruptedException {
+        compact(endpoint, revision(endpoint), COMPACTION_SECONDS_MAX);
+    }
+
+    /** Drops the history before a revision, and waits until the member has removed it. */
+    public static void compact(Target endpoint, long revision, long secondsMax)
+            throws BenchException, InterruptedException {
         try (Loops loops = new Loops(1)) {
             CompactionRequest request = CompactionRequest.newBuilder()
-                    .setRevision(status(loops, endpoint).getHeader().getRevision())
+                    .setRevision(revision)
                     .setPhysical(true)
                     .build();
             Patience.await(
                     OneCall.make(connect(loops, endpoint), KvCalls.COMPACT, request),
-                    COMPACTION_SECONDS_MAX,
+                    secondsMax,
                     "compact " + endpoint);
+        }
+    }
+
+    /** Deletes every key, in one revision. Returns how many there were. */
+    public static long deleteAll(Target endpoint, long secondsMax) throws BenchException, InterruptedException {
+        try (Loops loops = new Loops(1)) {
+            ByteString all = ByteString.copyFrom(new byte[1]);
+            DeleteRangeRequest request =
+                    DeleteRangeRequest.newBuilder().setKey(all).setRangeEnd(all).build();
+            return Patience.await(
+                            OneCall.make(connect(loops, endpoint), KvCalls.DELETE, request),
+                            secondsMax,
+                            "delete the keys of " + endpoint)
+                    .getDeleted();
+        }
+    }
+
+    /** The hash of the keys, the revision and the compact revision, as {@code akkadutl hashkv} prints them. */
+    public static String hash(Target endpoint, long secondsMax) throws BenchException, InterruptedException {
+        try (Loops loops = new Loops(1)) {
+            HashKVResponse hash = Patience.await(
+                    OneCall.make(
+                            connect(loops, endpoint), MaintenanceCalls.HASH_KV, HashKVRequest.getDefaultInstance()),
+                    secondsMax,
+                    "ask " + endpoint + " for its hash");
+            return Integer.toUnsignedString(hash.getHash()) + ", "
+                    + hash.getHeader().getRevision() + ", " + hash.getCompactRevision();
         }
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The processes of one cluster on free ports of loopback, with empty directories. */
 final class Cluster {
-    private static final String HOST = "127.0.0.1";
+    static final String HOST = "127.0.0.1";
     private static final long READY_SECONDS_MAX = 120;
     private static final long STOP_SECONDS_MAX = 10;
     private static final long LEARNER_POLL_MILLIS = 100;
@@ -35,6 +35,7 @@ final class Cluster {
     private final List<Integer> peerPorts;
     private final List<Process> processes = new ArrayList<>();
     private final @Nullable Certificate certificate;
+    private boolean seeded;
     private long startNanos;
     private Instant startTime = Instant.EPOCH;
     private double readySeconds;
@@ -64,13 +65,35 @@ final class Cluster {
 
     static Cluster start(Product product, int members, Path directory, @Nullable Certificate certificate)
             throws IOException, InterruptedException {
+        return start(product, members, directory, certificate, null);
+    }
+
+    /** Fills a member's data directory before its first start. */
+    interface Seed {
+        /** @param identity the flags that a member and a restore have in common */
+        void plant(List<String> identity) throws IOException, InterruptedException;
+    }
+
+    static Cluster start(
+            Product product, int members, Path directory, @Nullable Certificate certificate, @Nullable Seed seed)
+            throws IOException, InterruptedException {
         Cluster cluster = new Cluster(product, members, Cleanup.createDirectories(directory), certificate);
         try {
+            if (seed != null) {
+                cluster.plant(seed);
+            }
             cluster.startAll();
             return cluster;
         } catch (IOException | InterruptedException e) {
             cluster.remove();
             throw e;
+        }
+    }
+
+    private void plant(Seed seed) throws IOException, InterruptedException {
+        seeded = true;
+        for (int i = 0; i < clientPorts.size(); i++) {
+            seed.plant(identity(i));
         }
     }
 
@@ -157,7 +180,7 @@ final class Cluster {
     }
 
     private void awaitReady(Loops loops, int member) throws IOException, InterruptedException {
-        while (!Members.serves(loops, endpoints().get(member), 5)) {
+        while (!isReady(loops, endpoints().get(member))) {
             boolean late = System.nanoTime() - startNanos > TimeUnit.SECONDS.toNanos(READY_SECONDS_MAX);
             if (late || !processes.get(member).isAlive()) {
                 throw new BenchException(
@@ -167,26 +190,35 @@ final class Cluster {
         }
     }
 
+    /** A seed may make a standby, which refuses linearizable reads. */
+    private boolean isReady(Loops loops, Target member) throws InterruptedException {
+        return seeded ? Members.hasLeader(loops, member) : Members.serves(loops, member, 5);
+    }
+
     private List<String> command(int member) {
         String client = url(clientPorts.get(member));
-        String peer = url(peerPorts.get(member));
         List<String> command = new ArrayList<>(List.of(
                 product.program().toString(),
-                "--name=m" + member,
-                "--data-dir=" + dataDirectory(member),
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client,
-                "--listen-peer-urls=" + peer,
-                "--initial-advertise-peer-urls=" + peer,
-                "--initial-cluster="
-                        + IntStream.range(0, peerPorts.size())
-                                .mapToObj(i -> "m" + i + "=" + url(peerPorts.get(i)))
-                                .collect(Collectors.joining(","))));
+                "--listen-peer-urls=" + url(peerPorts.get(member))));
+        command.addAll(identity(member));
         command.addAll(product.flags());
         if (certificate != null) {
             command.addAll(certificate.flags());
         }
         return command;
+    }
+
+    private List<String> identity(int member) {
+        return List.of(
+                "--name=m" + member,
+                "--data-dir=" + dataDirectory(member),
+                "--initial-advertise-peer-urls=" + url(peerPorts.get(member)),
+                "--initial-cluster="
+                        + IntStream.range(0, peerPorts.size())
+                                .mapToObj(i -> "m" + i + "=" + url(peerPorts.get(i)))
+                                .collect(Collectors.joining(",")));
     }
 
     private String url(int port) {

@@ -42,7 +42,8 @@ public final class CompareCommand {
                                     + " watchkeys, putlist or restart with the keys. Or overview, or some of its rows: "
                                     + Topic.names(Topic.OVERVIEW) + ". Or, always with the Go load: "
                                     + Topic.names(Topic.CLIENTS) + "; or storage rows: "
-                                    + StorageRow.names()),
+                                    + StorageRow.names() + "; or what a feature costs: "
+                                    + StorageRow.names(StorageRow.FEATURES)),
                     Flag.text(
                             "load",
                             "akkad",
@@ -58,14 +59,19 @@ public final class CompareCommand {
                             "members",
                             "1,3",
                             "sizes of the clusters; unless given, 1 for kubernetes, kubernetes-old and fan-out,"
-                                    + " and 3 for gateway"),
+                                    + " and 3 for gateway; 3 a side for follow and follow-into-etcd,"
+                                    + " and 1 for follow-delete"),
                     Flag.integer(
-                            "rounds", 5, "measurements of each row and server; of reopen, starts, and 3 unless given"),
+                            "rounds",
+                            5,
+                            "measurements of each row and server; of reopen, starts, and 3 unless given;"
+                                    + " of backup 3, of audit and flood 7"),
                     Flag.fraction(
                             "seconds",
                             "10",
                             "length of one measurement; in the overview, of the warm rows, and 2 unless given;"
-                                    + " of sustained, 120 unless given; of kubernetes-old and gateway 20"),
+                                    + " of sustained, 120 unless given; of kubernetes-old and gateway 20;"
+                                    + " of backup, follow and follow-into-etcd 20, of audit and flood 5"),
                     Flag.fraction(
                             "warmup-seconds",
                             "15",
@@ -96,17 +102,23 @@ public final class CompareCommand {
                             "",
                             "the program for rows such as h2load1000 (bin/check --h2load"
                                     + " fetches .cache/tools/bin/h2load)"),
-                    Flag.integer("keys", 10000, "size of the key space"),
+                    Flag.integer(
+                            "keys", 10000, "size of the key space; of backup 50000 and of flood 3000 unless given"),
                     Flag.text(
                             "keep",
                             "",
                             "keep measurements in FILE as JSON lines, and do not measure again what is there already:"
                                     + " an interrupted comparison resumes"),
                     Flag.integer("key-size", 32, "length of a key"),
-                    Flag.integer("value-size", 256, "length of a value; in storage rows 2000 and 20000 unless given"),
+                    Flag.integer(
+                            "value-size",
+                            256,
+                            "length of a value; in storage rows 2000 and 20000 unless given,"
+                                    + " in backup and restore 2000"),
                     Flag.text("dir", "", "where the members' directories are made and removed (default: target/bench)"))
             .with(OverviewOptions.FLAGS)
             .with(StorageOptions.FLAGS)
+            .with(FeatureOptions.FLAGS)
             .examples(
                     "bench compare --rows overview",
                     "from an idle cluster to full load: about 25 minutes",
@@ -124,6 +136,8 @@ public final class CompareCommand {
                     "large values, bytes written and starts with a million keys: about 30 minutes",
                     "bench compare --rows large",
                     "akkad alone with 32 GiB: about 10 minutes and 40 GiB of disk",
+                    "bench compare --rows restore,follow",
+                    "how fast a backup is restored, and etcd's writes are copied",
                     "bench compare --keep figures.jsonl",
                     "resumable");
 
@@ -187,6 +201,7 @@ public final class CompareCommand {
         if (!needsKubernetes(topics)) {
             OverviewOptions.refuse(call.flags(), List.of("kubernetes"), "the rows kubernetes and kubernetes-old");
         }
+        FeatureOptions.refuseOwnFlags(storageRows, call.flags());
         if (!storageRows.isEmpty()) {
             return storage(StorageOptions.of(storageRows, call.flags()));
         }
@@ -327,6 +342,7 @@ public final class CompareCommand {
         boolean compares = !Collections.disjoint(options.rows(), StorageRow.STORAGE);
         List<Product> products = compares ? products() : List.of();
         Product large = Collections.disjoint(options.rows(), StorageRow.LARGE) ? null : product("akkad");
+        FeatureOptions features = Collections.disjoint(options.rows(), StorageRow.FEATURES) ? null : features(options);
         Path own = Cleanup.createDirectories(ownDirectory(directory).toAbsolutePath());
         try {
             Disk.requireFree(
@@ -334,6 +350,9 @@ public final class CompareCommand {
                     Math.max(
                             compares ? StorageComparison.bytesNeeded(options, Collections.max(sizes)) : 0,
                             large == null ? 0 : LargeStore.bytesNeeded(options)));
+            if (features != null) {
+                Disk.requireFree(own, FeatureRows.bytesNeeded(features));
+            }
             Path program = goProgram();
             StorageOutput output = new StorageOutput(out(), this::progress);
             if (compares) {
@@ -342,10 +361,26 @@ public final class CompareCommand {
             if (large != null) {
                 LargeStore.run(options, large, program, own, output);
             }
+            if (features != null) {
+                FeatureRows.run(features, program, own, output);
+            }
             return output.hasFailed() ? FAILED : 0;
         } finally {
             Cleanup.delete(own);
         }
+    }
+
+    /** Finds every server that the rows will start, so that a missing one is known before the first is measured. */
+    private FeatureOptions features(StorageOptions options) throws BenchException {
+        Values flags = call.flags();
+        return new FeatureOptions(
+                options,
+                flags,
+                sizes(),
+                FeatureOptions.takes(options.rows(), "servers") ? products() : List.of(),
+                product("akkad"),
+                Collections.disjoint(options.rows(), FollowRows.ROWS) ? null : product("etcd"),
+                flags.isGiven("baseline") ? new Product("akkad", executable(flags.path("baseline"), null, "")) : null);
     }
 
     private List<Integer> sizes() {

@@ -37,7 +37,11 @@ record OverviewOptions(
             Flag.fraction("steady-seconds", "15", "the same for steady"),
             Flag.fraction("apiserver-seconds", "8", "the same for apiserver"),
             Flag.fraction("young-seconds", "5", "the same for young and lists"),
-            Flag.fraction("rate", "20", "puts a second of steady; of fixed-rate, 5000 unless given"),
+            Flag.fraction(
+                    "rate",
+                    "20",
+                    "puts a second of steady; of fixed-rate, 5000 unless given; of backup 2000;"
+                            + " calls a second of the steady client of flood, 500"),
             Flag.fraction("apiserver-rate", "200", "operations a second of apiserver"),
             Flag.integer("objects", MixLoad.OBJECTS, "objects of apiserver"));
 

@@ -2,6 +2,7 @@ package dev.akkad.ctl.bench.compare;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A server that is measured.
@@ -17,6 +18,11 @@ record Product(String name, Path program, List<String> flags, String javaOptions
 
     Product withQuota(long bytes) {
         return new Product(name, program, List.of("--quota-backend-bytes=" + bytes), javaOptions);
+    }
+
+    Product withFlag(String flag) {
+        return new Product(
+                name, program, Stream.concat(flags.stream(), Stream.of(flag)).toList(), javaOptions);
     }
 
     Product withJavaOptions(String options) {

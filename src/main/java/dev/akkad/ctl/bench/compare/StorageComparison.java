@@ -8,11 +8,7 @@ import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The storage rows that both servers run: sustained, fixed-rate and reopen. One cluster runs at a time. */
 final class StorageComparison {
@@ -28,8 +24,7 @@ final class StorageComparison {
     private final List<Product> products;
     private final Path directory;
     private final StorageOutput output;
-    /** What is not printed yet: by title, then by the figure's name, then by product. */
-    private final Map<String, Map<String, Map<String, Double>>> measured = new LinkedHashMap<>();
+    private final SideBySide table;
 
     private interface Trial {
         void on(Cluster cluster, StorageLoad load) throws IOException, InterruptedException;
@@ -42,6 +37,7 @@ final class StorageComparison {
         this.products = products;
         this.directory = directory;
         this.output = output;
+        this.table = new SideBySide(output);
     }
 
     /** About the most disk space that a cluster takes. */
@@ -96,9 +92,7 @@ final class StorageComparison {
                 cluster.discard();
             }
         }
-        measured.forEach((title, figures) -> figures.forEach((name, values) -> output.line(
-                title, name, values.getOrDefault("akkad", Double.NaN), values.getOrDefault("etcd", Double.NaN))));
-        measured.clear();
+        table.print();
     }
 
     /** The fixed rate follows on the same cluster, which saves it a start and a warm-up. */
@@ -173,15 +167,6 @@ final class StorageComparison {
     private void add(StorageRow row, Cluster cluster, String what, List<Figure> figures) {
         int members = cluster.pids().size();
         String title = "`" + row.word() + "`, " + Cluster.title(members) + ", " + what;
-        String product = cluster.product().name();
-        for (Figure figure : figures) {
-            measured.computeIfAbsent(title, key -> new LinkedHashMap<>())
-                    .computeIfAbsent(figure.name(), key -> new HashMap<>())
-                    .put(product, figure.value());
-        }
-        output.progress(title + ", " + product + ": "
-                + figures.stream()
-                        .map(figure -> figure.name() + " " + StorageOutput.text(figure.value()))
-                        .collect(Collectors.joining("; ")));
+        table.add(title, cluster.product(), figures);
     }
 }

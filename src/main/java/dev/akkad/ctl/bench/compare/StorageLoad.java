@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** The Go load as the storage rows use it: 300 clients of one cluster's leader, and values of one size. */
 final class StorageLoad {
@@ -21,6 +22,9 @@ final class StorageLoad {
      * a fill's large transactions.
      */
     private static final int LAST_SINGLE_PUTS = 20_000;
+
+    /** The gRPC status of "too many requests". */
+    private static final int RESOURCE_EXHAUSTED = 8;
 
     private static final double MAINTENANCE_SECONDS_MAX = 600;
 
@@ -68,6 +72,7 @@ final class StorageLoad {
     final class Run {
         private final List<String> flags = new ArrayList<>();
         private double warmupSeconds;
+        private boolean mayBeRefused;
 
         /** Sets a flag of {@code src/test/go/load}. */
         Run with(String flag, Object value) {
@@ -82,6 +87,12 @@ final class StorageLoad {
 
         Run compactEvery(double seconds) {
             return with("compact-every", GoLoad.duration(seconds));
+        }
+
+        /** For a client with a limit: a call that is refused as one too many is then no failure. */
+        Run mayBeRefused() {
+            mayBeRefused = true;
+            return this;
         }
 
         /** Measures for as long as a {@code compaction} or a {@code defragmentation} takes. */
@@ -102,7 +113,9 @@ final class StorageLoad {
                     "--duration=" + GoLoad.duration(seconds)));
             command.addAll(flags);
             GoLoad.Outcome outcome = GoLoad.run(command, warmupSeconds + seconds, probe);
-            output.failedCalls(outcome.report());
+            if (!(mayBeRefused && outcome.report().errors().keySet().equals(Set.of(RESOURCE_EXHAUSTED)))) {
+                output.failedCalls(outcome.report());
+            }
             return outcome;
         }
     }

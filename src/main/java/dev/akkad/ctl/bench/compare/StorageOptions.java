@@ -38,7 +38,7 @@ record StorageOptions(
 
     static final List<Flag> FLAGS = List.of(
             Flag.fraction("short-seconds", "20", "length of one measurement of fixed-rate and of the large rows"),
-            Flag.integer("stored-keys", 1_000_000, "keys of reopen"),
+            Flag.integer("stored-keys", 1_000_000, "keys of reopen, restore and follow-delete"),
             Flag.fraction("large-gib", "32", "GiB of values in the large rows; large-catch-up takes three eighths"));
 
     static StorageOptions of(Set<StorageRow> rows, Values flags) {
@@ -50,8 +50,10 @@ record StorageOptions(
                         .filter(name -> !name.equals("rate"))
                         .toList(),
                 "rows of the overview");
+        FeatureOptions.refuseUnused(rows, flags);
         if (Collections.disjoint(rows, StorageRow.STORAGE)) {
-            OverviewOptions.refuse(flags, List.of("members", "servers"), "rows that also run etcd");
+            OverviewOptions.refuse(
+                    flags, FeatureOptions.unused(rows, List.of("members", "servers")), "rows that also run etcd");
         }
         LoadSettings.atLeast("--rounds", flags.count("rounds"), 1);
         LoadSettings.atLeast("--stored-keys", flags.count("stored-keys"), STORED_KEYS_MIN);

@@ -12,7 +12,10 @@
  * {@code Trials} measures them. {@code ClientRows} adds those of Kubernetes and other real clients.
  *
  * <p>{@code StorageRow}s are long single runs, printed as they end: {@code StorageComparison} beside etcd,
- * {@code LargeStore} beyond etcd's sizes. Servers and loads are started through {@code Cleanup}.
+ * {@code LargeStore} beyond etcd's sizes, and {@code FeatureRows} for backups, following, the audit log and client
+ * limits. Each of those last rows works on a {@code Stage}, which ends its clusters and {@code Tool}s.
+ *
+ * <p>Servers, loads and tools are started through {@code Cleanup}.
  */
 @NullMarked
 package dev.akkad.ctl.bench.compare;

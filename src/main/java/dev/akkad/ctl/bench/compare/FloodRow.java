@@ -1,0 +1,132 @@
+package dev.akkad.ctl.bench.compare;
+
+import dev.akkad.ctl.bench.BenchException;
+import dev.akkad.ctl.bench.LoadOptions;
+import dev.akkad.ctl.bench.Probe;
+import dev.akkad.ctl.bench.Report;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The row flood: the latency of a steady client of one member, alone and while another client floods it. On akkad the
+ * floods also come from a client with a limit, which must keep its lease meanwhile. etcd has no such limits.
+ */
+final class FloodRow {
+    private static final String STEADY = "steady";
+    private static final String UNLIMITED = "unlimited";
+    private static final String LIMITED = "limited";
+    private static final String LIMITS = "- {client: " + LIMITED + ", calls-per-second: 200, bytes-per-second: 5MiB}";
+
+    private static final int KEYS = 3_000;
+    private static final double RATE = 500;
+    private static final double SECONDS = 5;
+    private static final int ROUNDS = 7;
+    /** Before each window, so that the flood has used up the burst that its limit allows. */
+    private static final double LEAD_SECONDS = 2;
+    /** After it, because the two loads do not start at the same instant. */
+    private static final double TRAIL_SECONDS = 1;
+
+    private static final int LEASE_SECONDS = 10;
+    private static final Pattern GRANTED = Pattern.compile("lease (\\p{XDigit}+) granted");
+
+    private final Stage stage;
+    private final FeatureOptions options;
+    private final NamedClients clients;
+    private final Cluster cluster;
+    private final StorageLoad load;
+
+    private FloodRow(Stage stage, NamedClients clients, Cluster cluster) {
+        this.stage = stage;
+        this.options = stage.options();
+        this.clients = clients;
+        this.cluster = cluster;
+        this.load = stage.load(cluster, options.shortValue());
+    }
+
+    static void measure(Stage stage, Product server) throws IOException, InterruptedException {
+        NamedClients clients = new NamedClients(stage.file("tls"), List.of(STEADY, UNLIMITED, LIMITED));
+        Product product = server.isAkkad()
+                ? server.withFlag("--client-limits=" + Files.writeString(stage.file("limits.yaml"), LIMITS))
+                : server;
+        new FloodRow(stage, clients, stage.start(product, 1, clients.members(), null)).measure();
+    }
+
+    private void measure() throws IOException, InterruptedException {
+        run(STEADY, "fill", 1).run(GoLoad.fillSecondsMax(options.keys(KEYS)) + 1, Probe.NONE);
+        if (options.storage().warmupSeconds() > 0) {
+            run(STEADY, "mixed", 100).run(options.storage().warmupSeconds(), Probe.NONE);
+        }
+        if (!cluster.product().isAkkad()) {
+            rounds();
+            return;
+        }
+        String said =
+                asLimited("lease", "grant", Integer.toString(LEASE_SECONDS)).finish();
+        Matcher granted = GRANTED.matcher(said);
+        if (!granted.find()) {
+            throw new BenchException("no lease was granted: " + said);
+        }
+        Tool renewal = asLimited("lease", "keep-alive", granted.group(1));
+        renewal.awaitOutput("keepalived");
+        rounds();
+        renewal.checkRunning("the limited client has lost its lease");
+        // The renewal may not have noticed yet. This fails if the lease is gone.
+        asLimited("lease", "keep-alive", "--once", granted.group(1)).finish();
+    }
+
+    private void rounds() throws IOException, InterruptedException {
+        for (int round = 0; round < options.rounds(ROUNDS); round++) {
+            List<Figure> figures = new ArrayList<>();
+            figures.add(steady("alone"));
+            figures.add(beside("lists", run(UNLIMITED, "list", 50)));
+            if (cluster.product().isAkkad()) {
+                figures.add(beside("limited lists", run(LIMITED, "list", 50).mayBeRefused()));
+                figures.add(beside("limited puts", run(LIMITED, "put", 300).mayBeRefused()));
+            }
+            stage.add(cluster.product(), 1, Figure.text(options.rate(RATE)) + " calls/s", figures);
+        }
+    }
+
+    private Figure beside(String what, StorageLoad.Run run) throws IOException, InterruptedException {
+        try (BackgroundLoad flood = new BackgroundLoad(run, leadSeconds() + options.seconds(SECONDS) + TRAIL_SECONDS)) {
+            Figure figure = steady("beside a flood of " + what);
+            if (flood.report().count() == 0) {
+                throw new BenchException("no call of the flood of " + what + " has succeeded");
+            }
+            return figure;
+        }
+    }
+
+    private Figure steady(String when) throws IOException, InterruptedException {
+        Report report = run(STEADY, "mixed", 50)
+                .with("rate", options.rate(RATE))
+                .warmUp(leadSeconds())
+                .run(options.seconds(SECONDS), Probe.NONE)
+                .report();
+        return new Figure("99th percentile " + when + ", ms", report.latency().p99());
+    }
+
+    private double leadSeconds() {
+        return Math.min(LEAD_SECONDS, options.storage().warmupSeconds());
+    }
+
+    private StorageLoad.Run run(String client, String workload, int inFlight) {
+        StorageLoad.Run run = load.of(workload, options.keys(KEYS))
+                .with("clients", inFlight)
+                .with("connections", LoadOptions.connectionsFor(inFlight));
+        clients.flags(client).forEach(run::with);
+        return run;
+    }
+
+    private Tool asLimited(String... command) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(
+                List.of("--endpoints=" + cluster.clientUrls().get(0), "--dial-timeout=60s", "--command-timeout=60s"));
+        clients.flags(LIMITED).forEach((flag, file) -> arguments.add("--" + flag + "=" + file));
+        arguments.addAll(List.of(command));
+        return stage.tool(stage.program("akkadctl"), "", arguments);
+    }
+}

@@ -1,0 +1,107 @@
+package dev.akkad.ctl.bench.compare;
+
+import dev.akkad.ctl.bench.BenchException;
+import dev.akkad.ctl.bench.Members;
+import dev.akkad.ctl.bench.Probe;
+import dev.akkad.ctl.bench.Report;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The rows of {@code akkadctl follow}. A figure stands in the column of the target; the source is the other server. */
+final class FollowRows {
+    static final Set<StorageRow> ROWS =
+            Set.of(StorageRow.FOLLOW, StorageRow.FOLLOW_INTO_ETCD, StorageRow.FOLLOW_DELETE);
+
+    private static final double SECONDS = 20;
+    private static final Pattern CUT_OVER = Pattern.compile("Cut over in (\\d+) ms");
+
+    private FollowRows() {}
+
+    /** The follower replays a backlog, then keeps up with etcd at its full speed, and then cuts over. */
+    static void intoAkkad(Stage stage, int members) throws IOException, InterruptedException {
+        Product akkad = stage.options().akkad();
+        Migration migration = start(stage, akkad, members);
+        List<Figure> figures = new ArrayList<>();
+        Tool follower = replayBacklog(stage, migration, figures);
+        // The first comparison reads both stores, which is no part of keeping up.
+        follower.awaitOutput("hashes equal");
+        figures.add(new Figure(
+                "revisions a second that the source writes while followed",
+                write(stage, migration).perSecond()));
+        figures.add(new Figure("from its last write until the target has it, s", migration.catchUp(follower)));
+
+        // With the usual limits, a slow machine would abort the cut-over instead of showing how long it takes.
+        String said = migration
+                .follow("--cut-over", "--no-wait", "--max-lag=2s", "--hold-timeout=15s")
+                .finish();
+        Matcher took = CUT_OVER.matcher(said);
+        if (!took.find()) {
+            throw new BenchException("the cut-over does not say how long it took: " + said);
+        }
+        figures.add(new Figure("cut-over, ms", Double.parseDouble(took.group(1))));
+        migration.checkEqual();
+        stage.add(akkad, members, stage.options().shortValue() + " bytes", figures);
+    }
+
+    /** Only a backlog: etcd replays more slowly than akkad writes, so it would never keep up. */
+    static void intoEtcd(Stage stage, int members) throws IOException, InterruptedException {
+        Migration migration = start(stage, etcd(stage), members);
+        List<Figure> figures = new ArrayList<>();
+        replayBacklog(stage, migration, figures);
+        migration.checkEqual();
+        stage.add(etcd(stage), members, stage.options().shortValue() + " bytes", figures);
+    }
+
+    /** One revision with an event for every key. */
+    static void delete(Stage stage, Product target, int members) throws IOException, InterruptedException {
+        Migration migration = start(stage, target, members);
+        Tool follower = migration.follow();
+        migration.load().fill(0, stage.options().storage().storedKeys());
+        migration.catchUp(follower);
+        long keys = Members.deleteAll(migration.sourceLeader(), Stage.SECONDS_MAX);
+        double seconds = migration.catchUp(follower);
+        migration.checkEqual();
+        stage.add(
+                target,
+                members,
+                keys + " keys",
+                List.of(new Figure("from the delete until the target has it, s", seconds)));
+    }
+
+    /** Adds the figures of the replay, and returns the follower, which runs on. */
+    private static Tool replayBacklog(Stage stage, Migration migration, List<Figure> figures)
+            throws IOException, InterruptedException {
+        long before = Members.revision(migration.sourceLeader());
+        Report alone = write(stage, migration);
+        long backlog = Members.revision(migration.sourceLeader()) - before;
+        Tool follower = migration.follow();
+        migration.catchUp(follower);
+        figures.add(new Figure("revisions a second that the source writes alone", alone.perSecond()));
+        figures.add(
+                new Figure("revisions a second replayed, with the follower's start", backlog / follower.ageSeconds()));
+        return follower;
+    }
+
+    private static Report write(Stage stage, Migration migration) throws IOException, InterruptedException {
+        FeatureOptions options = stage.options();
+        return migration
+                .load()
+                .of("put", options.keys())
+                .run(options.seconds(SECONDS), Probe.NONE)
+                .report();
+    }
+
+    private static Migration start(Stage stage, Product target, int members) throws IOException, InterruptedException {
+        return Migration.start(
+                stage, target.isAkkad() ? etcd(stage) : stage.options().akkad(), target, members);
+    }
+
+    private static Product etcd(Stage stage) {
+        return Objects.requireNonNull(stage.options().etcd());
+    }
+}

@@ -1,0 +1,82 @@
+package dev.akkad.ctl.bench.compare;
+
+import dev.akkad.ctl.bench.BenchException;
+import dev.akkad.ctl.bench.Members;
+import dev.akkad.ctl.bench.Target;
+import dev.akkad.ctl.client.Loops;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A running source, and a target that was restored from its snapshot, for {@code akkadctl follow} to keep equal. */
+final class Migration {
+    private final Stage stage;
+    private final Cluster source;
+    private final Cluster target;
+
+    private Migration(Stage stage, Cluster source, Cluster target) {
+        this.stage = stage;
+        this.source = source;
+        this.target = target;
+    }
+
+    static Migration start(Stage stage, Product from, Product to, int members)
+            throws IOException, InterruptedException {
+        Path restorer = Tool.beside(to, to.isAkkad() ? "akkadutl" : "etcdutl");
+        Cluster source = stage.start(from, members);
+        String snapshot = stage.file("seed.db").toString();
+        stage.akkadctl("--endpoints=" + first(source), "--dial-timeout=60s", "snapshot", "save", snapshot)
+                .finish();
+        Cluster target = stage.start(to, members, null, identity -> {
+            List<String> restore = new ArrayList<>(List.of("snapshot", "restore", snapshot));
+            restore.addAll(identity);
+            if (to.isAkkad()) {
+                restore.add("--standby");
+            }
+            stage.tool(restorer, "", restore).finish();
+        });
+        return new Migration(stage, source, target);
+    }
+
+    private static Target first(Cluster cluster) {
+        return cluster.endpoints().get(0);
+    }
+
+    /** Clients of the source. */
+    StorageLoad load() {
+        return stage.load(source, stage.options().shortValue());
+    }
+
+    Target sourceLeader() throws IOException, InterruptedException {
+        return Members.leader(source.endpoints());
+    }
+
+    /** Starts {@code akkadctl follow}. */
+    Tool follow(String... flags) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(
+                "--endpoints=" + String.join(",", source.clientUrls()),
+                "follow",
+                String.join(",", target.clientUrls())));
+        arguments.addAll(List.of(flags));
+        return stage.tool(stage.program("akkadctl"), "", arguments);
+    }
+
+    /** Waits until the target has all that the source has now, and returns the seconds that this took. */
+    double catchUp(Tool follower) throws IOException, InterruptedException {
+        long begin = System.nanoTime();
+        long revision = Members.revision(sourceLeader());
+        try (Loops loops = new Loops(1)) {
+            follower.await("copying revision " + revision, () -> Members.hasRevision(loops, first(target), revision));
+            return (System.nanoTime() - begin) / 1e9;
+        }
+    }
+
+    void checkEqual() throws IOException, InterruptedException {
+        String original = Members.hash(sourceLeader(), Stage.SECONDS_MAX);
+        String copy = Members.hash(first(target), Stage.SECONDS_MAX);
+        if (!copy.equals(original)) {
+            throw new BenchException("the copy's hash is " + copy + ", but the source's is " + original);
+        }
+    }
+}

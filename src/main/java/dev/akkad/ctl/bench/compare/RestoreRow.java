@@ -1,0 +1,96 @@
+package dev.akkad.ctl.bench.compare;
+
+import dev.akkad.ctl.bench.Members;
+import dev.akkad.ctl.bench.Target;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.List;
+
+/**
+ * The row restore: a backup of one member is restored on a heap far smaller than the store. A twentieth of the keys
+ * change after the snapshot. Copying and hashing as many bytes show what the disk and the processor allow.
+ */
+final class RestoreRow {
+    private static final int CHANGED_PART = 20;
+    private static final int HEAP_PART = 8;
+    private static final long HEAP_MEBIBYTES_MIN = 160;
+    /** etcd's store, the backup, and its temporary files may each be twice the size of the values. */
+    private static final int COPIES = 5;
+
+    private static final int PAGE_BYTES = 4096;
+
+    private RestoreRow() {}
+
+    static long bytesNeeded(FeatureOptions options) {
+        return COPIES * storedBytes(options.storage());
+    }
+
+    private static long storedBytes(StorageOptions options) {
+        return (long) options.storedKeys() * options.smallValue();
+    }
+
+    static void measure(Stage stage, Product server) throws IOException, InterruptedException {
+        StorageOptions options = stage.options().storage();
+        long heapMebibytes = Math.max(HEAP_MEBIBYTES_MIN, (storedBytes(options) >> 20) / HEAP_PART);
+        String heap = "-Xmx" + heapMebibytes + "m";
+        String target = stage.file("backup").toString();
+        Cluster cluster = stage.start(server, 1);
+        Target member = cluster.endpoints().get(0);
+        StorageLoad load = stage.load(cluster, options.smallValue());
+        List<String> backUp = List.of("--endpoints=" + member, "backup", "run", target, "--once");
+
+        load.fill(0, options.storedKeys());
+        ProcessorProbe snapshot = new ProcessorProbe(cluster.pids());
+        snapshot.windowBegins();
+        stage.tool(stage.program("akkadctl"), heap, backUp).finish();
+        snapshot.windowEnds();
+        Members.compact(member, Members.revision(member), Stage.SECONDS_MAX);
+        load.fill(0, Math.max(1, options.storedKeys() / CHANGED_PART));
+        stage.tool(stage.program("akkadctl"), heap, backUp).finish();
+        String hash = Members.hash(member, Stage.SECONDS_MAX);
+        // The restore gets the memory and the disk for itself, as after the loss of a cluster.
+        cluster.discard();
+
+        Path file = stage.file("restored.db");
+        double restore = seconds(
+                stage.tool(stage.program("akkadutl"), heap, List.of("backup", "restore", target, file.toString())));
+        // First, so that dd reads from the page cache and measures only the writing.
+        stage.checkRestored(file, hash);
+        double copy = seconds(stage.tool(
+                Path.of("dd"), "", List.of("if=" + file, "of=" + stage.file("copy.db"), "bs=1M", "conv=fsync")));
+        long bytes = Files.size(file);
+        stage.add(
+                server,
+                1,
+                options.storedKeys() + " keys of " + options.smallValue() + " bytes",
+                List.of(
+                        new Figure("restored file, MB", bytes / 1e6),
+                        new Figure("restore on a heap of " + heapMebibytes + " MiB, s", restore),
+                        new Figure("copying the file with dd, s", copy),
+                        new Figure("SHA-256 of as many bytes, s", sha256Seconds(bytes)),
+                        new Figure("processor time of the member for the snapshot, s", snapshot.sum())));
+    }
+
+    private static double seconds(Tool tool) throws IOException, InterruptedException {
+        tool.finish();
+        return tool.ageSeconds();
+    }
+
+    /** A snapshot ends with its SHA-256, so no restore can be faster than this. */
+    private static double sha256Seconds(long bytes) {
+        try {
+            MessageDigest sha = MessageDigest.getInstance("SHA-256");
+            byte[] page = new byte[PAGE_BYTES];
+            long begin = System.nanoTime();
+            for (long left = bytes; left > 0; left -= page.length) {
+                sha.update(page);
+            }
+            return (System.nanoTime() - begin) / 1e9;
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+}
