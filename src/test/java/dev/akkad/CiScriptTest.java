@@ -70,9 +70,12 @@ final class CiScriptTest {
         return Shell.run(
                 Duration.ofMinutes(1),
                 Map.of(
-                        "PATH", home.resolve("bin") + ":" + System.getenv("PATH"),
-                        "GIT_CONFIG_GLOBAL", "/dev/null",
-                        "SLOWNESS", Integer.toString(slowness)),
+                        "PATH",
+                        home.resolve("bin") + ":" + System.getenv("PATH"),
+                        "GIT_CONFIG_GLOBAL",
+                        "/dev/null",
+                        "SLOWNESS",
+                        Integer.toString(slowness)),
                 List.of("env", "-C", home.toString(), "sh", "-c", command));
     }
 

@@ -8,8 +8,8 @@ import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 
 /**
- * The tiers of {@code bin/check}: the default one, and three that consist of {@linkplain Group groups}. A test that runs
- * in the default tier and in a group may ask {@link #current} for its size.
+ * The tiers of {@code bin/check}: the default one, and three that consist of {@linkplain Group groups}. A test that
+ * runs in the default tier and in a group may ask {@link #current} for its size.
  */
 public enum Tier {
     /** {@code bin/check}: ten minutes on two cores. */

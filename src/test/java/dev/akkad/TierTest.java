@@ -94,9 +94,9 @@ final class TierTest {
 
     @Test
     void noGroupIsListedWithMoreThanTwelveMinutes() throws IOException {
-        assertThat(table()).allSatisfy(row -> assertThat(Integer.parseInt(row[2]))
-                .as(row[0])
-                .isBetween(1, 12 * 60));
+        assertThat(table())
+                .allSatisfy(
+                        row -> assertThat(Integer.parseInt(row[2])).as(row[0]).isBetween(1, 12 * 60));
     }
 
     private static Stream<String[]> table() throws IOException {

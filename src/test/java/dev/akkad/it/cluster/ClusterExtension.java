@@ -145,7 +145,8 @@ public final class ClusterExtension
                 .isPresent()) {
             SCOPES.forEach(scope -> scope.hasFailed = true);
             FailureReport.add(
-                    context, SCOPES.stream().flatMap(scope -> scope.members.stream()).toList());
+                    context,
+                    SCOPES.stream().flatMap(scope -> scope.members.stream()).toList());
         }
         SCOPES.pop().close();
     }

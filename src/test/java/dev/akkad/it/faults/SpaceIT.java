@@ -175,7 +175,8 @@ final class SpaceIT {
             labs.heal(0);
 
             assertThat(defrag.join().ok())
-                    .startsWith("Finished defragmenting etcd member[" + cluster.member(0).endpoint() + "]");
+                    .startsWith("Finished defragmenting etcd member["
+                            + cluster.member(0).endpoint() + "]");
             Eventually.holds("space is given back", LIMIT, () -> size(cluster) < 2 * inUse(cluster));
             assertThat(cluster.client(0).hashKv(revision)).isEqualTo(hash);
             assertThat(HttpPage.get(cluster.member(0).clientUrl() + "/metrics").body())

@@ -22,7 +22,9 @@ final class CheckPerfIT {
         try (TestCluster cluster = TestCluster.of(1)) {
             String report = cluster.etcdctl().run(LIMIT, "check", "perf").stdout();
 
-            assertThat(report).containsPattern("Throughput (is|too low:) \\d+ writes/s").doesNotContain("too many errors");
+            assertThat(report)
+                    .containsPattern("Throughput (is|too low:) \\d+ writes/s")
+                    .doesNotContain("too many errors");
             assertThat(cluster.client(0).status().getHeader().getRevision()).isGreaterThan(2);
             assertThat(cluster.client(0).count("/etcdctl-check-perf/", "/etcdctl-check-perf0"))
                     .isZero();
