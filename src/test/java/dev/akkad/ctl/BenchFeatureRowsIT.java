@@ -39,7 +39,7 @@ final class BenchFeatureRowsIT {
     /** Long enough for a compaction beside the backup, which the restored hash must reflect. */
     @Test
     void backup() {
-        String out = succeeds("--rows=backup --servers=akkad --rounds=1 --seconds=3 --warmup-seconds=0"
+        String out = succeeds("--rows=backup --servers=akkad --rounds=1 --seconds=3 --warmup-seconds=0.5"
                 + " --compact-seconds=0.5 --keys=100 --rate=100");
 
         String row = "`backup`, 3 members, 2000 bytes, 100 puts/s";
@@ -67,8 +67,8 @@ final class BenchFeatureRowsIT {
 
     @Test
     void follow() {
-        String out = succeeds("--rows=follow,follow-into-etcd,follow-delete --members=1 --seconds=0.2"
-                + " --stored-keys=100 --servers=akkad");
+        String out =
+                succeeds("--rows=follow,follow-into-etcd,follow-delete --members=1 --seconds=0.2 --stored-keys=100");
 
         String replayed = "revisions a second replayed, with the follower's start";
         String behind = "from the delete until the target has it, s";
@@ -76,7 +76,7 @@ final class BenchFeatureRowsIT {
                 .containsPattern(line("`follow`, one member, 256 bytes", replayed, POSITIVE, NONE))
                 .containsPattern(line("`follow`, one member, 256 bytes", "cut-over, ms", NUMBER, NONE))
                 .containsPattern(line("`follow-into-etcd`, one member, 256 bytes", replayed, NONE, POSITIVE))
-                .containsPattern(line("`follow-delete`, one member, 100 keys", behind, NUMBER, NONE));
+                .containsPattern(line("`follow-delete`, one member, 100 keys", behind, NUMBER, NUMBER));
     }
 
     @Test
@@ -92,7 +92,7 @@ final class BenchFeatureRowsIT {
 
     @Test
     void flood() {
-        String out = succeeds("--rows=flood --rounds=1 --seconds=0.3 --warmup-seconds=0 --keys=100");
+        String out = succeeds("--rows=flood --rounds=1 --seconds=0.5 --warmup-seconds=2 --keys=100");
 
         String row = "`flood`, one member, 500 calls/s";
         assertThat(out)

@@ -22,32 +22,32 @@ final class AuditRow {
 
     private record Variant(String figure, Cluster cluster) {}
 
-    static void measure(Stage stage) throws IOException, InterruptedException {
-        FeatureOptions options = stage.options();
-        Path log = stage.file("audit.jsonl");
+    static void measure(RowRun rowRun) throws IOException, InterruptedException {
+        FeatureOptions options = rowRun.options();
+        Path log = rowRun.file("audit.jsonl");
         List<Variant> variants = new ArrayList<>();
         Cluster audited = null;
         for (Product server : options.servers()) {
-            variants.add(new Variant(PUTS, stage.start(server, 1)));
+            variants.add(new Variant(PUTS, rowRun.start(server, 1)));
             if (server.isAkkad() && audited == null) {
-                audited = stage.start(server.withFlag("--audit-log=" + log), 1);
+                audited = rowRun.start(server.withFlag("--audit-log=" + log), 1);
                 variants.add(new Variant(PUTS + " with an audit log", audited));
             }
         }
         Product baseline = options.baseline();
         if (baseline != null) {
-            variants.add(new Variant(PUTS + " of the baseline", stage.start(baseline, 1)));
+            variants.add(new Variant(PUTS + " of the baseline", rowRun.start(baseline, 1)));
         }
         if (options.storage().warmupSeconds() > 0) {
             for (Variant variant : variants) {
-                puts(stage, variant.cluster(), options.storage().warmupSeconds());
+                puts(rowRun, variant.cluster(), options.storage().warmupSeconds());
             }
         }
         // In turn, because the differences are smaller than the machine's drift.
         for (int round = 0; round < options.rounds(ROUNDS); round++) {
             for (Variant variant : variants) {
-                Report puts = puts(stage, variant.cluster(), options.seconds(SECONDS));
-                stage.add(
+                Report puts = puts(rowRun, variant.cluster(), options.seconds(SECONDS));
+                rowRun.add(
                         variant.cluster().product(),
                         1,
                         options.shortValue() + " bytes",
@@ -59,10 +59,11 @@ final class AuditRow {
         }
     }
 
-    private static Report puts(Stage stage, Cluster cluster, double seconds) throws IOException, InterruptedException {
-        FeatureOptions options = stage.options();
+    private static Report puts(RowRun rowRun, Cluster cluster, double seconds)
+            throws IOException, InterruptedException {
+        FeatureOptions options = rowRun.options();
         // Rounds may be shorter than the time between two compactions, and then none would ever come.
-        return stage.load(cluster, options.shortValue())
+        return rowRun.load(cluster, options.shortValue())
                 .of("put", options.keys())
                 .compactEvery(Math.min(options.storage().compactSeconds(), seconds / 2))
                 .run(seconds, Probe.NONE)

@@ -28,7 +28,7 @@ final class BackupRow {
     private static final int ROUNDS = 3;
     private static final long SAMPLE_MILLIS = 1_000;
 
-    private final Stage stage;
+    private final RowRun rowRun;
     private final FeatureOptions options;
     private final Cluster cluster;
     private final Target leader;
@@ -43,16 +43,16 @@ final class BackupRow {
     /** @param weight the processor time of all members, as a multiple of the followers' */
     private record Window(double putsPerSecond, double millisPerSecond, double weight) {}
 
-    private BackupRow(Stage stage, Cluster cluster) throws IOException, InterruptedException {
-        this.stage = stage;
-        this.options = stage.options();
+    private BackupRow(RowRun rowRun, Cluster cluster) throws IOException, InterruptedException {
+        this.rowRun = rowRun;
+        this.options = rowRun.options();
         this.cluster = cluster;
         this.leader = Members.leader(cluster.endpoints());
-        this.load = stage.load(cluster, options.storage().smallValue());
+        this.load = rowRun.load(cluster, options.storage().smallValue());
     }
 
-    static void measure(Stage stage, Product server) throws IOException, InterruptedException {
-        new BackupRow(stage, stage.start(server, MEMBERS)).measure();
+    static void measure(RowRun rowRun, Product server) throws IOException, InterruptedException {
+        new BackupRow(rowRun, rowRun.start(server, MEMBERS)).measure();
     }
 
     private void measure() throws IOException, InterruptedException {
@@ -64,16 +64,16 @@ final class BackupRow {
         String what = options.storage().smallValue() + " bytes, " + Figure.text(options.rate(RATE)) + " puts/s";
         for (int round = 0; round < options.rounds(ROUNDS); round++) {
             Window without = puts(options.seconds(SECONDS), () -> {}, () -> false);
-            stage.add(cluster.product(), MEMBERS, what, withBackup(options.seconds(SECONDS), without));
+            rowRun.add(cluster.product(), MEMBERS, what, withBackup(options.seconds(SECONDS), without));
         }
     }
 
     /** Makes a new backup beside the load, restores it, and removes it. A warm-up has nothing to compare with. */
     private List<Figure> withBackup(double seconds, @Nullable Window without) throws IOException, InterruptedException {
         compactTo(Members.revision(leader));
-        Path target = stage.file("backup");
+        Path target = rowRun.file("backup");
         String metrics = "http://" + Cluster.HOST + ":" + FreePorts.find(1).get(0);
-        Tool backup = stage.akkadctl(
+        Tool backup = rowRun.akkadctl(
                 "--endpoints=" + leader, "backup", "run", target.toString(), "--listen-metrics-url=" + metrics);
         backup.awaitOutput("verified");
         awaitStored(backup, metrics);
@@ -94,10 +94,10 @@ final class BackupRow {
         load.fill(0, 1);
         awaitStored(backup, metrics);
         backup.kill();
-        Path file = stage.file("restored.db");
-        stage.tool(stage.program("akkadutl"), "", List.of("backup", "restore", target.toString(), file.toString()))
+        Path file = rowRun.file("restored.db");
+        rowRun.tool(rowRun.program("akkadutl"), "", List.of("backup", "restore", target.toString(), file.toString()))
                 .finish();
-        stage.checkRestored(file, Members.hash(leader, Stage.SECONDS_MAX));
+        rowRun.checkRestored(file, Members.hash(leader, RowRun.SECONDS_MAX));
         Cleanup.delete(target);
         Cleanup.delete(file);
         return without == null
@@ -125,7 +125,7 @@ final class BackupRow {
         long count = first.count();
         double total = first.seconds();
         while (goesOn.holds()) {
-            if (total > seconds + Stage.SECONDS_MAX) {
+            if (total > seconds + RowRun.SECONDS_MAX) {
                 throw new BenchException("no snapshot within " + Figure.text(total) + " s: raise --rate");
             }
             Report more = put(Math.min(seconds, PROLONGED_SECONDS), eachSecond);
@@ -166,7 +166,7 @@ final class BackupRow {
 
     private void compactTo(long revision) throws IOException, InterruptedException {
         if (revision > compacted) {
-            Members.compact(leader, revision, Stage.SECONDS_MAX);
+            Members.compact(leader, revision, RowRun.SECONDS_MAX);
             compacted = revision;
         }
     }

@@ -89,7 +89,7 @@ public final class CompareCommand {
                             "",
                             "the directory with kube-apiserver, kube-controller-manager, kube-scheduler and kubeadm,"
                                     + " 1.34 (default: $AKKAD_KUBERNETES,"
-                                    + " or what bin/check --long judges has fetched)"),
+                                    + " or what bin/check --long kubernetes has fetched)"),
                     Flag.text("akkad", "", "the akkad program (default: this checkout's)"),
                     Flag.bool(
                             "spread", "with several members, spread the connections instead of using the leader alone"),

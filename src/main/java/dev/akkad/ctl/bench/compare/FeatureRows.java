@@ -21,7 +21,7 @@ final class FeatureRows {
     private final SideBySide table;
 
     private interface Trial {
-        void on(Stage stage) throws IOException, InterruptedException;
+        void on(RowRun rowRun) throws IOException, InterruptedException;
     }
 
     private FeatureRows(FeatureOptions options, Path goProgram, Path directory, StorageOutput output) {
@@ -55,32 +55,32 @@ final class FeatureRows {
         List<Trial> trials = new ArrayList<>();
         List<Product> servers = options.servers();
         switch (row) {
-            case BACKUP -> servers.forEach(server -> trials.add(stage -> BackupRow.measure(stage, server)));
-            case RESTORE -> servers.forEach(server -> trials.add(stage -> RestoreRow.measure(stage, server)));
-            case FOLLOW -> options.sizes(3).forEach(size -> trials.add(stage -> FollowRows.intoAkkad(stage, size)));
+            case BACKUP -> servers.forEach(server -> trials.add(rowRun -> BackupRow.measure(rowRun, server)));
+            case RESTORE -> servers.forEach(server -> trials.add(rowRun -> RestoreRow.measure(rowRun, server)));
+            case FOLLOW -> options.sizes(3).forEach(size -> trials.add(rowRun -> FollowRows.intoAkkad(rowRun, size)));
             case FOLLOW_INTO_ETCD ->
-                options.sizes(3).forEach(size -> trials.add(stage -> FollowRows.intoEtcd(stage, size)));
+                options.sizes(3).forEach(size -> trials.add(rowRun -> FollowRows.intoEtcd(rowRun, size)));
             case FOLLOW_DELETE -> {
                 for (int size : options.sizes(1)) {
-                    servers.forEach(target -> trials.add(stage -> FollowRows.delete(stage, target, size)));
+                    servers.forEach(target -> trials.add(rowRun -> FollowRows.delete(rowRun, target, size)));
                 }
             }
             case AUDIT -> trials.add(AuditRow::measure);
-            case FLOOD -> servers.forEach(server -> trials.add(stage -> FloodRow.measure(stage, server)));
+            case FLOOD -> servers.forEach(server -> trials.add(rowRun -> FloodRow.measure(rowRun, server)));
             default -> {}
         }
         return trials;
     }
 
     private void attempt(StorageRow row, Trial trial) throws IOException, InterruptedException {
-        Stage stage = new Stage(row, options, goProgram, directory.resolve(row.word()), output, table);
+        RowRun rowRun = new RowRun(row, options, goProgram, directory.resolve(row.word()), output, table);
         try {
-            trial.on(stage);
+            trial.on(rowRun);
         } catch (IOException | UncheckedIOException e) {
             Cleanup.checkNotExiting();
-            stage.report(e);
+            rowRun.report(e);
         } finally {
-            stage.clear();
+            rowRun.clear();
         }
     }
 }

@@ -19,6 +19,7 @@ final class FloodRow {
     private static final String STEADY = "steady";
     private static final String UNLIMITED = "unlimited";
     private static final String LIMITED = "limited";
+    private static final String LIMITED_PUTS = "limited puts";
     private static final String LIMITS = "- {client: " + LIMITED + ", calls-per-second: 200, bytes-per-second: 5MiB}";
 
     private static final int KEYS = 3_000;
@@ -33,26 +34,26 @@ final class FloodRow {
     private static final int LEASE_SECONDS = 10;
     private static final Pattern GRANTED = Pattern.compile("lease (\\p{XDigit}+) granted");
 
-    private final Stage stage;
+    private final RowRun rowRun;
     private final FeatureOptions options;
     private final NamedClients clients;
     private final Cluster cluster;
     private final StorageLoad load;
 
-    private FloodRow(Stage stage, NamedClients clients, Cluster cluster) {
-        this.stage = stage;
-        this.options = stage.options();
+    private FloodRow(RowRun rowRun, NamedClients clients, Cluster cluster) {
+        this.rowRun = rowRun;
+        this.options = rowRun.options();
         this.clients = clients;
         this.cluster = cluster;
-        this.load = stage.load(cluster, options.shortValue());
+        this.load = rowRun.load(cluster, options.shortValue());
     }
 
-    static void measure(Stage stage, Product server) throws IOException, InterruptedException {
-        NamedClients clients = new NamedClients(stage.file("tls"), List.of(STEADY, UNLIMITED, LIMITED));
+    static void measure(RowRun rowRun, Product server) throws IOException, InterruptedException {
+        NamedClients clients = new NamedClients(rowRun.file("tls"), List.of(STEADY, UNLIMITED, LIMITED));
         Product product = server.isAkkad()
-                ? server.withFlag("--client-limits=" + Files.writeString(stage.file("limits.yaml"), LIMITS))
+                ? server.withFlag("--client-limits=" + Files.writeString(rowRun.file("limits.yaml"), LIMITS))
                 : server;
-        new FloodRow(stage, clients, stage.start(product, 1, clients.members(), null)).measure();
+        new FloodRow(rowRun, clients, rowRun.start(product, 1, clients.members(), null)).measure();
     }
 
     private void measure() throws IOException, InterruptedException {
@@ -85,17 +86,22 @@ final class FloodRow {
             figures.add(beside("lists", run(UNLIMITED, "list", 50)));
             if (cluster.product().isAkkad()) {
                 figures.add(beside("limited lists", run(LIMITED, "list", 50).mayBeRefused()));
-                figures.add(beside("limited puts", run(LIMITED, "put", 300).mayBeRefused()));
+                figures.add(beside(LIMITED_PUTS, run(LIMITED, "put", 300).mayBeRefused()));
             }
-            stage.add(cluster.product(), 1, Figure.text(options.rate(RATE)) + " calls/s", figures);
+            rowRun.add(cluster.product(), 1, Figure.text(options.rate(RATE)) + " calls/s", figures);
         }
     }
 
     private Figure beside(String what, StorageLoad.Run run) throws IOException, InterruptedException {
         try (BackgroundLoad flood = new BackgroundLoad(run, leadSeconds() + options.seconds(SECONDS) + TRAIL_SECONDS)) {
             Figure figure = steady("beside a flood of " + what);
-            if (flood.report().count() == 0) {
+            Report report = flood.report();
+            if (report.count() == 0) {
                 throw new BenchException("no call of the flood of " + what + " has succeeded");
+            }
+            // So many puts exceed the limit on any machine, while a few slow lists may only be delayed.
+            if (what.equals(LIMITED_PUTS) && report.errorCount() == 0) {
+                throw new BenchException("no put of the limited client was refused, so its limit did not apply");
             }
             return figure;
         }
@@ -127,6 +133,6 @@ final class FloodRow {
                 List.of("--endpoints=" + cluster.clientUrls().get(0), "--dial-timeout=60s", "--command-timeout=60s"));
         clients.flags(LIMITED).forEach((flag, file) -> arguments.add("--" + flag + "=" + file));
         arguments.addAll(List.of(command));
-        return stage.tool(stage.program("akkadctl"), "", arguments);
+        return rowRun.tool(rowRun.program("akkadctl"), "", arguments);
     }
 }

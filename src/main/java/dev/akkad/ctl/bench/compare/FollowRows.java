@@ -23,16 +23,16 @@ final class FollowRows {
     private FollowRows() {}
 
     /** The follower replays a backlog, then keeps up with etcd at its full speed, and then cuts over. */
-    static void intoAkkad(Stage stage, int members) throws IOException, InterruptedException {
-        Product akkad = stage.options().akkad();
-        Migration migration = start(stage, akkad, members);
+    static void intoAkkad(RowRun rowRun, int members) throws IOException, InterruptedException {
+        Product akkad = rowRun.options().akkad();
+        FollowedPair migration = start(rowRun, akkad, members);
         List<Figure> figures = new ArrayList<>();
-        Tool follower = replayBacklog(stage, migration, figures);
+        Tool follower = replayBacklog(rowRun, migration, figures);
         // The first comparison reads both stores, which is no part of keeping up.
         follower.awaitOutput("hashes equal");
         figures.add(new Figure(
                 "revisions a second that the source writes while followed",
-                write(stage, migration).perSecond()));
+                write(rowRun, migration).perSecond()));
         figures.add(new Figure("from its last write until the target has it, s", migration.catchUp(follower)));
 
         // With the usual limits, a slow machine would abort the cut-over instead of showing how long it takes.
@@ -45,28 +45,28 @@ final class FollowRows {
         }
         figures.add(new Figure("cut-over, ms", Double.parseDouble(took.group(1))));
         migration.checkEqual();
-        stage.add(akkad, members, stage.options().shortValue() + " bytes", figures);
+        rowRun.add(akkad, members, rowRun.options().shortValue() + " bytes", figures);
     }
 
     /** Only a backlog: etcd replays more slowly than akkad writes, so it would never keep up. */
-    static void intoEtcd(Stage stage, int members) throws IOException, InterruptedException {
-        Migration migration = start(stage, etcd(stage), members);
+    static void intoEtcd(RowRun rowRun, int members) throws IOException, InterruptedException {
+        FollowedPair migration = start(rowRun, etcd(rowRun), members);
         List<Figure> figures = new ArrayList<>();
-        replayBacklog(stage, migration, figures);
+        replayBacklog(rowRun, migration, figures);
         migration.checkEqual();
-        stage.add(etcd(stage), members, stage.options().shortValue() + " bytes", figures);
+        rowRun.add(etcd(rowRun), members, rowRun.options().shortValue() + " bytes", figures);
     }
 
     /** One revision with an event for every key. */
-    static void delete(Stage stage, Product target, int members) throws IOException, InterruptedException {
-        Migration migration = start(stage, target, members);
+    static void delete(RowRun rowRun, Product target, int members) throws IOException, InterruptedException {
+        FollowedPair migration = start(rowRun, target, members);
         Tool follower = migration.follow();
-        migration.load().fill(0, stage.options().storage().storedKeys());
+        migration.load().fill(0, rowRun.options().storage().storedKeys());
         migration.catchUp(follower);
-        long keys = Members.deleteAll(migration.sourceLeader(), Stage.SECONDS_MAX);
+        long keys = Members.deleteAll(migration.sourceLeader(), RowRun.SECONDS_MAX);
         double seconds = migration.catchUp(follower);
         migration.checkEqual();
-        stage.add(
+        rowRun.add(
                 target,
                 members,
                 keys + " keys",
@@ -74,10 +74,10 @@ final class FollowRows {
     }
 
     /** Adds the figures of the replay, and returns the follower, which runs on. */
-    private static Tool replayBacklog(Stage stage, Migration migration, List<Figure> figures)
+    private static Tool replayBacklog(RowRun rowRun, FollowedPair migration, List<Figure> figures)
             throws IOException, InterruptedException {
         long before = Members.revision(migration.sourceLeader());
-        Report alone = write(stage, migration);
+        Report alone = write(rowRun, migration);
         long backlog = Members.revision(migration.sourceLeader()) - before;
         Tool follower = migration.follow();
         migration.catchUp(follower);
@@ -87,8 +87,8 @@ final class FollowRows {
         return follower;
     }
 
-    private static Report write(Stage stage, Migration migration) throws IOException, InterruptedException {
-        FeatureOptions options = stage.options();
+    private static Report write(RowRun rowRun, FollowedPair migration) throws IOException, InterruptedException {
+        FeatureOptions options = rowRun.options();
         return migration
                 .load()
                 .of("put", options.keys())
@@ -96,12 +96,13 @@ final class FollowRows {
                 .report();
     }
 
-    private static Migration start(Stage stage, Product target, int members) throws IOException, InterruptedException {
-        return Migration.start(
-                stage, target.isAkkad() ? etcd(stage) : stage.options().akkad(), target, members);
+    private static FollowedPair start(RowRun rowRun, Product target, int members)
+            throws IOException, InterruptedException {
+        return FollowedPair.start(
+                rowRun, target.isAkkad() ? etcd(rowRun) : rowRun.options().akkad(), target, members);
     }
 
-    private static Product etcd(Stage stage) {
-        return Objects.requireNonNull(stage.options().etcd());
+    private static Product etcd(RowRun rowRun) {
+        return Objects.requireNonNull(rowRun.options().etcd());
     }
 }

@@ -32,37 +32,37 @@ final class RestoreRow {
         return (long) options.storedKeys() * options.smallValue();
     }
 
-    static void measure(Stage stage, Product server) throws IOException, InterruptedException {
-        StorageOptions options = stage.options().storage();
+    static void measure(RowRun rowRun, Product server) throws IOException, InterruptedException {
+        StorageOptions options = rowRun.options().storage();
         long heapMebibytes = Math.max(HEAP_MEBIBYTES_MIN, (storedBytes(options) >> 20) / HEAP_PART);
         String heap = "-Xmx" + heapMebibytes + "m";
-        String target = stage.file("backup").toString();
-        Cluster cluster = stage.start(server, 1);
+        String target = rowRun.file("backup").toString();
+        Cluster cluster = rowRun.start(server, 1);
         Target member = cluster.endpoints().get(0);
-        StorageLoad load = stage.load(cluster, options.smallValue());
+        StorageLoad load = rowRun.load(cluster, options.smallValue());
         List<String> backUp = List.of("--endpoints=" + member, "backup", "run", target, "--once");
 
         load.fill(0, options.storedKeys());
         ProcessorProbe snapshot = new ProcessorProbe(cluster.pids());
         snapshot.windowBegins();
-        stage.tool(stage.program("akkadctl"), heap, backUp).finish();
+        rowRun.tool(rowRun.program("akkadctl"), heap, backUp).finish();
         snapshot.windowEnds();
-        Members.compact(member, Members.revision(member), Stage.SECONDS_MAX);
+        Members.compact(member, Members.revision(member), RowRun.SECONDS_MAX);
         load.fill(0, Math.max(1, options.storedKeys() / CHANGED_PART));
-        stage.tool(stage.program("akkadctl"), heap, backUp).finish();
-        String hash = Members.hash(member, Stage.SECONDS_MAX);
+        rowRun.tool(rowRun.program("akkadctl"), heap, backUp).finish();
+        String hash = Members.hash(member, RowRun.SECONDS_MAX);
         // The restore gets the memory and the disk for itself, as after the loss of a cluster.
         cluster.discard();
 
-        Path file = stage.file("restored.db");
+        Path file = rowRun.file("restored.db");
         double restore = seconds(
-                stage.tool(stage.program("akkadutl"), heap, List.of("backup", "restore", target, file.toString())));
+                rowRun.tool(rowRun.program("akkadutl"), heap, List.of("backup", "restore", target, file.toString())));
         // First, so that dd reads from the page cache and measures only the writing.
-        stage.checkRestored(file, hash);
-        double copy = seconds(stage.tool(
-                Path.of("dd"), "", List.of("if=" + file, "of=" + stage.file("copy.db"), "bs=1M", "conv=fsync")));
+        rowRun.checkRestored(file, hash);
+        double copy = seconds(rowRun.tool(
+                Path.of("dd"), "", List.of("if=" + file, "of=" + rowRun.file("copy.db"), "bs=1M", "conv=fsync")));
         long bytes = Files.size(file);
-        stage.add(
+        rowRun.add(
                 server,
                 1,
                 options.storedKeys() + " keys of " + options.smallValue() + " bytes",

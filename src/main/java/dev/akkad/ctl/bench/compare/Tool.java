@@ -70,8 +70,8 @@ final class Tool {
 
     /** Waits for a successful end, and returns the output. */
     String finish() throws IOException, InterruptedException {
-        if (!process.waitFor(Stage.SECONDS_MAX, TimeUnit.SECONDS)) {
-            throw failure("has not ended within " + Stage.SECONDS_MAX + " s");
+        if (!process.waitFor(RowRun.SECONDS_MAX, TimeUnit.SECONDS)) {
+            throw failure("has not ended within " + RowRun.SECONDS_MAX + " s");
         }
         if (process.exitValue() != 0) {
             throw failure("has ended with code " + process.exitValue());
@@ -86,8 +86,8 @@ final class Tool {
             if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 throw failure("has ended with code " + process.exitValue() + " before " + what);
             }
-            if (System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(Stage.SECONDS_MAX)) {
-                throw failure("has run for " + Stage.SECONDS_MAX + " s without " + what);
+            if (System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(RowRun.SECONDS_MAX)) {
+                throw failure("has run for " + RowRun.SECONDS_MAX + " s without " + what);
             }
         }
     }

@@ -13,7 +13,7 @@
  *
  * <p>{@code StorageRow}s are long single runs, printed as they end: {@code StorageComparison} beside etcd,
  * {@code LargeStore} beyond etcd's sizes, and {@code FeatureRows} for backups, following, the audit log and client
- * limits. Each of those last rows works on a {@code Stage}, which ends its clusters and {@code Tool}s.
+ * limits. Each of those last rows works on a {@code RowRun}, which ends its clusters and {@code Tool}s.
  *
  * <p>Servers, loads and tools are started through {@code Cleanup}.
  */

@@ -10,33 +10,33 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A running source, and a target that was restored from its snapshot, for {@code akkadctl follow} to keep equal. */
-final class Migration {
-    private final Stage stage;
+final class FollowedPair {
+    private final RowRun rowRun;
     private final Cluster source;
     private final Cluster target;
 
-    private Migration(Stage stage, Cluster source, Cluster target) {
-        this.stage = stage;
+    private FollowedPair(RowRun rowRun, Cluster source, Cluster target) {
+        this.rowRun = rowRun;
         this.source = source;
         this.target = target;
     }
 
-    static Migration start(Stage stage, Product from, Product to, int members)
+    static FollowedPair start(RowRun rowRun, Product from, Product to, int members)
             throws IOException, InterruptedException {
         Path restorer = Tool.beside(to, to.isAkkad() ? "akkadutl" : "etcdutl");
-        Cluster source = stage.start(from, members);
-        String snapshot = stage.file("seed.db").toString();
-        stage.akkadctl("--endpoints=" + first(source), "--dial-timeout=60s", "snapshot", "save", snapshot)
+        Cluster source = rowRun.start(from, members);
+        String snapshot = rowRun.file("seed.db").toString();
+        rowRun.akkadctl("--endpoints=" + first(source), "--dial-timeout=60s", "snapshot", "save", snapshot)
                 .finish();
-        Cluster target = stage.start(to, members, null, identity -> {
+        Cluster target = rowRun.start(to, members, null, identity -> {
             List<String> restore = new ArrayList<>(List.of("snapshot", "restore", snapshot));
             restore.addAll(identity);
             if (to.isAkkad()) {
                 restore.add("--standby");
             }
-            stage.tool(restorer, "", restore).finish();
+            rowRun.tool(restorer, "", restore).finish();
         });
-        return new Migration(stage, source, target);
+        return new FollowedPair(rowRun, source, target);
     }
 
     private static Target first(Cluster cluster) {
@@ -45,7 +45,7 @@ final class Migration {
 
     /** Clients of the source. */
     StorageLoad load() {
-        return stage.load(source, stage.options().shortValue());
+        return rowRun.load(source, rowRun.options().shortValue());
     }
 
     Target sourceLeader() throws IOException, InterruptedException {
@@ -59,7 +59,7 @@ final class Migration {
                 "follow",
                 String.join(",", target.clientUrls())));
         arguments.addAll(List.of(flags));
-        return stage.tool(stage.program("akkadctl"), "", arguments);
+        return rowRun.tool(rowRun.program("akkadctl"), "", arguments);
     }
 
     /** Waits until the target has all that the source has now, and returns the seconds that this took. */
@@ -67,14 +67,20 @@ final class Migration {
         long begin = System.nanoTime();
         long revision = Members.revision(sourceLeader());
         try (Loops loops = new Loops(1)) {
-            follower.await("copying revision " + revision, () -> Members.hasRevision(loops, first(target), revision));
+            follower.await("copying revision " + revision, () -> {
+                // The follower would retry for ever.
+                if (!target.ended().isEmpty()) {
+                    throw new BenchException("a member of the target has exited");
+                }
+                return Members.hasRevision(loops, first(target), revision);
+            });
             return (System.nanoTime() - begin) / 1e9;
         }
     }
 
     void checkEqual() throws IOException, InterruptedException {
-        String original = Members.hash(sourceLeader(), Stage.SECONDS_MAX);
-        String copy = Members.hash(first(target), Stage.SECONDS_MAX);
+        String original = Members.hash(sourceLeader(), RowRun.SECONDS_MAX);
+        String copy = Members.hash(first(target), RowRun.SECONDS_MAX);
         if (!copy.equals(original)) {
             throw new BenchException("the copy's hash is " + copy + ", but the source's is " + original);
         }

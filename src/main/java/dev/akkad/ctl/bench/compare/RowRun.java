@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Where one trial of {@link FeatureRows} runs: its directory, and the clusters and tools that end with it. */
-final class Stage {
+final class RowRun {
     /** The longest wait for anything: a restore, a replay, or the hash of a large store. */
     static final long SECONDS_MAX = 1_800;
     /** Beyond every size of these rows, which do not measure what happens at the quota. */
@@ -24,7 +24,7 @@ final class Stage {
     private final List<Cluster> clusters = new ArrayList<>();
     private final List<Tool> tools = new ArrayList<>();
 
-    Stage(
+    RowRun(
             StorageRow row,
             FeatureOptions options,
             Path goProgram,
