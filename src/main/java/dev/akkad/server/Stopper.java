@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Stopper {
     /** Two seconds, minus time for signal delivery and the halt. */
-    private static final long GRACE_MILLIS = 1_800;
+    static final long GRACE_MILLIS = 1_800;
 
-    private static final long HALT_MILLIS = 2_000;
+    static final long HALT_MILLIS = 2_000;
 
     private final List<RunningMember> members = new CopyOnWriteArrayList<>();
     private final List<Runnable> beforehand = new CopyOnWriteArrayList<>();

@@ -46,6 +46,9 @@ final class StopperIT {
     @Test
     void aMemberThatNeverStopsDoesNotPreventTheHalt() {
         assertThat(run("stderr", STUCK).exit()).isEqualTo(ExitCode.STOPPED);
+        assertThat(List.of(Stopper.GRACE_MILLIS, Stopper.HALT_MILLIS))
+                .as("the manual promises two seconds")
+                .allMatch(millis -> millis <= 2_000);
     }
 
     private static Shell.Result run(String output, String logging) {

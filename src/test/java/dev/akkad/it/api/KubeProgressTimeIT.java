@@ -31,6 +31,7 @@ final class KubeProgressTimeIT {
         try (TestCluster cluster = TestCluster.of(3);
                 KubeControllers controllers = KubeControllers.start(cluster, PODS)) {
             controllers.awaitMore(100);
+            int before = controllers.acknowledged();
             for (int member = 0; member < 3; member++) {
                 try (KubeStorage storage =
                                 new KubeStorage(cluster.member(member).endpoint());
@@ -51,7 +52,7 @@ final class KubeProgressTimeIT {
                             .hasSize(READS);
                 }
             }
-            assertThat(controllers.stop()).as("others wrote meanwhile").hasSizeGreaterThan(100);
+            assertThat(controllers.stop()).as("others wrote meanwhile").hasSizeGreaterThan(before + READS / 10);
         }
     }
 }

@@ -53,14 +53,17 @@ final class SlowClientsIT {
 
     /** {@code akkad bench compare --rows lists} measures how long others wait. */
     @Test
-    void wholeListsAndPutsShareASmallHeap() {
+    void putsGoOnWhileAllIsListed() {
         try (TestCluster cluster = filled(HEAP);
                 KubeStorage storage = new KubeStorage(cluster.member(0).endpoint())) {
             CompletableFuture<Void> lists = CompletableFuture.runAsync(() -> listAll(storage));
-            for (int i = 0; !lists.isDone(); i++) {
-                cluster.client(0).execute(Action.Write.put("/p/" + i % 100, "value " + i), LIMIT);
+            int puts = 0;
+            for (; !lists.isDone(); puts++) {
+                cluster.client(0).execute(Action.Write.put("/p/" + puts % 100, "value " + puts), LIMIT);
             }
             lists.join();
+
+            assertThat(puts).as("more than one after each list and each stream").isGreaterThan(2 * LISTS + 1);
         }
     }
 
@@ -143,7 +146,7 @@ final class SlowClientsIT {
 
             assertThat(cluster.member(0).metric(EVENTS_SENT) - before)
                     .as("with their buffers full, the sleepers are sent nothing")
-                    .isLessThan(SLEEPING_WATCHERS * WATCHED_PUTS / 10.0);
+                    .isBetween(WATCHED_PUTS / 2.0, SLEEPING_WATCHERS * WATCHED_PUTS / 10.0);
             assertThat(cluster.member(0).log()).doesNotContain("OutOfMemory", "OutOfDirectMemory", "LEAK");
             assertThat(sleepers).allMatch(sleeper -> sleeper.refusals().isEmpty());
         } finally {

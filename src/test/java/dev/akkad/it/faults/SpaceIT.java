@@ -18,7 +18,6 @@ import dev.akkad.it.cluster.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 @Group.Disk
 final class SpaceIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final String DEFRAGMENTING = "etcd_disk_defrag_inflight";
     private static final int QUOTA = 65_536;
     private static final String CHUNK = "v".repeat(1_000);
     private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
@@ -165,22 +165,23 @@ final class SpaceIT {
             String hash = cluster.client(0).hashKv(revision);
 
             assertThat(labs.put(0, "defragBeforeCopy", "sleep(600000)")).isEqualTo(204);
-            CompletableFuture<Shell.Result> defrag = CompletableFuture.supplyAsync(
-                    () -> cluster.etcdctl().run(LIMIT, "defrag", "--command-timeout=" + LIMIT.toSeconds() + "s"));
-            Eventually.holds("it has begun", LIMIT, () -> cluster.member(0).metric("etcd_disk_defrag_inflight") == 1);
+            assertThat(cluster.etcdctl()
+                            .run(LIMIT, "defrag", "--command-timeout=30s")
+                            .ok())
+                    .as("a long defragmentation goes on after its answer")
+                    .startsWith("Finished defragmenting etcd member["
+                            + cluster.member(0).endpoint() + "]");
             for (int i = 0; i < keys; i++) {
                 cluster.client(0).execute(Action.Write.put("meanwhile", "x" + i), LIMIT);
             }
-            assertThat(defrag).isNotDone();
+            assertThat(cluster.member(0).metric(DEFRAGMENTING)).isOne();
             labs.heal(0);
 
-            assertThat(defrag.join().ok())
-                    .startsWith("Finished defragmenting etcd member["
-                            + cluster.member(0).endpoint() + "]");
+            Eventually.holds("it has ended", LIMIT, () -> cluster.member(0).metric(DEFRAGMENTING) == 0);
             Eventually.holds("space is given back", LIMIT, () -> size(cluster) < 2 * inUse(cluster));
             assertThat(cluster.client(0).hashKv(revision)).isEqualTo(hash);
             assertThat(HttpPage.get(cluster.member(0).clientUrl() + "/metrics").body())
-                    .contains("etcd_disk_defrag_inflight 0", "etcd_disk_backend_defrag_duration_seconds_count 1");
+                    .contains("etcd_disk_backend_defrag_duration_seconds_count 1");
             assertNothingIsLostInTheMiddle(cluster);
         }
     }
