@@ -18,7 +18,7 @@ read_groups() {
   declare -gA tier_of seconds_of needs_of
   groups=()
   while read -r name tier seconds needs _; do
-    [[ $name != '#'* ]] || continue
+    [[ $name == [a-z]* ]] || continue
     [ "$needs" != - ] || needs=
     tier_of[$name]=$tier seconds_of[$name]=$seconds needs_of[$name]=${needs//,/ }
     [ "$name" = check ] || groups+=("$name")

@@ -26,7 +26,8 @@ final class TierTest {
             Map.of("Trials", TestSources.find("WorldsIT").orElseThrow(), "FrameworkSamples", Path.of("bin/check"));
 
     /** The rows of {@code src/test/groups} for which {@code bin/check} has commands of their own. */
-    private static final List<String> WITHOUT_ANNOTATION = List.of("check check", "holes faults", "on-etcd judges");
+    private static final List<String> WITHOUT_ANNOTATION =
+            List.of("check check", "holes faults", "samples packaging", "on-etcd judges");
 
     /** The source of each class that has tests. */
     private static final Map<Path, String> SOURCES = new HashMap<>();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Run by {@code bin/check --samples} alone, because the frameworks are hundreds of megabytes to fetch. */
+/** Only the group {@code samples} runs this class, because the frameworks are hundreds of megabytes to fetch. */
 final class FrameworkSamples {
     @ParameterizedTest
     @ValueSource(strings = {"spring", "quarkus"})
