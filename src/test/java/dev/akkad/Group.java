@@ -33,6 +33,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Crashes {}
 
+    @Tag("catch-up")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface CatchUp {}
+
     @Tag("membership")
     @Tag("faults")
     @Target({ElementType.TYPE, ElementType.METHOD})

@@ -214,7 +214,7 @@ final class LabIT {
     /** From the second round on, the follower has just restarted and may still be catching up. */
     private static void failAFollowersJournal(Labs labs, Load load) {
         int follower = labs.cluster().follower();
-        labs.ask(follower, "disk", "--file", "journal", "--fail-next", "1");
+        labs.fault(follower, "disk", Map.of("file", "journal", "failNext", 1));
         labs.cluster().member(follower).awaitEnd(LIMIT);
         load.throttled(() -> labs.awaitEndAndRestart(follower, ExitCode.DISK, "cannot write the journal"));
         load.awaitProgress(SOME_WRITES, LIMIT);

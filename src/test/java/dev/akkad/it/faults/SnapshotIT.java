@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A member that lags behind the compacted log gets a snapshot, whichever member dies meanwhile. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Group.Crashes
+@Group.CatchUp
 final class SnapshotIT {
     private static final Duration CATCH_UP_LIMIT = Duration.ofMinutes(3);
     private static final Duration MOMENT_LIMIT = Duration.ofMinutes(2);
