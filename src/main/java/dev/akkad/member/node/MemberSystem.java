@@ -291,10 +291,15 @@ public final class MemberSystem {
                                     LOG.warn("stopping before the store has the last writes; the journal has them");
                                     return null;
                                 }))
-                .thenCompose(done -> Remoting.terminate(system))
+                .thenCompose(done -> terminate())
                 // Afterwards, so that Raft's last messages still reach the members of former releases.
                 .thenCompose(done -> remoting.stop())
                 .thenRunAsync(this::release, new FreshThread("akkad-stop"));
+    }
+
+    private CompletableFuture<Void> terminate() {
+        system.terminate();
+        return system.getWhenTerminated().toCompletableFuture().thenAcceptAsync(done -> {}, Runnable::run);
     }
 
     private void release() {

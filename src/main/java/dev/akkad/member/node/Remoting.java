@@ -11,6 +11,7 @@ import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.port.PeerPort;
 import dev.akkad.member.remote.ArteryPeerTransport;
+import dev.akkad.member.remote.ArteryShutdown;
 import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.ClusterInfoQuery;
 import dev.akkad.member.remote.ClusterInfoResponder;
@@ -398,7 +399,7 @@ public final class Remoting {
             running.complete(null);
         } finally {
             if (surplus != null) {
-                terminate(surplus).join();
+                ArteryShutdown.terminate(surplus).join();
             }
         }
     }
@@ -407,11 +408,6 @@ public final class Remoting {
     public synchronized CompletableFuture<Void> stop() {
         stopped.countDown();
         return replacements.thenCompose(
-                done -> system().map(Remoting::terminate).orElse(CompletableFuture.completedFuture(null)));
-    }
-
-    static CompletableFuture<Void> terminate(ActorSystem<?> system) {
-        system.terminate();
-        return system.getWhenTerminated().toCompletableFuture().thenAcceptAsync(done -> {}, Runnable::run);
+                done -> system().map(ArteryShutdown::terminate).orElse(CompletableFuture.completedFuture(null)));
     }
 }
