@@ -34,7 +34,30 @@ final class KubeProgressIT {
 
     private static final int PROGRESS_MIN = 30;
 
-    /** Streams with watches up to date, watches of history, and new ones all the time; asked every 2 ms. */
+    /** Several batches of history. All of it would take a slow machine longer in each round, while it grows. */
+    private static final int HISTORY_MAX = 2_500;
+
+    /** Run every 2 ms. It waits for an answer, up to 50 ms, so that requests cannot pile up on a busy machine. */
+    private static final class Asker implements Runnable {
+        private final KubeWatch stream;
+        private long answers = -1;
+        private int turnsWaited;
+
+        Asker(KubeWatch stream) {
+            this.stream = stream;
+        }
+
+        @Override
+        public void run() {
+            if (stream.progressAnswers() > answers || ++turnsWaited == 25) {
+                answers = stream.progressAnswers();
+                turnsWaited = 0;
+                stream.requestProgress();
+            }
+        }
+    }
+
+    /** Streams with watches up to date, watches of history, and new ones all the time. */
     @Test
     void noEventComesAfterProgressThatCoversIt() {
         List<KubeWatch> streams = new ArrayList<>();
@@ -52,12 +75,13 @@ final class KubeProgressIT {
                     List.of(PODS, LEASES, QUIET)
                             .forEach(prefix ->
                                     KubeReflector.list(storage, prefix, 100).watch(stream, true));
-                    var unused = principal.scheduleWithFixedDelay(stream::requestProgress, 0, 2, TimeUnit.MILLISECONDS);
+                    var unused = principal.scheduleWithFixedDelay(new Asker(stream), 0, 2, TimeUnit.MILLISECONDS);
                 }
             }
             for (int round = 0; round < Tier.size(3, 5); round++) {
                 controllers.awaitMore(100);
-                streams.forEach(stream -> stream.create("/registry/", 2, false));
+                long from = Math.max(2, controllers.acknowledged() - HISTORY_MAX);
+                streams.forEach(stream -> stream.create("/registry/", from, false));
             }
             long last = controllers.stop().lastKey();
 

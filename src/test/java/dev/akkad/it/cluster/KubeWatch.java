@@ -37,6 +37,7 @@ public final class KubeWatch implements ClientResponseObserver<WatchRequest, Wat
     private @Nullable ClientCallStreamObserver<WatchRequest> requests;
     private int creates;
     private long requestedProgress;
+    private long progressAnswers;
     private String end = "";
 
     private KubeWatch() {}
@@ -127,6 +128,11 @@ public final class KubeWatch implements ClientResponseObserver<WatchRequest, Wat
         return requestedProgress;
     }
 
+    /** How many progress requests were answered. */
+    public synchronized long progressAnswers() {
+        return progressAnswers;
+    }
+
     /** Waits for progress up to a revision. */
     public synchronized void awaitProgress(long revision) {
         long begin = System.nanoTime();
@@ -187,6 +193,7 @@ public final class KubeWatch implements ClientResponseObserver<WatchRequest, Wat
         responses.add(response);
         if (isProgress(response) && response.getWatchId() == EVERY_WATCH) {
             requestedProgress = Math.max(requestedProgress, response.getHeader().getRevision());
+            progressAnswers++;
             notifyAll();
         }
     }
