@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -50,6 +51,9 @@ public final class ClusterExtension
             try {
                 closeAll(closers);
             } catch (RuntimeException | AssertionError e) {
+                if (!hasFailed) {
+                    FailureReport.add(context, List.copyOf(members));
+                }
                 hasFailed = true;
                 throw e;
             } finally {
