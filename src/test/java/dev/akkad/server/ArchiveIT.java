@@ -51,7 +51,7 @@ final class ArchiveIT {
             assertThat(cluster.member(0).log())
                     .as("the archive's methods are compiled without profiling")
                     .containsPattern(" AOTReplayTraining += true ")
-                    .containsPattern(" Tier2ProfileDelayFactor += 200 ");
+                    .containsPattern(" Tier2ProfileDelayFactor += 200\\.0");
         }
     }
 }
