@@ -117,6 +117,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Embedding {}
 
+    @Tag("worlds")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Worlds {}
+
     @Tag("command-line")
     @Tag("judges")
     @Target({ElementType.TYPE, ElementType.METHOD})

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code @EtcdWorlds} from the packaged {@code akkad-embed}, on the newest JDK of the machine. */
 @SharesTheMachine
-@Group.Embedding
+@Group.Worlds
 final class WorldsIT {
     /** For each of the jetcd programs, whose worlds take a second or two. */
     private static final int WORLDS = Integer.getInteger("akkad.it.worlds", 2);
@@ -44,7 +44,7 @@ final class WorldsIT {
     private static Path jdk25() {
         Path jdk = Jdks.newest();
         assertThat(Jdks.feature(jdk))
-                .as("worlds need a JDK 25 or newer: run 'bin/check --long embedding', or set AKKAD_JDK25")
+                .as("worlds need a JDK 25 or newer: run 'bin/check --long worlds', or set AKKAD_JDK25")
                 .isGreaterThanOrEqualTo(25);
         return jdk;
     }
