@@ -38,7 +38,11 @@ final class EtcdTransactions {
                 .setKey(Prefixes.ALL)
                 .setCountOnly(true)
                 .setRevision(step.revision() - 1);
-        return Optional.of(of(step).addSuccess(0, RequestOp.newBuilder().setRequestRange(guard))
+        // Nested, because up to etcd 3.6 the members that do not answer drop a transaction's own reads. They would
+        // apply what the answering member refuses.
+        TxnRequest.Builder nested =
+                TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(guard));
+        return Optional.of(of(step).addSuccess(0, RequestOp.newBuilder().setRequestTxn(nested))
                 .build());
     }
 

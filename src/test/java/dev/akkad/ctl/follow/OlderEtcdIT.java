@@ -1,6 +1,7 @@
 package dev.akkad.ctl.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Group;
 import dev.akkad.Judges;
@@ -8,6 +9,13 @@ import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.Tools;
+import dev.akkad.ctl.client.Rpcs.KvCalls;
+import dev.akkad.it.cluster.EtcdClient;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.TestCluster;
+import dev.akkad.wire.pb.mvccpb.Event;
+import dev.akkad.wire.pb.mvccpb.KeyValue;
+import dev.akkad.wire.pb.standbypb.ReplayedRevision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +61,38 @@ final class OlderEtcdIT {
         assertThat(trip.akkadctl("endpoint", "status").lines())
                 .hasSize(RoundTrip.MEMBERS)
                 .allMatch(line -> line.contains(", " + version + "."));
+    }
+
+    /** Replay sends a window of revisions at once, and etcd may reorder them. */
+    @ParameterizedTest
+    @MethodSource("versions")
+    void aRevisionThatArrivesEarlyIsAppliedByNoMember(String version) {
+        TestCluster cluster = TestCluster.create(Program.ETCD, RoundTrip.MEMBERS);
+        cluster.members()
+                .forEach(member -> member.program(Judges.olderEtcd(version).resolve("etcd")));
+        cluster.startAll();
+        KeyValue.Builder kv = KeyValue.newBuilder()
+                .setKey(EtcdClient.bytes("early"))
+                .setVersion(1)
+                .setModRevision(3);
+        Target.Step third = new Target.Step(
+                3,
+                Event.newBuilder().setKv(kv).build(),
+                ReplayedRevision.newBuilder()
+                        .addOps(AwkwardWrites.put("early", 0))
+                        .build());
+
+        try (Subject subject = new Subject(cluster)) {
+            assertThatThrownBy(
+                            () -> subject.call(KvCalls.TXN, EtcdTransactions.inOrder(third).orElseThrow().toBuilder()))
+                    .hasMessageContaining("future revision");
+
+            for (int member = 0; member < cluster.size(); member++) {
+                assertThat(cluster.client(member).count("a", "z"))
+                        .as(cluster.name(member))
+                        .isZero();
+            }
+        }
     }
 
     /** etcd refuses the data of a newer cluster version. */
