@@ -136,6 +136,7 @@ final class PeerUrlsIT {
             assertThat(moved.terminate(LIMIT)).isZero();
             put(cluster, 0, "down");
             cluster.etcdctl(0)
+                    .patient()
                     .run(
                             "member",
                             "update",
@@ -165,6 +166,7 @@ final class PeerUrlsIT {
         for (ClusterMember member : cluster.members()) {
             change.accept(member);
             cluster.etcdctl()
+                    .patient()
                     .run("member", "update", id(member), "--peer-urls=" + member.peerUrl())
                     .ok();
             restart(member, founders);
@@ -185,6 +187,7 @@ final class PeerUrlsIT {
     private static void add(TestCluster cluster, int index) {
         ClusterMember added = cluster.member(index);
         cluster.etcdctl(0)
+                .patient()
                 .run("member", "add", added.name(), "--peer-urls=" + added.peerUrl())
                 .ok();
     }
