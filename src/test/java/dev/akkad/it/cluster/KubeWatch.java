@@ -36,6 +36,9 @@ public final class KubeWatch implements ClientResponseObserver<WatchRequest, Wat
     private final List<WatchResponse> responses = new ArrayList<>();
     private @Nullable ClientCallStreamObserver<WatchRequest> requests;
     private int creates;
+    /** Apart, because a search of all responses under the lock would hold up their delivery on a slow machine. */
+    private final List<WatchResponse> created = new ArrayList<>();
+
     private long requestedProgress;
     private long progressAnswers;
     private String end = "";
@@ -91,10 +94,7 @@ public final class KubeWatch implements ClientResponseObserver<WatchRequest, Wat
     }
 
     private synchronized Optional<WatchResponse> created(int number) {
-        return responses.stream()
-                .filter(WatchResponse::getCreated)
-                .skip(number - 1)
-                .findFirst();
+        return created.stream().skip(number - 1).findFirst();
     }
 
     /** Requests progress for all watches of the stream; the server need not answer. */
@@ -191,6 +191,9 @@ public final class KubeWatch implements ClientResponseObserver<WatchRequest, Wat
     @Override
     public synchronized void onNext(WatchResponse response) {
         responses.add(response);
+        if (response.getCreated()) {
+            created.add(response);
+        }
         if (isProgress(response) && response.getWatchId() == EVERY_WATCH) {
             requestedProgress = Math.max(requestedProgress, response.getHeader().getRevision());
             progressAnswers++;
