@@ -28,6 +28,7 @@ import dev.akkad.member.system.RequestIds;
 import dev.akkad.member.system.Secrets;
 import dev.akkad.member.system.SystemClock;
 import dev.akkad.member.system.SystemConfig;
+import dev.akkad.member.system.Termination;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.LevelJournal;
 import dev.akkad.store.TableStore;
@@ -291,15 +292,10 @@ public final class MemberSystem {
                                     LOG.warn("stopping before the store has the last writes; the journal has them");
                                     return null;
                                 }))
-                .thenCompose(done -> terminate())
+                .thenCompose(done -> Termination.begin(system))
                 // Afterwards, so that Raft's last messages still reach the members of former releases.
                 .thenCompose(done -> remoting.stop())
                 .thenRunAsync(this::release, new FreshThread("akkad-stop"));
-    }
-
-    private CompletableFuture<Void> terminate() {
-        system.terminate();
-        return system.getWhenTerminated().toCompletableFuture().thenAcceptAsync(done -> {}, Runnable::run);
     }
 
     private void release() {

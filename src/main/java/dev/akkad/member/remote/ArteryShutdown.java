@@ -4,6 +4,7 @@ import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorSystem;
 import akka.remote.RemoteActorRefProvider;
 import akka.remote.artery.ArteryTransport;
+import dev.akkad.member.system.Termination;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -21,9 +22,7 @@ public final class ArteryShutdown {
 
     /** Completes when the system has terminated. */
     public static CompletableFuture<Void> terminate(ActorSystem<?> system) {
-        system.terminate();
-        CompletableFuture<Void> terminated =
-                system.getWhenTerminated().toCompletableFuture().thenAcceptAsync(done -> {}, Runnable::run);
+        CompletableFuture<Void> terminated = Termination.begin(system);
         CompletableFuture.delayedExecutor(STREAMS_MILLIS_MAX, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(() -> {
                     if (!terminated.isDone()) {
