@@ -7,6 +7,7 @@ import dev.akkad.ctl.client.OneCall;
 import dev.akkad.ctl.client.Rpcs.ClusterCalls;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
+import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;
@@ -127,9 +128,10 @@ public final class Members {
     /** Deletes every key, in one revision. Returns how many there were. */
     public static long deleteAll(Target endpoint, long secondsMax) throws BenchException, InterruptedException {
         try (Loops loops = new Loops(1)) {
-            ByteString all = ByteString.copyFrom(new byte[1]);
-            DeleteRangeRequest request =
-                    DeleteRangeRequest.newBuilder().setKey(all).setRangeEnd(all).build();
+            DeleteRangeRequest request = DeleteRangeRequest.newBuilder()
+                    .setKey(Prefixes.ALL)
+                    .setRangeEnd(Prefixes.ALL)
+                    .build();
             return Patience.await(
                             OneCall.make(connect(loops, endpoint), KvCalls.DELETE, request),
                             secondsMax,

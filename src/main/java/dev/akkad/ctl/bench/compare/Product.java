@@ -17,7 +17,7 @@ record Product(String name, Path program, List<String> flags, String javaOptions
     }
 
     Product withQuota(long bytes) {
-        return new Product(name, program, List.of("--quota-backend-bytes=" + bytes), javaOptions);
+        return withFlag("--quota-backend-bytes=" + bytes);
     }
 
     Product withFlag(String flag) {

@@ -55,8 +55,7 @@ final class RowRun {
     Cluster start(Product product, int members, @Nullable Certificate certificate, Cluster.@Nullable Seed seed)
             throws IOException, InterruptedException {
         Path own = file(product.name() + clusters.size());
-        Cluster cluster = Cluster.start(
-                product.withFlag("--quota-backend-bytes=" + QUOTA_BYTES), members, own, certificate, seed);
+        Cluster cluster = Cluster.start(product.withQuota(QUOTA_BYTES), members, own, certificate, seed);
         clusters.add(cluster);
         return cluster;
     }
@@ -92,7 +91,7 @@ final class RowRun {
 
     /** Adds one round's figures to the column of a server. */
     void add(Product server, int members, String what, List<Figure> figures) {
-        table.add("`" + row.word() + "`, " + Cluster.title(members) + ", " + what, server, figures);
+        table.add(row, members, what, server, figures);
     }
 
     void report(Exception failure) throws IOException {

@@ -18,7 +18,8 @@ final class SideBySide {
         this.output = output;
     }
 
-    void add(String title, Product product, List<Figure> figures) {
+    void add(StorageRow row, int members, String what, Product product, List<Figure> figures) {
+        String title = "`" + row.word() + "`, " + Cluster.title(members) + ", " + what;
         for (Figure figure : figures) {
             measured.computeIfAbsent(title, key -> new LinkedHashMap<>())
                     .computeIfAbsent(figure.name(), key -> new HashMap<>())

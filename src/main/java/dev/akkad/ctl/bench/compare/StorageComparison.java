@@ -165,8 +165,6 @@ final class StorageComparison {
     }
 
     private void add(StorageRow row, Cluster cluster, String what, List<Figure> figures) {
-        int members = cluster.pids().size();
-        String title = "`" + row.word() + "`, " + Cluster.title(members) + ", " + what;
-        table.add(title, cluster.product(), figures);
+        table.add(row, cluster.pids().size(), what, cluster.product(), figures);
     }
 }

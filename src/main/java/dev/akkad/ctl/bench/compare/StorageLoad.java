@@ -5,6 +5,7 @@ import dev.akkad.ctl.bench.LoadOptions;
 import dev.akkad.ctl.bench.Members;
 import dev.akkad.ctl.bench.Probe;
 import dev.akkad.ctl.bench.Report;
+import dev.akkad.ctl.client.GrpcStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,9 +23,6 @@ final class StorageLoad {
      * a fill's large transactions.
      */
     private static final int LAST_SINGLE_PUTS = 20_000;
-
-    /** The gRPC status of "too many requests". */
-    private static final int RESOURCE_EXHAUSTED = 8;
 
     private static final double MAINTENANCE_SECONDS_MAX = 600;
 
@@ -113,7 +111,7 @@ final class StorageLoad {
                     "--duration=" + GoLoad.duration(seconds)));
             command.addAll(flags);
             GoLoad.Outcome outcome = GoLoad.run(command, warmupSeconds + seconds, probe);
-            if (!(mayBeRefused && outcome.report().errors().keySet().equals(Set.of(RESOURCE_EXHAUSTED)))) {
+            if (!(mayBeRefused && outcome.report().errors().keySet().equals(Set.of(GrpcStatus.RESOURCE_EXHAUSTED)))) {
                 output.failedCalls(outcome.report());
             }
             return outcome;
