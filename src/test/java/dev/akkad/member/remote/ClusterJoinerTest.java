@@ -261,6 +261,7 @@ class ClusterJoinerTest {
         allUp(2);
         shutOut(nodes.get(1), nodes.get(0));
         nodes.add(new Node(3, ports.get(2)));
+        nodes.get(1).membersAre(peerUrls(3)); // as the leader, it would down a node that is no member
         SortedMap<Long, String> withoutTheFirst = new TreeMap<>(peerUrls(3));
         withoutTheFirst.remove(1L);
         nodes.get(2).membersAre(withoutTheFirst);
