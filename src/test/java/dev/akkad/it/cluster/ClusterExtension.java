@@ -144,14 +144,17 @@ public final class ClusterExtension
     }
 
     private static void leave(ExtensionContext context) {
-        if (context.getExecutionException()
-                .filter(thrown -> !(thrown instanceof TestAbortedException))
-                .isPresent()) {
-            SCOPES.forEach(scope -> scope.hasFailed = true);
-            FailureReport.add(
-                    context,
-                    SCOPES.stream().flatMap(scope -> scope.members.stream()).toList());
+        try {
+            if (context.getExecutionException()
+                    .filter(thrown -> !(thrown instanceof TestAbortedException))
+                    .isPresent()) {
+                SCOPES.forEach(scope -> scope.hasFailed = true);
+                FailureReport.add(
+                        context,
+                        SCOPES.stream().flatMap(scope -> scope.members.stream()).toList());
+            }
+        } finally {
+            SCOPES.pop().close();
         }
-        SCOPES.pop().close();
     }
 }

@@ -90,7 +90,9 @@ public final class KubeWatch implements ClientResponseObserver<WatchRequest, Wat
     /** Waits for the answers to the first {@code count} creates. */
     public List<WatchResponse> awaitCreated(int count) {
         Eventually.find(count + " watches are created", LIMIT, () -> created(count));
-        return responses().stream().filter(WatchResponse::getCreated).toList();
+        synchronized (this) {
+            return List.copyOf(created);
+        }
     }
 
     private synchronized Optional<WatchResponse> created(int number) {
