@@ -2,11 +2,11 @@ package dev.akkad.ctl.bench.compare;
 
 import dev.akkad.ctl.bench.Members;
 import dev.akkad.ctl.bench.Target;
-import dev.akkad.store.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
 /**
@@ -81,12 +81,16 @@ final class RestoreRow {
 
     /** A snapshot ends with its SHA-256, so no restore can be faster than this. */
     private static double sha256Seconds(long bytes) {
-        MessageDigest sha = SnapshotFile.sha256();
-        byte[] page = new byte[PAGE_BYTES];
-        long begin = System.nanoTime();
-        for (long left = bytes; left > 0; left -= page.length) {
-            sha.update(page);
+        try {
+            MessageDigest sha = MessageDigest.getInstance("SHA-256");
+            byte[] page = new byte[PAGE_BYTES];
+            long begin = System.nanoTime();
+            for (long left = bytes; left > 0; left -= page.length) {
+                sha.update(page);
+            }
+            return (System.nanoTime() - begin) / 1e9;
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
         }
-        return (System.nanoTime() - begin) / 1e9;
     }
 }
