@@ -67,8 +67,7 @@ record IdentityCheck(Identity self, boolean isLogEmpty, List<String> ownUrls, Li
         }
         ClusterInfo.Answer roster = foreign.get(0);
         String reason = ("cluster ID mismatch: the other members run cluster %x, but this member was first started"
-                        + " with the --initial-cluster and --initial-cluster-token of cluster %x; if that is meant to"
-                        + " be a new cluster, stop the old members first")
+                        + " with the --initial-cluster and --initial-cluster-token of cluster %x")
                 .formatted(roster.clusterId(), self.clusterId());
         return find(roster, isHere)
                 .map(member -> new Conflict(reason, roster, member, runsElsewhere(probe, roster, member)));

@@ -8,12 +8,15 @@ import dev.akkad.store.Identity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Repeats the {@link IdentityCheck} in the background until the member has its first leader, and ends the member on a
- * conflict. No start waits for it.
+ * Repeats the {@link IdentityCheck} in the background until the member has its first leader, and ends a duplicate. A
+ * member that meets another cluster says so and waits, as in etcd. No start waits for the check.
  */
 final class IdentityWatch {
+    private static final Logger LOG = LoggerFactory.getLogger(IdentityWatch.class);
     /** By then most starts have a leader, and a predecessor that was told to stop is gone. */
     private static final long FIRST_PAUSE_SECONDS = 3;
 
@@ -36,8 +39,16 @@ final class IdentityWatch {
             Optional<IdentityCheck.Conflict> found = check.conflict(member.probe());
             if (found.isPresent() && member.lacksFirstLeaderAfter(Duration.ZERO)) {
                 IdentityCheck.Conflict conflict = found.get();
-                Replacement.advise(settings, conflict.roster(), conflict.member(), conflict.isDuplicate());
-                member.refuse(conflict.reason());
+                if (conflict.isDuplicate()) {
+                    Replacement.advise(settings, conflict.roster(), conflict.member(), true);
+                    member.refuse(conflict.reason());
+                } else {
+                    // A forgotten token looks the same as the first member of a cluster that is rebuilt in place.
+                    LOG.warn(
+                            "{}; waiting for the members of the new cluster. If none is meant, stop this member:",
+                            conflict.reason());
+                    Replacement.advise(settings, conflict.roster(), conflict.member(), false);
+                }
                 return;
             }
             pause = Math.min(2 * pause, PAUSE_SECONDS_MAX);

@@ -2,6 +2,7 @@ package dev.akkad.it.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A process that cannot be the member that it was started as exits, and the commands that it logs work. */
+/** A process that cannot be the member that it was started as says so, and the commands that it logs work. */
 @Timeout(240)
 @SharesTheMachine
 @Group.Membership
@@ -40,13 +41,32 @@ final class IdentityIT {
             for (String token : List.of("old", "new")) {
                 wiped.flags("--initial-cluster-token=" + token);
                 cluster.launch(2);
-                assertThat(wiped.awaitEnd(LIMIT)).isOne();
+                Eventually.holds(
+                        "it logs the remedy", LIMIT, () -> wiped.log().contains("--initial-cluster-state=existing"));
                 assertThat(wiped.log()).contains("--initial-cluster-token", "member remove");
+                assertThat(wiped.terminate(LIMIT)).isZero();
             }
 
             followRemedy(cluster, wiped);
             cluster.client(2).execute(Action.Write.put("k", "v"), LIMIT);
             assertThat(new Changes(cluster).list(2)).hasSize(3);
+        }
+    }
+
+    @Test
+    void theFirstMemberOfAClusterThatIsRebuiltInPlaceWaitsForTheOthers() {
+        try (TestCluster cluster = TestCluster.impatient(3)) {
+            ClusterMember first = cluster.member(0);
+            for (int i = 0; i < 2; i++) {
+                cluster.member(i).terminate(LIMIT);
+                FileTree.delete(cluster.member(i).dataDirectory());
+                cluster.member(i).flags("--initial-cluster-token=new");
+                cluster.launch(i);
+                Eventually.holds("it waits", LIMIT, () -> first.log().contains("waiting for the members of the new"));
+            }
+
+            first.awaitReady();
+            cluster.client(0).execute(Action.Write.put("k", "v"), LIMIT);
         }
     }
 

@@ -41,7 +41,7 @@ final class StartComparisonIT {
 
     /** The refusals in the manual, each with a pattern for akkad's error. */
     private static final Map<String, String> PERMITTED = Map.of(
-            "lost log, old token, duplicate; damaged, foreign or mixed files in `member`",
+            "lost log, duplicate; damaged, foreign or mixed files in `member`",
             "damaged|it holds member/",
             "file in a directory's place; `member` as `--data-dir`",
             "[Nn]ot a directory|plain: file exists|itself a member directory",
