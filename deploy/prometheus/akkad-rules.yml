@@ -258,3 +258,28 @@ groups:
           severity: critical
         annotations:
           summary: "new connections to the {{ $labels.port }} port of {{ $labels.instance }} fail"
+      - alert: AutopilotWaits
+        expr: akkad_autopilot_waiting_seconds{job="akkad"} > 300
+        labels:
+          severity: warning
+        annotations:
+          summary: "autopilot on {{ $labels.instance }} cannot go on with a join or a repair; akkadctl status says why"
+      - alert: AutopilotKeptOldFiles
+        expr: akkad_autopilot_files_aside{job="akkad"} > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} was rebuilt; check its disk and delete member.damaged, which blocks the next repair"
+      - alert: AutopilotPaused
+        expr: akkad_autopilot_paused{job="akkad"} > 0
+        for: 6h
+        labels:
+          severity: warning
+        annotations:
+          summary: "autopilot is still paused: run akkadctl autopilot resume"
+      - alert: TwoHistories
+        expr: increase(akkad_peer_dropped_messages_total{job="akkad", reason="other_history"}[5m]) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "a peer of {{ $labels.instance }} has the data of another founding or restore; see akkadctl status"

@@ -45,6 +45,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Membership {}
 
+    @Tag("autopilot")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Autopilot {}
+
     @Tag("network")
     @Tag("faults")
     @Target({ElementType.TYPE, ElementType.METHOD})

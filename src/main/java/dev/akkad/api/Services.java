@@ -9,6 +9,7 @@ import dev.akkad.api.call.GrpcMethod.UnaryHandler;
 import dev.akkad.api.call.MethodTable;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.service.AuthCalls;
+import dev.akkad.api.service.AutopilotCalls;
 import dev.akkad.api.service.ClientCalls;
 import dev.akkad.api.service.ClusterCalls;
 import dev.akkad.api.service.DowngradeCalls;
@@ -36,7 +37,7 @@ public final class Services {
                 metrics,
                 Map.ofEntries(
                         // A learner serves serializable ranges only; KvCalls.range checks that.
-                        Map.entry("etcdserverpb.KV/Range", new Unary(KvCalls::range, Learners.SERVE)),
+                        unaryOnAny("etcdserverpb.KV/Range", KvCalls::range),
                         Map.entry("etcdserverpb.KV/RangeStream", new ServerStream(RangeStreamCall::open)),
                         unary("etcdserverpb.KV/Put", KvCalls::put),
                         unary("etcdserverpb.KV/DeleteRange", KvCalls::deleteRange),
@@ -53,8 +54,7 @@ public final class Services {
                         unary("etcdserverpb.Cluster/MemberUpdate", ClusterCalls::memberUpdate),
                         unary("etcdserverpb.Cluster/MemberList", ClusterCalls::memberList),
                         unary("etcdserverpb.Cluster/MemberPromote", ClusterCalls::memberPromote),
-                        Map.entry(
-                                "etcdserverpb.Maintenance/Status", new Unary(MaintenanceCalls::status, Learners.SERVE)),
+                        unaryOnAny("etcdserverpb.Maintenance/Status", MaintenanceCalls::status),
                         unary("etcdserverpb.Maintenance/Alarm", MaintenanceCalls::alarm),
                         unary("etcdserverpb.Maintenance/Defragment", MaintenanceCalls::defragment),
                         unary("etcdserverpb.Maintenance/Hash", MaintenanceCalls::hash),
@@ -88,12 +88,15 @@ public final class Services {
                         unary("v3electionpb.Election/Leader", ElectionCalls::leader),
                         Map.entry("v3electionpb.Election/Observe", new ServerStream(ObserveCall::open)),
                         unary("v3electionpb.Election/Resign", ElectionCalls::resign),
-                        Map.entry("clientspb.Clients/Top", new Unary(ClientCalls::top, Learners.SERVE)),
-                        Map.entry("clientspb.Clients/Audit", new Unary(ClientCalls::audit, Learners.SERVE)),
-                        Map.entry("standbypb.Standby/Status", new Unary(StandbyCalls::status, Learners.SERVE)),
+                        unaryOnAny("clientspb.Clients/Top", ClientCalls::top),
+                        unaryOnAny("clientspb.Clients/Audit", ClientCalls::audit),
+                        unaryOnAny("standbypb.Standby/Status", StandbyCalls::status),
                         unary("standbypb.Standby/Change", StandbyCalls::change),
-                        Map.entry("verdictpb.Verdict/Get", new Unary(VerdictCalls::get, Learners.SERVE)),
+                        unaryOnAny("verdictpb.Verdict/Get", VerdictCalls::get),
                         unary("verdictpb.Verdict/ReportBackup", VerdictCalls::reportBackup),
+                        unaryOnAny("autopilotpb.Autopilot/Status", AutopilotCalls::status),
+                        unary("autopilotpb.Autopilot/Pause", AutopilotCalls::pause),
+                        unaryOnAny("autopilotpb.Autopilot/HandOver", AutopilotCalls::handOver),
                         unary("grpc.health.v1.Health/Check", HealthCalls::check),
                         unary("grpc.health.v1.Health/List", (call, message) -> HealthCalls.list(call)),
                         Map.entry("grpc.health.v1.Health/Watch", new ServerStream(HealthCalls::watch))));
@@ -101,5 +104,10 @@ public final class Services {
 
     private static Map.Entry<String, GrpcMethod.Handler> unary(String name, UnaryHandler handler) {
         return Map.entry(name, new Unary(handler, Learners.REFUSE));
+    }
+
+    /** Learners serve it too. */
+    private static Map.Entry<String, GrpcMethod.Handler> unaryOnAny(String name, UnaryHandler handler) {
+        return Map.entry(name, new Unary(handler, Learners.SERVE));
     }
 }

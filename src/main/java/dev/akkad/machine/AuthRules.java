@@ -149,6 +149,7 @@ class AuthRules {
         }
         if (request instanceof Request.SetDowngrade
                 || request instanceof Request.ReportBackup
+                || request instanceof Request.PauseAutopilot
                 || request instanceof StandbyRequest) {
             return root(accounts, principal);
         }

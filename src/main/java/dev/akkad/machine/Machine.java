@@ -36,6 +36,7 @@ public final class Machine {
     private final Alarms alarms;
     private final Members members;
     private final BackupRecord backup;
+    private final MetaRecords meta;
     private final KvApplier kv;
     private final LeaseApplier leaseApplier;
     private final LeaseCheckpoints leaseCheckpoints;
@@ -70,7 +71,9 @@ public final class Machine {
         this.auth = new AuthApplier(records, keyspace);
         this.rules = rules.apply(leases);
         this.backup = new BackupRecord(store);
-        Applier lowest = new RequestApplier(keyspace, compactions, kv, leaseApplier, alarms, members, auth, backup);
+        this.meta = new MetaRecords(store);
+        Applier lowest =
+                new RequestApplier(keyspace, compactions, kv, leaseApplier, alarms, members, auth, backup, meta);
         this.standby = new StandbyLayer(store, keyspace, leaseApplier, auth, members, lowest);
         this.guard = new AuthLayer(auth, rules.apply(leases).forLog(), standby);
         this.applier = new CorruptLayer(alarms, new NoSpaceLayer(alarms, guard));
@@ -125,6 +128,9 @@ public final class Machine {
             EtcdError error = members.check(change);
             if (error != null) {
                 return new Outcome.Refused(error);
+            }
+            if (change.kind() == MemberChange.Kind.REMOVE) {
+                meta.removing(members.existing(change), change);
             }
             members.apply(change);
             return new Outcome.Done(new Response.Members(keyspace.revision(), change.memberId(), members.all()));
@@ -428,6 +434,10 @@ public final class Machine {
 
     public long liveBytes() {
         return keyspace.liveBytes();
+    }
+
+    public MetaRecords meta() {
+        return meta;
     }
 
     public LastBackup lastBackup() {

@@ -10,7 +10,7 @@ import java.util.List;
  * A membership change as the machine records it. Raft tracks the voters separately.
  *
  * @param memberId the affected member
- * @param peerUrls of a new member, or the new URLs for UPDATE; otherwise empty
+ * @param peerUrls of a new member, or the new URLs for UPDATE; for a removal by autopilot, those of the successor
  */
 public record MemberChange(Kind kind, long memberId, List<String> peerUrls) {
     private static final int PEER_URL = 1;
@@ -27,6 +27,11 @@ public record MemberChange(Kind kind, long memberId, List<String> peerUrls) {
 
     public MemberChange {
         peerUrls = List.copyOf(peerUrls);
+    }
+
+    /** Whether autopilot removes the member to make way for a successor. An operator's removal is meant to last. */
+    public boolean isReplacement() {
+        return kind == Kind.REMOVE && !peerUrls.isEmpty();
     }
 
     /**

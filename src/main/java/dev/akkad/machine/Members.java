@@ -170,7 +170,7 @@ final class Members {
         return new MemberRecord(change.memberId(), "", change.peerUrls(), List.of(), learner);
     }
 
-    private MemberRecord existing(MemberChange change) {
+    MemberRecord existing(MemberChange change) {
         MemberRecord member = find(change.memberId());
         if (member == null) {
             throw new AssertionError("no member for " + change);

@@ -36,7 +36,9 @@ public enum Protocol {
     /** Adds the standby's state and entries. It is recorded only in a cluster that has used them. */
     SIXTH("3.7.0"),
     /** Adds the request for the leader's order of leases. */
-    SEVENTH("3.7.0");
+    SEVENTH("3.7.0"),
+    /** Adds the history's id and the pause of autopilot. Older members skip both entries, so it is never recorded. */
+    EIGHTH("3.7.0");
 
     /** The protocol of this release. */
     public static final Protocol CURRENT = values()[values().length - 1];

@@ -143,4 +143,10 @@ public sealed interface Request {
     record SetDowngrade(Downgrade downgrade) implements Request {}
 
     record ReportBackup(LastBackup backup) implements Request {}
+
+    /** Gives the history an id, unless it has one. */
+    record SetHistory(long id) implements Request {}
+
+    /** Pauses or resumes autopilot on all members. */
+    record PauseAutopilot(boolean isPaused) implements Request {}
 }

@@ -24,6 +24,8 @@ final class RequestApplier implements Applier {
                     .on(Request.SetClusterVersion.class, RequestApplier::setClusterVersion)
                     .on(Request.SetDowngrade.class, RequestApplier::setDowngrade)
                     .on(Request.ReportBackup.class, RequestApplier::reportBackup)
+                    .on(Request.SetHistory.class, RequestApplier::setHistory)
+                    .on(Request.PauseAutopilot.class, RequestApplier::pauseAutopilot)
                     .build();
 
     private final Keyspace keyspace;
@@ -34,6 +36,7 @@ final class RequestApplier implements Applier {
     private final Members members;
     private final AuthApplier auth;
     private final BackupRecord backup;
+    private final MetaRecords meta;
 
     RequestApplier(
             Keyspace keyspace,
@@ -43,7 +46,8 @@ final class RequestApplier implements Applier {
             Alarms alarms,
             Members members,
             AuthApplier auth,
-            BackupRecord backup) {
+            BackupRecord backup,
+            MetaRecords meta) {
         this.keyspace = keyspace;
         this.compactions = compactions;
         this.kv = kv;
@@ -52,6 +56,7 @@ final class RequestApplier implements Applier {
         this.members = members;
         this.auth = auth;
         this.backup = backup;
+        this.meta = meta;
     }
 
     @Override
@@ -98,6 +103,16 @@ final class RequestApplier implements Applier {
 
     private Outcome reportBackup(Request.ReportBackup report) {
         backup.set(report.backup());
+        return done();
+    }
+
+    private Outcome setHistory(Request.SetHistory set) {
+        meta.setHistory(set.id());
+        return done();
+    }
+
+    private Outcome pauseAutopilot(Request.PauseAutopilot pause) {
+        meta.setAutopilotPaused(pause.isPaused());
         return done();
     }
 

@@ -9,13 +9,8 @@ import java.util.TreeMap;
 
 /** CRC-32C over everything in the store, bucket by bucket in the order of etcd's bucket names. */
 final class StoreHash {
-    private static final Set<Bytes> LEFT_OUT = Set.of(
-            Bytes.utf8("consistent_index"),
-            Bytes.utf8("term"),
-            Bytes.utf8("storageVersion"),
-            Protocol.RECORD,
-            StandbyState.RECORD,
-            LastBackup.RECORD);
+    private static final Set<Bytes> LEFT_OUT =
+            Set.of(Bytes.utf8("consistent_index"), Bytes.utf8("term"), Bytes.utf8("storageVersion"));
 
     private final JoinedCrc crc = new JoinedCrc();
 
@@ -44,7 +39,7 @@ final class StoreHash {
 
     private void addRecords(MachineStore store, Bucket bucket) {
         store.scan(bucket, (key, value) -> {
-            if (bucket != Bucket.META || !(LEFT_OUT.contains(key) || LeaseCheckpoints.isRecord(key))) {
+            if (bucket != Bucket.META || !(LEFT_OUT.contains(key) || MetaRecords.isNotEtcds(key))) {
                 crc.add(key);
                 crc.add(value);
             }

@@ -4,7 +4,7 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.member.verdict.Situation;
 import java.util.function.Supplier;
 
-/** What the verdict needs of a member. Nothing here needs a leader, or checks permissions. Thread-safe. */
+/** What a member can say about itself. Nothing here needs a leader, or checks permissions. Thread-safe. */
 public interface Diagnosis {
     Clock clock();
 
@@ -13,4 +13,6 @@ public interface Diagnosis {
 
     /** Asks the peers for new reports. The function judges only by those that have arrived since. */
     Supplier<Situation> survey();
+
+    AutopilotStatus autopilot();
 }

@@ -17,5 +17,9 @@ public enum ExitReason {
     /** The member has lost its data; it must be removed and added again. */
     FORGOTTEN,
     /** The member was removed from the cluster. */
-    REMOVED
+    REMOVED,
+    /** With {@code --autopilot} only: it was removed, and the host asks the leader whether it is to rejoin. */
+    REPLACED;
+
+    public static final String REMOVAL = "the member has been permanently removed from the cluster";
 }

@@ -72,12 +72,15 @@ public interface Member {
      * etcd, only the client's own deadline applies.
      *
      * @param memberId the affected member; a new member is assigned an ID if this is 0
-     * @param peerUrls of a new member, or the new URLs for UPDATE
+     * @param peerUrls as in {@link MemberChange}
      */
     void changeMembers(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply);
 
     /** Transfers leadership, if this member is the leader: {@code Response.Done} once the target is the leader. */
     void moveLeader(long memberId, Reply<Outcome> reply);
+
+    /** The same with the successor that a stopping leader would choose; done at once on any other member. */
+    void resign(Reply<Outcome> reply);
 
     /** Opens a session for one client stream; see {@link WatchStream}. */
     WatchStream openWatch(WatchListener listener);

@@ -25,9 +25,12 @@ public final class MemberIds {
         return founder(peerUrls, Long.toString(unixSeconds));
     }
 
-    /** The ID of a learner that autopilot adds. Its low half is a hash of its high half, for any leader to see. */
-    public static long addedByAutopilot(Collection<String> peerUrls, long unixMillis) {
-        return withCheck(added(peerUrls, unixMillis));
+    /**
+     * The ID of the learner that autopilot adds for the disk with this nonce. Its low half is a hash of its high half,
+     * for any leader to see.
+     */
+    public static long addedByAutopilot(Collection<String> peerUrls, long nonce) {
+        return withCheck(founder(peerUrls, Long.toString(nonce)));
     }
 
     public static boolean isAddedByAutopilot(long id) {

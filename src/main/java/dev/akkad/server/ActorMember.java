@@ -8,7 +8,6 @@ import dev.akkad.api.http2.Front;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
-import dev.akkad.member.join.Joiner;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.node.MemberSystem;
 import dev.akkad.member.node.PortDecorator;
@@ -25,6 +24,7 @@ import dev.akkad.store.Identity;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -54,7 +54,7 @@ public final class ActorMember implements RunningMember {
 
     private final CompletableFuture<ClientPort> port = new CompletableFuture<>();
     private final CompletableFuture<Integer> termination;
-    private final CompletableFuture<String> damage = new CompletableFuture<>();
+    private final CompletableFuture<Disqualification> disqualification = new CompletableFuture<>();
     private final AtomicBoolean stopping = new AtomicBoolean();
 
     private ActorMember(
@@ -122,7 +122,7 @@ public final class ActorMember implements RunningMember {
                 boolean isLogEmpty = directory.isUnused();
                 boolean joins = memberSettings.founding().isEmpty();
                 CompletableFuture<MemberSystem> started = new CompletableFuture<>();
-                CompletableFuture<String> damage = new CompletableFuture<>();
+                CompletableFuture<Disqualification> disqualified = new CompletableFuture<>();
                 MemberSystem member = MemberSystem.start(
                         memberSettings,
                         joins ? remote.withGreeted(Joining.others(settings)) : remote,
@@ -130,8 +130,9 @@ public final class ActorMember implements RunningMember {
                         directory,
                         lab.portDecorator(),
                         (exitReason, reason) -> {
-                            if (exitReason == ExitReason.DAMAGED) {
-                                damage.complete(reason);
+                            if (exitReason == ExitReason.DAMAGED || exitReason == ExitReason.REPLACED) {
+                                var unused = started.thenAccept(system -> disqualified.complete(new Disqualification(
+                                        exitReason, reason, system.node().history())));
                                 return;
                             }
                             clients.beforeExit(exitReason);
@@ -152,7 +153,7 @@ public final class ActorMember implements RunningMember {
                                 .forEach(Runnable::run);
                 ActorMember running = new ActorMember(
                         identity.memberId(), member, certificates, vertx, page, clients, closeExtras, termination);
-                var unused = damage.thenAccept(running.damage::complete);
+                var unused = disqualified.thenAccept(running.disqualification::complete);
                 running.serve(api, metrics);
                 IdentityWatch.start(member, settings, identity, isLogEmpty);
                 return running;
@@ -230,7 +231,7 @@ public final class ActorMember implements RunningMember {
             case INVARIANT -> ExitCode.INTERNAL;
             case FAILING -> ExitCode.FAILING;
             case TERMINATED -> ExitCode.TERMINATED;
-            case REFUSED, FORGOTTEN -> ExitCode.STARTUP;
+            case REFUSED, FORGOTTEN, REPLACED -> ExitCode.STARTUP;
             case REMOVED -> ExitCode.STOPPED;
         };
     }
@@ -239,10 +240,15 @@ public final class ActorMember implements RunningMember {
         if (exitReason != ExitReason.REMOVED) {
             fail(termination, exitCode(exitReason), reason);
         } else if (!termination.isDone()) {
-            ExitLog.logger().atWarn().addKeyValue("error", reason).log("server error");
-            ExitLog.logger().warn("data-dir used by this member must be removed");
+            logRemoval();
             termination.complete(exitCode(exitReason));
         }
+    }
+
+    /** In etcd's words. */
+    static void logRemoval() {
+        ExitLog.logger().atWarn().addKeyValue("error", ExitReason.REMOVAL).log("server error");
+        ExitLog.logger().warn("data-dir used by this member must be removed");
     }
 
     private static void fail(CompletableFuture<Integer> termination, int exitCode, String reason) {
@@ -291,13 +297,13 @@ public final class ActorMember implements RunningMember {
     }
 
     @Override
-    public CompletionStage<String> damage() {
-        return damage;
+    public CompletionStage<Disqualification> disqualification() {
+        return disqualification;
     }
 
     @Override
-    public void founded(Joiner.Found decision) {
-        member.node().admissions().founded(decision);
+    public void founded(Map<String, Long> witnessed) {
+        member.node().admissions().founded(witnessed);
     }
 
     /** Lets running calls finish before the member stops. The port may not be open yet, or may have failed to open. */

@@ -73,6 +73,7 @@ final class OversightHook implements AutoCloseable {
         member = node;
         if (oversight.audit() != null) {
             node.onClusterChange(oversight.audit()::clusterChange);
+            node.onOwnMemberChange(oversight.audit()::memberChange);
         }
     }
 

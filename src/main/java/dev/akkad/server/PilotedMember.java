@@ -1,144 +1,186 @@
 package dev.akkad.server;
 
-import dev.akkad.member.join.Joiner;
-import dev.akkad.member.meter.AutopilotLog;
+import dev.akkad.member.ExitReason;
+import dev.akkad.member.join.JoinHandler;
+import dev.akkad.member.join.JoinTransport;
+import dev.akkad.member.join.Pilot;
+import dev.akkad.member.port.Inquiry;
+import dev.akkad.member.port.PeerPort;
 import dev.akkad.member.remote.ClusterNode;
-import dev.akkad.member.system.FreshThread;
+import dev.akkad.member.system.Secrets;
+import dev.akkad.member.system.SystemClock;
 import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.config.PeerSettings;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.StartupException;
 import dev.akkad.server.log.ExitLog;
-import dev.akkad.store.DataDir;
-import dev.akkad.store.RebuildFiles;
 import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/**
- * A member with {@code --autopilot}. Its thread gets an identity if there are no usable data, runs the member, and
- * begins again if that finds its data damaged.
- */
-final class PilotedMember implements RunningMember {
+/** A member with {@code --autopilot}: gives its {@link Pilot} a thread, the peer port and the real member. */
+final class PilotedMember implements RunningMember, Pilot.Host {
     private static final long STOP_SECONDS_MAX = 20;
 
     private final ServerSettings settings;
     private final MemberFactory factory;
-    private final RebuildFiles files;
-    private final AutopilotLog log = new AutopilotLog();
-    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private final Pilot pilot;
+    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
+            1, task -> new Thread(task, "akkad-autopilot"), new ThreadPoolExecutor.DiscardPolicy());
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Optional<EtcdUrl>> page = new CompletableFuture<>();
     private final CompletableFuture<Integer> termination = new CompletableFuture<>();
     private volatile Optional<RunningMember> current = Optional.empty();
+    private volatile boolean isStopping;
+    private Optional<PeerPort> port = Optional.empty();
+    /** What follows if the current member stops cleanly; empty = the exit. */
+    private Optional<Pilot.Task> afterStop = Optional.empty();
 
     private PilotedMember(ServerSettings settings, MemberFactory factory) {
         this.settings = settings;
         this.factory = factory;
-        this.files = new RebuildFiles(settings.dataDir());
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        Pilot.Flags flags = new Pilot.Flags(
+                settings.name(),
+                settings.peer().ids().clusterId(),
+                settings.peer().existing(),
+                settings.reconfiguration().alone(),
+                settings.reconfiguration().autopilot());
+        this.pilot = new Pilot(flags, new PilotFiles(settings), this, new SystemClock(), Secrets.random());
     }
 
     static RunningMember start(ServerSettings settings, MemberFactory factory) {
         PilotedMember member = new PilotedMember(settings, factory);
-        var unused = member.termination.completeAsync(member::run, new FreshThread("akkad-autopilot"));
+        member.later(Duration.ZERO, member.pilot::start);
         return member;
     }
 
-    /** @return the exit code */
-    private int run() {
-        try {
-
-            OptionalInt exitCode = OptionalInt.empty();
-            while (exitCode.isEmpty()) {
-                exitCode = runOnce();
+    @Override
+    public void later(Duration delay, Pilot.Task task) {
+        Pilot.Task unlessStopping = () -> {
+            if (!isStopping) {
+                task.run();
             }
-            return exitCode.getAsInt();
+        };
+        var unused = thread.schedule(() -> run(unlessStopping), delay.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private void submit(Pilot.Task task) {
+        thread.execute(() -> run(task));
+    }
+
+    private void run(Pilot.Task task) {
+        try {
+            if (!termination.isDone()) {
+                task.run();
+            }
         } catch (IOException e) {
-            return refuse(StartupException.directory(e));
+            refuse(StartupException.directory(e));
         } catch (StartupException e) {
-            return refuse(e);
+            refuse(e);
+        } catch (RuntimeException | Error e) {
+            termination.completeExceptionally(e);
+            thread.shutdown();
         }
     }
 
-    private static int refuse(StartupException refusal) {
+    private void refuse(StartupException refusal) {
         LoggingEventBuilder line = ExitLog.fatal().addKeyValue("error", refusal.text());
         Remedies.of(refusal.text(), Remedies.user())
                 .map(text -> line.addKeyValue("remedy", text))
                 .orElse(line)
                 .log("cannot start");
-        return refusal.exitCode();
+        exit(refusal.exitCode());
     }
 
-    /** @return empty if the data are marked as damaged now */
-    private OptionalInt runOnce() throws IOException {
+    private void exit(int exitCode) {
+        stopListening();
+        thread.shutdown();
+        termination.complete(exitCode);
+    }
+
+    @Override
+    public JoinTransport listen(JoinHandler handler) throws IOException {
+        PeerSettings peer = settings.peer();
+        boolean isFounder = settings.reconfiguration().autopilot().founders().containsKey(settings.name());
+        if (isFounder || !peer.isAddressNamed()) {
+            peer.verifyBootstrap(settings.name());
+        }
+        PeerPort opened = Inquiry.open(MemberWiring.remote(settings, Certificates.open(settings.security())));
+        port = Optional.of(opened);
+        opened.answerJoins(handler);
+        opened.accept();
+        return opened::askToJoin;
+    }
+
+    @Override
+    public void stopListening() {
+        port.ifPresent(PeerPort::close);
+        port = Optional.empty();
+    }
+
+    @Override
+    public void startMember(Map<String, Long> witnessed) throws IOException {
         RunningMember member;
         try {
-            boolean hasData = !files.isMarked() && !Server.isFresh(settings) && DataDir.hasLog(settings.dataDir());
-            Optional<Joiner.Decision> decision =
-                    hasData ? Optional.empty() : new Enrolment(settings, files, log, stopped).run();
-            if (stopped.isDone()) {
-                return OptionalInt.of(ExitCode.STOPPED);
-            }
             member = factory.start(settings);
-            if (decision.orElse(null) instanceof Joiner.Found found) {
-                member.founded(found);
-            }
         } catch (StartupException e) {
-            if (e.exitCode() != ExitCode.DISK) {
-                throw e;
+            if (e.exitCode() == ExitCode.DISK) {
+                throw new DamagedException(e.text(), e);
             }
-            markDamaged(e.text());
-            return OptionalInt.empty();
+            throw e;
         }
-        return await(member);
-    }
-
-    private OptionalInt await(RunningMember member) throws IOException {
         current = Optional.of(member);
-        CompletableFuture<Integer> ended = member.termination().toCompletableFuture();
-        CompletableFuture<String> damage = member.damage().toCompletableFuture();
-        CompletableFuture<Boolean> serves =
-                member.ready().handle((none, failure) -> failure == null).toCompletableFuture();
-        if (stopped.isDone()) {
-            member.stop();
-        }
+        member.founded(witnessed);
         member.page().thenAccept(page::complete);
-
-        CompletableFuture.anyOf(ended, damage, serves).join();
-        if (serves.getNow(false)) {
-            files.deleteNote();
-            ready.complete(null);
-        }
-        CompletableFuture.anyOf(ended, damage).join();
-        if (!damage.isDone()) {
-            return OptionalInt.of(ended.join());
-        }
-        markDamaged(damage.join());
-        member.stop();
-        // If it does not let go of its files and ports, the next process goes on from the marker.
-        int exitCode = ended.copy()
-                .completeOnTimeout(ExitCode.DISK, STOP_SECONDS_MAX, TimeUnit.SECONDS)
-                .join();
-        current = Optional.empty();
-        return exitCode == ExitCode.STOPPED ? OptionalInt.empty() : OptionalInt.of(exitCode);
+        member.ready()
+                .thenRun(() -> later(Duration.ZERO, () -> {
+                    pilot.onReady();
+                    ready.complete(null);
+                }));
+        member.disqualification()
+                .thenAccept(end -> later(Duration.ZERO, () -> {
+                    if (end.why() == ExitReason.DAMAGED) {
+                        pilot.onDamaged(end.reason(), end.history());
+                    } else {
+                        pilot.onRemoved(end.history());
+                    }
+                }));
+        member.termination().thenAccept(exitCode -> submit(() -> ended(member, exitCode)));
     }
 
-    /** @throws DamagedException if the member cannot be rebuilt */
-    private void markDamaged(String reason) throws IOException {
+    @Override
+    public void stopMember(Pilot.Task then) {
+        RunningMember member = current.orElseThrow();
+        afterStop = Optional.of(then);
+        member.stop();
+        later(Duration.ofSeconds(STOP_SECONDS_MAX), () -> ended(member, ExitCode.DISK));
+    }
 
-        if (Joining.others(settings).isEmpty()
-                || settings.reconfiguration().alone()
-                || !DataDir.isFounded(settings.dataDir())) {
-            throw new DamagedException(reason);
+    private void ended(RunningMember member, int exitCode) throws IOException {
+        if (!current.equals(Optional.of(member))) {
+            return;
         }
-        files.mark(reason);
-        log.step(System.currentTimeMillis(), "repair", "this member must be rebuilt: " + reason);
+        Optional<Pilot.Task> next = afterStop.filter(task -> exitCode == ExitCode.STOPPED && !isStopping);
+        current = Optional.empty();
+        afterStop = Optional.empty();
+        next.orElse(() -> exit(exitCode)).run();
+    }
+
+    @Override
+    public void exitAsRemoved() {
+        ActorMember.logRemoval();
+        exit(ExitCode.STOPPED);
     }
 
     /** 0 until it has one. */
@@ -174,7 +216,9 @@ final class PilotedMember implements RunningMember {
 
     @Override
     public void stop() {
-        stopped.complete(null);
+        isStopping = true;
         current.ifPresent(RunningMember::stop);
+        // Again on the thread, which may be starting a member.
+        submit(() -> current.ifPresentOrElse(RunningMember::stop, () -> exit(ExitCode.STOPPED)));
     }
 }

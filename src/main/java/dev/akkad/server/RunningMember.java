@@ -1,9 +1,10 @@
 package dev.akkad.server;
 
-import dev.akkad.member.join.Joiner;
+import dev.akkad.member.ExitReason;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.server.config.EtcdUrl;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,13 +26,19 @@ public interface RunningMember {
         return List.of();
     }
 
-    /** With {@code --autopilot}: completes with the reason when the member refuses clients because of damaged data. */
-    default CompletionStage<String> damage() {
+    /**
+     * @param why {@link ExitReason#DAMAGED} or {@link ExitReason#REPLACED}
+     * @param history of its data; 0 = not known
+     */
+    record Disqualification(ExitReason why, String reason, long history) {}
+
+    /** With {@code --autopilot}: completes, in place of the termination, when its files cannot serve any more. */
+    default CompletionStage<Disqualification> disqualification() {
         return new CompletableFuture<>();
     }
 
     /** With {@code --autopilot}: passes on what the process has learned before this member started. */
-    default void founded(Joiner.Found decision) {}
+    default void founded(Map<String, Long> witnessed) {}
 
     /** Reads the TLS files again, for new connections. */
     default void reloadCertificates() {}

@@ -75,19 +75,22 @@ public final class Server {
         }
     }
 
-    /** Whether the directory holds no member yet. A directory restored by etcdutl is converted first. */
-    static boolean isFresh(ServerSettings settings) {
-        Path directory = settings.dataDir();
+    private static boolean isFresh(ServerSettings settings) {
         try {
-            new EtcdDirectory(directory, settings.walDir())
-                    .takeOver(
-                            (database, into, identity, members) -> new Restore(database, true, RestoreArea.Options.NONE)
-                                    .into(into, new RestoredMember(identity, members), ReadProgress.NONE));
-            DataDir.inspect(directory);
-            return !DataDir.isFounded(directory);
+            return !holdsMember(settings);
         } catch (IOException e) {
             throw StartupException.directory(e);
         }
+    }
+
+    /** Whether the directory belongs to a member. A directory restored by etcdutl is converted first. */
+    static boolean holdsMember(ServerSettings settings) throws IOException {
+        Path directory = settings.dataDir();
+        new EtcdDirectory(directory, settings.walDir())
+                .takeOver((database, into, identity, members) -> new Restore(database, true, RestoreArea.Options.NONE)
+                        .into(into, new RestoredMember(identity, members), ReadProgress.NONE));
+        DataDir.inspect(directory);
+        return DataDir.isFounded(directory);
     }
 
     /** Logs nothing until the member has started, so that a refused start prints a single line. */

@@ -1,6 +1,10 @@
 package dev.akkad.sim;
 
+import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Request;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.autopilot.Admissions;
+import dev.akkad.member.meter.AutopilotLog;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Membership;
 import dev.akkad.store.memory.DiskFaults.File;
@@ -12,11 +16,16 @@ import java.util.function.BooleanSupplier;
 
 /**
  * A run with autopilot: hosts found a cluster, suffer a {@link DataLoss} amid other faults, and must all be voters
- * again after the healing. {@link Pilot} checks the ids that they take, and {@link ConsensusWatch} every majority.
+ * again after the healing. {@link MemberPilot} checks what they do to their volumes, and {@link ConsensusWatch} every
+ * majority.
  */
 final class AutopilotRun {
     private static final long HEALS_SECONDS_MAX = 150;
     private static final long OPERATOR_MILLIS = 2000;
+    private static final long OPERATOR_PATIENCE_MILLIS = 40_000;
+    private static final long TIGHT_SECONDS = 15;
+    /** Some comparisons, in which a copy could outvote the right data. */
+    private static final long TIE_SECONDS = 30;
 
     private final World world;
     private final DataLoss loss;
@@ -24,7 +33,7 @@ final class AutopilotRun {
     private final StepFaults faults;
     private final ChangedValues values;
     private final Recovery recovery;
-    private final long seconds;
+    private final DataLosses losses;
     /** In random order. */
     private final List<SimMember> members = new ArrayList<>();
 
@@ -37,93 +46,48 @@ final class AutopilotRun {
         this.faults = new StepFaults(world);
         this.values = new ChangedValues(world);
         this.recovery = new Recovery(world);
-        this.seconds = Math.max(1, world.options().of(Setting.SECONDS));
+
         this.losesLearner = loss == DataLoss.LEARNER;
         world.members().forEach(member -> members.add(random.nextInt(members.size() + 1), member));
+        this.losses = new DataLosses(world, members, faults, values);
     }
 
     void run() {
         world.tally().count("data loss: " + loss);
+        losses.mendNames();
         world.startMembers();
         if (loss == DataLoss.FIRST_WRITES) {
             members.stream().skip(1).forEach(member -> member.trouble().fill(File.JOURNAL));
-            pass(5);
+            losses.pass(5);
         } else if (!loss.isInFounding() && !found()) {
             return;
         }
-        members.forEach(member -> member.pilot().afterStep(step -> took(member, step)));
+        if (loss == DataLoss.REFOUNDED) {
+            losses.refound();
+        }
+        if (!loss.keepsMembers() && loss != DataLoss.LONE_COPY) {
+            members.forEach(member -> member.pilot().afterStep(step -> took(member, step)));
+        }
         world.consensus().whenChanged(this::committed);
         world.startClientsAndFaults();
-        pass(1 + random.nextInt(5));
-        loseData(members.get(0));
-        pass(loss == DataLoss.MAJORITY ? 0 : random.nextLong(seconds / 2, seconds + 1));
+        losses.pass(1 + random.nextInt(5));
+        losses.inflict(loss);
         heal();
         new Judge(world).judge();
     }
 
     private boolean found() {
-        if (!require("the founders form a cluster", this::isWhole)) {
+        if (!require("the founders form a cluster", () -> isWhole() && losses.history() != 0)) {
             return false;
         }
         members.stream().filter(SimMember::leads).findFirst().ifPresent(values::write);
         return require("all store the first write", values::isStored);
     }
 
-    private void loseData(SimMember first) {
-        Volume volume = first.pilot().volume();
-        switch (loss) {
-            case IN_FOUNDING, LEARNER -> faults.loseIfSpare(first);
-            case DISKS -> {
-                faults.loseIfSpare(first);
-                pass(random.nextBoolean() ? 0 : random.nextLong(seconds));
-                faults.loseIfSpare(members.get(members.size() - 1));
-            }
-            case OLD_VOLUME -> {
-                faults.lose(first);
-                pass(random.nextLong(seconds));
-                faults.bringBack(first, volume);
-            }
-            case MAJORITY -> loseMajority();
-            case JOURNAL -> {
-                volume.isDamaged = faults.isSpare(first) && volume.disk.rot(random.nextLong());
-                faults.crash(first);
-            }
-            case FIRST_WRITES -> {
-                members.forEach(faults::crash);
-                members.forEach(SimMember::heal);
-            }
-            case ONE_VALUE -> values.change(first);
-            case ALL_VALUES -> members.forEach(values::change);
-        }
-    }
-
-    private void loseMajority() {
-        Membership before = membership();
-        List<SimMember> emptied = members.subList(0, before.quorum());
-        List<SimMember> rest = members.subList(before.quorum(), members.size());
-        List<Volume> lost =
-                emptied.stream().map(member -> member.pilot().volume()).toList();
-        emptied.forEach(faults::lose);
-        if (random.nextInt(4) > 0) {
-            rest.forEach(SimMember::crash);
-        }
-        pass(seconds / 2);
-        rest.forEach(SimMember::start);
-        pass(seconds / 2);
-        if (!membership().equals(before)
-                || emptied.stream().anyMatch(member -> member.pilot().volume().memberId != 0)) {
-            unsafe("autopilot has acted without a majority: " + world.states());
-        }
-        for (int i = 0; i < lost.size(); i++) {
-            faults.bringBack(emptied.get(i), lost.get(i));
-        }
-    }
-
-    private void took(SimMember member, Pilot.Step step) {
-        boolean isOutvoted = member.pilot().volume().isDamaged && loss != DataLoss.ALL_VALUES;
-        if (step == Pilot.Step.MARKED && !isOutvoted && !values.hasSpread()) {
+    private void took(SimMember member, PilotHost.Step step) {
+        if (step == PilotHost.Step.MARKED && loss == DataLoss.ALL_VALUES) {
             unsafe(member.name() + " gives up its data, but no majority has better ones");
-        } else if (step == Pilot.Step.FIRST_VOTE_OR_ENTRY && losesLearner && world.isInFaultPhase()) {
+        } else if (step == PilotHost.Step.FIRST_VOTE_OR_ENTRY && losesLearner && world.isInFaultPhase()) {
             losesLearner = false;
             faults.loseIfSpare(member);
             members.forEach(faults::crash);
@@ -134,10 +98,15 @@ final class AutopilotRun {
 
     private void committed(ConfigChange change) {
         world.tally().count("autopilot: " + change.type());
+        if (loss.keepsMembers()) {
+            unsafe("%s of member %x, although no disk was lost for good".formatted(change.type(), change.memberId()));
+        }
         for (SimMember member : members) {
             Volume volume = member.pilot().volume();
             boolean isNamed = volume.memberId == change.memberId();
-            if (change.type() == ConfigChange.Type.REMOVE && isNamed && volume.hasData() && !volume.hasReturned) {
+            // A member that is cut off for long gives way to a twin, if its URL leads there.
+            boolean mustStay = volume.hasData() && !volume.hasReturned && loss != DataLoss.TWINS;
+            if (change.type() == ConfigChange.Type.REMOVE && isNamed && mustStay) {
                 unsafe(member.name() + " is removed although it has its data");
             } else if (isNamed || !volume.hasData()) {
                 faults.after(change.type(), member);
@@ -149,13 +118,27 @@ final class AutopilotRun {
         world.nemesis().stop();
         world.calm();
         members.forEach(SimMember::heal);
+        losses.mendNames();
         operate();
+        for (SimMember member : members) {
+            Volume volume = member.pilot().volume();
+            if (volume.spareBytes < Volume.AMPLE_BYTES
+                    && require(
+                            "a damaged member is removed, with or without room",
+                            () -> !membership().contains(member.id()))) {
+                losses.pass(TIGHT_SECONDS);
+                volume.spareBytes = Volume.AMPLE_BYTES;
+            }
+        }
         BooleanSupplier goal = loss == DataLoss.ALL_VALUES
                 ? () -> members.stream().allMatch(AutopilotRun::hasAlarmForAll)
                 : this::isWhole;
         boolean isReached = await(goal, HEALS_SECONDS_MAX);
         if (values.hasSpread()) {
+            losses.pass(TIE_SECONDS);
             world.tally().count("not healed: a snapshot has copied a wrong value");
+        } else if (!isReached && !values.areRight() && members.stream().anyMatch(SimMember::isCopy)) {
+            world.tally().count("not healed: a copy and its sender tie with a third");
         } else if (!isReached && loss.isInFounding() && faults.hasCostTheMajority()) {
             world.tally().count("not healed: too few founders have a log");
         } else if (!isReached) {
@@ -170,13 +153,35 @@ final class AutopilotRun {
     private void operate() {
         for (SimMember member : members) {
             member.start();
-            if (loss == DataLoss.ONE_VALUE && member.leads() && hasAlarmForAll(member)) {
+            if ((loss == DataLoss.ONE_VALUE || loss == DataLoss.COPIED_VALUE)
+                    && member.leads()
+                    && hasAlarmForAll(member)) {
                 world.tally().count("alarms for all disarmed by the operator");
                 Request disarm = new Request.Alarm(Request.Alarm.Action.DEACTIVATE, 0, Request.AlarmType.CORRUPT);
                 world.clientNetwork().ask(member, new Question.Submit(disarm), outcome -> {}, () -> {});
             }
         }
+        members.stream().filter(SimMember::leads).forEach(this::replaceByHand);
         world.laterMillis(OPERATOR_MILLIS, this::operate);
+    }
+
+    /** Autopilot does not give up a member on the word of the leader and its copy. */
+    private void replaceByHand(SimMember leader) {
+        AutopilotLog.Wait wait =
+                leader.node().meters().autopilot().longestWait(leader.clock().wallMillis());
+        if (wait.millis() < OPERATOR_PATIENCE_MILLIS
+                || !wait.reason().endsWith(Admissions.UNCONFIRMED_ADVICE)
+                || members.stream().noneMatch(SimMember::isCopy)) {
+            return;
+        }
+        for (MemberInfo old : leader.node().members()) {
+            if (members.stream().noneMatch(member -> member.isUp() && member.id() == old.id())) {
+                world.tally().count("members replaced by the operator");
+                Question remove =
+                        (node, reply) -> node.changeMembers(MemberChange.Kind.REMOVE, old.id(), old.peerUrls(), reply);
+                world.clientNetwork().ask(leader, remove, outcome -> {}, () -> {});
+            }
+        }
     }
 
     private static boolean hasAlarmForAll(SimMember member) {
@@ -196,10 +201,6 @@ final class AutopilotRun {
 
     private Membership membership() {
         return world.consensus().membership();
-    }
-
-    private void pass(long time) {
-        await(() -> false, time);
     }
 
     private boolean await(BooleanSupplier condition, long secondsMax) {

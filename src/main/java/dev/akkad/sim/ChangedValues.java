@@ -6,6 +6,7 @@ import dev.akkad.member.ExitReason;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.store.memory.Disk;
 import dev.akkad.store.table.Row;
 import java.util.List;
 import java.util.Objects;
@@ -45,11 +46,24 @@ final class ChangedValues {
         world.members().forEach(each -> each.mayEnd(ExitReason.REFUSED)); // a tie in the initial check
     }
 
-    /** Whether a snapshot has copied a wrong value. Hashes cannot tell then which members are right. */
+    /** Whether a snapshot has copied a wrong value. A tie is then left to the operator. */
     boolean hasSpread() {
+        watch();
+        return hasSpread;
+    }
+
+    /** Call often: the original may be overwritten after it was copied. */
+    void watch() {
         List<Row> wrong = wrong();
         hasSpread |= wrong.stream().distinct().count() < wrong.size();
-        return hasSpread;
+    }
+
+    /** Whether the disk holds a changed value, or a copy of one. */
+    static boolean isWrong(Disk disk) {
+        Row row = disk.row(FIRST);
+        return row != null
+                && !row.equals(row(VALUE))
+                && KeyValueCodec.decode(row.value()).key().utf8().equals(KEY);
     }
 
     boolean areRight() {

@@ -81,7 +81,8 @@ final class ClientNetwork {
         String intended = member.answering();
         world.later(delayNanos(), () -> {
             SimMember.Process process = member.process();
-            if (process == null || !member.incarnation().equals(intended)) { // no connection outlives its process
+            // No connection outlives its process.
+            if (process == null || !member.incarnation().equals(intended) || member.isOfOtherFounding()) {
 
                 world.later(delayNanos(), refused);
                 return;

@@ -4,6 +4,7 @@ import dev.akkad.member.AutopilotSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The {@link Script}s about {@code --leader-priority}, without {@code --autopilot}. */
 final class PriorityScripts {
@@ -55,6 +56,15 @@ final class PriorityScripts {
     }
 
     private static AutopilotSettings priority(int priority) {
-        return new AutopilotSettings(false, 0, Map.of(), Duration.ZERO, priority);
+        return new AutopilotSettings(
+                false,
+                0,
+                Map.of(),
+                Duration.ZERO,
+                priority,
+                List.of(),
+                AutopilotSettings.GRACE,
+                Optional.empty(),
+                false);
     }
 }

@@ -304,6 +304,21 @@ public enum Scenario {
     AUTOPILOT_LEARNER(DataLoss.anyOf(DataLoss.LEARNER), EnumSet.of(Defect.LOST_ID_REUSED, Defect.LOST_LEARNER_REUSED)),
     AUTOPILOT_REPAIR(
             DataLoss.anyOf(DataLoss.ONE_VALUE, DataLoss.ALL_VALUES), EnumSet.of(Defect.REPAIRS_WITHOUT_MAJORITY)),
+    AUTOPILOT_TWINS(DataLoss.anyOf(DataLoss.TWINS), EnumSet.of(Defect.TWINS_SHARE_AN_ID)),
+    AUTOPILOT_NAMES(DataLoss.anyOf(DataLoss.STALE_NAMES), EnumSet.of(Defect.ANSWER_MISCREDITED)),
+    AUTOPILOT_REFOUNDED(DataLoss.anyOf(DataLoss.REFOUNDED), EnumSet.of(Defect.HISTORY_IGNORED)),
+    AUTOPILOT_COPY(
+            DataLoss.anyOf(DataLoss.COPIED_VALUE) + " members=3 snapshot-entries=30",
+            EnumSet.of(Defect.COPY_IS_A_WITNESS)),
+    AUTOPILOT_LONE_COPY(
+            DataLoss.anyOf(DataLoss.LONE_COPY) + " members=3 snapshot-entries=30",
+            EnumSet.of(Defect.COPY_CONFIRMS_REMOVAL)),
+    AUTOPILOT_STRANGER(DataLoss.anyOf(DataLoss.STRANGER) + " users=1", EnumSet.of(Defect.JOINS_WITHOUT_CREDENTIAL)),
+    AUTOPILOT_IMPOSTOR(DataLoss.anyOf(DataLoss.IMPOSTOR), EnumSet.of(Defect.ASKER_NOT_FOUND)),
+    AUTOPILOT_LATE_VOLUME(DataLoss.anyOf(DataLoss.LATE_VOLUME), EnumSet.of(Defect.REMOVES_WITHOUT_GRACE)),
+    AUTOPILOT_OLD_VOLUME(DataLoss.anyOf(DataLoss.OLD_VOLUME), EnumSet.of(Defect.REPLACED_STAYS_OUT)),
+    AUTOPILOT_TIGHT_DISK(
+            DataLoss.anyOf(DataLoss.TIGHT_DISK), EnumSet.of(Defect.REBUILDS_WITHOUT_ROOM, Defect.REMOVAL_AWAITS_ROOM)),
     /** A member returns with a committed entry of another term than the leader's. */
     DIVERGED_COMMIT(Script.DIVERGED_COMMIT.setting(), EnumSet.of(Defect.DIVERGENCE_UNNOTICED)),
     /** KeyspaceActor restarts during a list, and its successor compacts what the list still needs. */

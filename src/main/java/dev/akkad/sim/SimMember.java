@@ -2,11 +2,12 @@ package dev.akkad.sim;
 
 import akka.actor.typed.ActorSystem;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.MachineStore;
+import dev.akkad.machine.MetaRecords;
 import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
-import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -25,7 +26,6 @@ import dev.akkad.store.memory.DataDirectory;
 import dev.akkad.store.memory.Disk;
 import dev.akkad.store.memory.DiskListener;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** One member's host: its disk and clock persist, its processes crash and restart. */
 final class SimMember {
     static final long CLUSTER_ID = 0xC1;
-    private static final int LEARNERS_MAX = 2;
+
     private static final String KEYSPACE_DISPATCHER = "akkad.keyspace-dispatcher";
     /** Opening a store costs between one and this many disk accesses. */
     private static final int OPENING_ACCESSES_MAX = 20;
@@ -62,7 +62,7 @@ final class SimMember {
     private final DiskTrouble trouble;
     private final SimClock clock;
     private final SplittableRandom random;
-    private final @Nullable Pilot pilot;
+    private final @Nullable MemberPilot pilot;
     private long id;
     private boolean founder;
     private Disk disk;
@@ -100,7 +100,7 @@ final class SimMember {
         double rate = 1 + (random.nextDouble() * 2 - 1) * drift / 1000;
         this.clock = new SimClock(world.loop(), rate);
         world.consensus().join(id, name);
-        this.pilot = world.hasAutopilot() ? new Pilot(world, this) : null;
+        this.pilot = world.hasAutopilot() ? new MemberPilot(world, this) : null;
     }
 
     Disk newDisk() {
@@ -110,7 +110,7 @@ final class SimMember {
     }
 
     /** Throws in a world without autopilot. */
-    Pilot pilot() {
+    MemberPilot pilot() {
         return Objects.requireNonNull(pilot);
     }
 
@@ -215,6 +215,19 @@ final class SimMember {
         return publishedIndex;
     }
 
+    boolean isOfOtherFounding() {
+        return pilot != null && pilot.volume().isOfOtherFounding;
+    }
+
+    long storedHistory() {
+        return MetaRecords.storedHistory(key -> disk.stored(MachineStore.Bucket.META, key));
+    }
+
+    /** Whether it runs on a snapshot that no third member has confirmed. */
+    boolean isCopy() {
+        return isUp() && MetaRecords.storedOrigin(key -> disk.stored(MachineStore.Bucket.META, key)) != id;
+    }
+
     boolean isFounder() {
         return founder;
     }
@@ -313,6 +326,7 @@ final class SimMember {
         HostedMember hosted = new HostedMember(
                 settings(), trouble::isLow, clock, new RequestIds(id, clock.wallMillis()), random.split());
         hosted.node().answers().bytesMax(Bounds.ANSWER_BYTES_MAX);
+        hosted.storedHistory(storedHistory());
         DataDirectory directory = disk.open();
         Process started =
                 new Process(starts, host, hosted, new Strikes(new Deaths(world, this)), directory, directory.journal());
@@ -373,44 +387,8 @@ final class SimMember {
     }
 
     private MemberSettings settings() {
-        Options options = world.options();
-        Duration compareEvery = Duration.ofMillis(options.of(Setting.COMPARE_MILLIS));
-        List<MemberInfo> founding = founder ? world.founding() : List.of();
-        boolean isForcedAlone = options.of(Setting.FORCED_ALONE) != 0 && founding.size() == 1 && starts == 1;
-        boolean isStrict = options.of(Setting.STRICT) != 0;
-        return new MemberSettings(
-                name,
-                Path.of("simulated"),
-                CLUSTER_ID,
-                id,
-                founding,
-                List.of("http://" + name + ":2379"),
-                new MemberSettings.Timing(
-                        Duration.ofMillis(options.of(Setting.TICK_MILLIS)),
-                        World.HEARTBEAT_TICKS,
-                        options.count(Setting.ELECTION_TICKS),
-                        Duration.ofMillis(options.of(Setting.PROGRESS_MILLIS)),
-                        Duration.ofMinutes(1)),
-                world.bounds().limits(),
-                new MemberSettings.AutoCompaction(
-                        MemberSettings.AutoCompaction.Mode.PERIODIC, options.of(Setting.KEPT_MILLIS)),
-                new MemberSettings.Maintenance(
-                        compareEvery.toMillis() > 0 && (pilot == null || DataLoss.checksAtStart(options)),
-                        compareEvery,
-                        compareEvery,
-                        options.count(Setting.COMPACTION_BATCH),
-                        MemberSettings.Maintenance.COMPACTION_PAUSE,
-                        0,
-                        Duration.ofMillis(options.of(Setting.CHECKPOINT_MILLIS))),
-                AuthSettings.DEFAULT,
-                pilot == null
-                        ? new MemberSettings.Reconfiguration(
-                                isStrict,
-                                LEARNERS_MAX + options.count(Setting.REPLICAS),
-                                isForcedAlone,
-                                !founder && options.of(Setting.REPLICAS) > 0,
-                                autopilot)
-                        : new MemberSettings.Reconfiguration(isStrict, 1, false, false, pilot.settings()));
+        return SimSettings.of(
+                world, this, pilot == null ? autopilot : pilot.flags().autopilot());
     }
 
     private MemberPorts ports(Process started) {
@@ -483,9 +461,9 @@ final class SimMember {
         if (!isJustified(why)) {
             world.findings().add(Findings.Kind.SAFETY, name + " exited unexpectedly, " + why + ": " + reason);
         }
-        crash();
+        endProcess();
         if (pilot != null) {
-            pilot.ended(why);
+            pilot.ended(why, reason, ending.node().history());
         } else if (disk.isRotten() || disk.isWiped() || why == ExitReason.REMOVED) {
             gone = true;
             world.disturbances().membershipChanged();
@@ -502,10 +480,10 @@ final class SimMember {
     private boolean isJustified(ExitReason why) {
         return switch (why) {
             case DISK -> trouble.justifiesExit() || why == expectedExit;
-            case DAMAGED -> pilot != null; // AutopilotRun judges it
+            case DAMAGED -> pilot != null; // which judges it
             case INVARIANT -> broken == starts;
             case FORGOTTEN -> disk.isWiped();
-            case REMOVED -> !world.consensus().membership().contains(id);
+            case REMOVED, REPLACED -> !world.consensus().membership().contains(id);
             default -> why == expectedExit;
         };
     }
@@ -513,8 +491,12 @@ final class SimMember {
     /** Crashes the process. From inside the process's own work use {@link #dieHere}, which also aborts that work. */
     void crash() {
         if (pilot != null) {
-            pilot.stopEnrolling();
+            pilot.stop();
         }
+        endProcess();
+    }
+
+    private void endProcess() {
         Process current = process;
         if (current == null) {
             return;
@@ -541,6 +523,9 @@ final class SimMember {
         world.bounds().check(name, current.hosted().backlog());
         world.bounds()
                 .checkHub(name, world.loop().nowNanos(), current.node().meters().watches());
+        if (isOfOtherFounding()) {
+            return;
+        }
         if (current.node().whenReady().isDone()) {
             publishedIndex = Math.min(publishedIndex, world.consensus().committed());
             if (pilot != null) {
@@ -560,7 +545,9 @@ final class SimMember {
         public void journaled(List<JournalLog.Record> records) {
             records.forEach(record -> world.loop().digest().add(record.payload().unsafeArray()));
             world.tally().count("journal writes");
-            world.consensus().journaled(id, records);
+            if (!isOfOtherFounding()) {
+                world.consensus().journaled(id, records);
+            }
             if (pilot != null) {
                 pilot.journaled();
             }
@@ -568,19 +555,25 @@ final class SimMember {
 
         @Override
         public void opened(long index) {
-            world.consensus().opened(id, index);
+            if (!isOfOtherFounding()) {
+                world.consensus().opened(id, index);
+            }
         }
 
         @Override
         public void revised(Revision revision, boolean tombstone, Bytes encoded) {
             appliedRevision = revision.main();
-            world.revisions().revised(name, revision, tombstone, encoded);
+            if (!isOfOtherFounding()) {
+                world.revisions().revised(name, revision, tombstone, encoded);
+            }
         }
 
         @Override
         public void applied(long index, long term) {
             appliedIndex = index;
-            world.consensus().applied(id, index);
+            if (!isOfOtherFounding()) {
+                world.consensus().applied(id, index);
+            }
         }
 
         @Override

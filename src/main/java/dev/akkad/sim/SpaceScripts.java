@@ -10,12 +10,14 @@ import dev.akkad.store.memory.DiskFaults.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
 /** The {@link Script}s in which the autopilot ends NOSPACE. */
 final class SpaceScripts {
     private static final Duration RETENTION = Duration.ofSeconds(30);
-    private static final AutopilotSettings FLAGS = new AutopilotSettings(true, 0, Map.of(), RETENTION, 0);
+    private static final AutopilotSettings FLAGS = new AutopilotSettings(
+            true, 0, Map.of(), RETENTION, 0, List.of(), AutopilotSettings.GRACE, Optional.empty(), false);
     private static final int PUTS_MAX = 1000;
 
     private SpaceScripts() {}

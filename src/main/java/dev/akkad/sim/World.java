@@ -27,6 +27,7 @@ final class World implements AutoCloseable {
     private final Loop loop;
     private final Host wire;
     private final Network network;
+    private final JoinNetwork joins = new JoinNetwork(this);
     private final RevisionHistory revisions;
     private final ConsensusWatch consensus;
     private final History history;
@@ -254,6 +255,10 @@ final class World implements AutoCloseable {
 
     Network network() {
         return network;
+    }
+
+    JoinNetwork joins() {
+        return joins;
     }
 
     RevisionHistory revisions() {

@@ -336,6 +336,11 @@ public final class DataDir implements Closeable {
         discard(index -> index > current && !wanted.contains(index));
     }
 
+    /** Whether autopilot has kept an earlier member's files here. */
+    public boolean hasFilesAside() {
+        return new RebuildFiles(layout.root()).hasFilesAside();
+    }
+
     public SpaceGuard space() {
         return space;
     }

@@ -2,12 +2,9 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.EtcdVersion;
-import dev.akkad.machine.LastBackup;
-import dev.akkad.machine.LeaseCheckpoints;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.machine.MemberRecord;
-import dev.akkad.machine.Protocol;
-import dev.akkad.machine.StandbyState;
+import dev.akkad.machine.MetaRecords;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltLayout;
 import dev.akkad.store.bolt.BoltWriter;
@@ -33,8 +30,6 @@ final class EtcdRecords {
     private static final String SCHEMA_VERSION = EtcdVersion.MINOR + ".0";
     /** The cluster version until every member has reported its own; not a valid storage version. */
     private static final Bytes UNDECIDED = Bytes.utf8("3.0.0");
-
-    private static final Set<Bytes> NOT_IN_ETCD = Set.of(Protocol.RECORD, StandbyState.RECORD, LastBackup.RECORD);
 
     private final BoltWriter writer;
     private final StoreFormat.Meta state;
@@ -65,7 +60,7 @@ final class EtcdRecords {
         Bucket bucket = StoreFormat.bucket(key);
         byte[] name = StoreFormat.bucketName(key);
         if (bucket == Bucket.META) {
-            if (!NOT_IN_ETCD.contains(Bytes.wrap(name)) && !LeaseCheckpoints.isRecord(Bytes.wrap(name))) {
+            if (!MetaRecords.isNotEtcds(Bytes.wrap(name))) {
                 meta.put(Bytes.wrap(name), value);
             }
             return;

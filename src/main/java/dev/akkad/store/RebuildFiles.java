@@ -2,24 +2,26 @@ package dev.akkad.store;
 
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.SpaceGuard;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * What a member with {@code --autopilot} keeps on disk while it is replaced.
  *
  * <pre>{@code
- * DIR/member/damaged   these files must not serve again; holds the reason
- * DIR/.rejoin          a cluster has run, so none may be founded; holds the lost id
- * DIR/member.damaged/  the damaged files, once the member is removed; never deleted
+ * DIR/member/damaged   these files must not serve again; holds the reason, then the id of their history
+ * DIR/.rejoin          a cluster has run, so none may be founded
+ * DIR/member.damaged/  the marked files, once the member is removed; never deleted
  * }</pre>
  */
 public final class RebuildFiles {
     public static final String NOTE = ".rejoin";
+
+    private static final String HISTORY = "history=";
 
     private final DataDirLayout layout;
     private final Path marker;
@@ -39,9 +41,29 @@ public final class RebuildFiles {
         return Files.exists(marker);
     }
 
-    public void mark(String reason) throws IOException {
-        Files.writeString(marker, reason + "\n");
+    /** Works on a full disk too, where the marker may stay empty. */
+    public void mark(String reason, long history) throws IOException {
+        try {
+            Files.writeString(marker, reason + "\n" + HISTORY + Long.toHexString(history) + "\n");
+        } catch (IOException e) {
+            if (!isMarked()) {
+                throw e;
+            }
+        }
         Directories.sync(layout.member());
+    }
+
+    /** Present if the files are marked: the id of their history, or 0 if it is not known. */
+    public OptionalLong markedHistory() throws IOException {
+        if (!isMarked()) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(new String(Files.readAllBytes(marker), StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.matches(HISTORY + "\\p{XDigit}{1,16}"))
+                .mapToLong(line -> Long.parseUnsignedLong(line.substring(HISTORY.length()), 16))
+                .findFirst()
+                .orElse(0));
     }
 
     public void unmark() throws IOException {
@@ -49,14 +71,17 @@ public final class RebuildFiles {
         Directories.sync(layout.member());
     }
 
-    /** The bytes that are missing for a second copy of the member's files. */
-    public long missingBytes() throws IOException {
-        try (Stream<Path> files = Files.walk(layout.member())) {
-            long used = files.filter(Files::isRegularFile)
-                    .mapToLong(file -> file.toFile().length())
-                    .sum();
-            return Math.max(0, used - layout.root().toFile().getUsableSpace());
-        }
+    /**
+     * The room for a copy of the data, above the mark at which puts stop. Beside old files it takes twice that mark,
+     * at which autopilot would also clear NOSPACE.
+     */
+    public long spareBytes(SpaceGuard.Marks marks) {
+        boolean keepsFiles = Files.exists(layout.identity()) || hasFilesAside();
+        return layout.root().toFile().getUsableSpace() - (keepsFiles ? 2 : 1) * marks.lowBytes();
+    }
+
+    public boolean hasFilesAside() {
+        return Files.exists(aside());
     }
 
     /** A journal under {@code --wal-dir} stays there, linked from the files that are set aside. */
@@ -65,28 +90,24 @@ public final class RebuildFiles {
         Directories.rename(layout.member(), aside());
     }
 
-    /** Present if a cluster has run: the id that this directory has lost, or 0. */
-    public OptionalLong lostId() throws IOException {
-        if (Files.exists(note)) {
-            String text = new String(Files.readAllBytes(note), StandardCharsets.UTF_8).strip();
-            return OptionalLong.of(text.matches("\\p{XDigit}{1,16}") ? Long.parseUnsignedLong(text, 16) : 0);
-        }
-        return isMarked() || Files.exists(aside()) ? OptionalLong.of(ownId()) : OptionalLong.empty();
-    }
-
-    private long ownId() throws IOException {
+    /** The member that the files belong to; 0 = none, or not readable. */
+    public long memberId() throws IOException {
         try {
             IdentityFile file = IdentityFile.read(layout);
             return file == null ? 0 : file.identity().memberId();
         } catch (DamagedException e) {
-            return 0; // the leader knows it
+            return 0;
         }
     }
 
-    public void noteLost(long id) throws IOException {
+    public boolean hasNote() {
+        return Files.exists(note);
+    }
+
+    public void writeNote() throws IOException {
         Directories.createPrivate(layout.root());
         Directories.syncName(layout.root());
-        Directories.replace(note, (Long.toHexString(id) + "\n").getBytes(StandardCharsets.UTF_8));
+        Directories.replace(note, new byte[0]);
     }
 
     public void deleteNote() throws IOException {

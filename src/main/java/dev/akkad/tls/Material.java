@@ -80,6 +80,10 @@ final class Material {
         return Objects.requireNonNull(isClient ? clientKey : serverKey);
     }
 
+    boolean dialsAs(String host) {
+        return clientKey != null && HostNames.matches(clientKey.chain().get(0), host);
+    }
+
     PeerCheck trust() {
         return trust;
     }

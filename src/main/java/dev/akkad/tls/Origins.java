@@ -22,6 +22,15 @@ public final class Origins {
         }
     }
 
+    /** Whether the peer has shown a certificate that is valid for this host. */
+    public static boolean names(SSLSession session, String host) {
+        try {
+            return HostNames.matches((X509Certificate) session.getPeerCertificates()[0], host);
+        } catch (SSLPeerUnverifiedException e) {
+            return false;
+        }
+    }
+
     static Optional<String> flaw(X509Certificate certificate, InetAddress origin) {
         List<String> addresses = HostNames.alternatives(certificate, HostNames.IP_ADDRESS);
         List<String> names = HostNames.alternatives(certificate, HostNames.DNS_NAME);

@@ -158,6 +158,11 @@ public final class TlsContext {
         }
     }
 
+    /** Whether the certificate for outbound connections, as last read, is valid for this host. */
+    public boolean dialsAs(String host) {
+        return material().dialsAs(host);
+    }
+
     /** Of the certificate that must be renewed first, as last read. */
     public Optional<Validity> validity(Instant now) {
         return material().expiry(now).map(Expiry::validity);

@@ -225,10 +225,10 @@ public final class EntryCodec {
     private static Request membershipRequest(InternalRaftRequest entry) {
         if (entry.hasClusterMemberAttrSet()) {
             var set = entry.getClusterMemberAttrSet();
-            return new Request.PublishMember(
+            return MetaEntries.unwrap(new Request.PublishMember(
                     set.getMemberID(),
                     set.getMemberAttributes().getName(),
-                    List.copyOf(set.getMemberAttributes().getClientUrlsList()));
+                    List.copyOf(set.getMemberAttributes().getClientUrlsList())));
         }
         if (entry.hasClusterVersionSet()) {
             var set = entry.getClusterVersionSet();

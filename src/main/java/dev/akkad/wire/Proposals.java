@@ -46,6 +46,12 @@ final class Proposals {
                     .onEach(StandbyRequest.Change.class, StandbyMessages::into)
                     .on(StandbyRequest.Status.class, (entry, query) -> refuseQuery(query))
                     .on(Request.PublishMember.class, (entry, member) -> entry.setClusterMemberAttrSet(of(member)))
+                    .on(
+                            Request.SetHistory.class,
+                            (entry, set) -> entry.setClusterMemberAttrSet(of(MetaEntries.of(set))))
+                    .on(
+                            Request.PauseAutopilot.class,
+                            (entry, pause) -> entry.setClusterMemberAttrSet(of(MetaEntries.of(pause))))
                     .on(Request.SetClusterVersion.class, (entry, version) -> entry.setClusterVersionSet(of(version)))
                     .on(Request.SetDowngrade.class, (entry, set) -> entry.setDowngradeInfoSet(of(set.downgrade())))
                     .build();

@@ -171,6 +171,11 @@ public final class FakeMember implements Member, AutoCloseable {
     }
 
     @Override
+    public void resign(Reply<Outcome> reply) {
+        moveLeader(0, reply);
+    }
+
+    @Override
     public void moveLeader(long memberId, Reply<Outcome> reply) {
         thread.execute(() -> reply.complete(
                 memberId == MEMBER_ID ? done(new Response.Done(REVISION)) : refused(EtcdError.BAD_TRANSFEREE)));

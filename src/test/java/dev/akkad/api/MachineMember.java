@@ -165,6 +165,11 @@ public final class MachineMember implements Member, AutoCloseable {
     }
 
     @Override
+    public void resign(Reply<Outcome> reply) {
+        moveLeader(0, reply);
+    }
+
+    @Override
     public void moveLeader(long memberId, Reply<Outcome> reply) {
         throw new UnsupportedOperationException();
     }

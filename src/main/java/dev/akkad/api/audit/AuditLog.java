@@ -2,6 +2,7 @@ package dev.akkad.api.audit;
 
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.member.Reply;
@@ -120,6 +121,19 @@ public final class AuditLog implements AutoCloseable {
             RequestFields.describe(fields, applied);
             writer.add(AuditResult.OK.addTo(fields));
         }
+    }
+
+    /** Records a change of the membership by autopilot or {@code --force-new-cluster}, under its method's name. */
+    public void memberChange(MemberChange change) {
+        String method = switch (change.kind()) {
+            case ADD, ADD_LEARNER -> "MemberAdd";
+            case PROMOTE -> "MemberPromote";
+            case REMOVE -> "MemberRemove";
+            case UPDATE -> "MemberUpdate";
+        };
+        AuditFields fields = new AuditFields().text("client", CLUSTER).text("method", method);
+        RequestFields.describe(fields, change);
+        writer.add(AuditResult.OK.addTo(fields));
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.akkad.api.audit;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.input.Secrets;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
@@ -141,10 +140,7 @@ public final class AuditedMember implements Member {
     @Override
     public void changeMembers(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply) {
         AuditedReply audited = maintenance(reply);
-        audited.fields().text("action", kind.name()).id("member", memberId);
-        if (!peerUrls.isEmpty()) {
-            audited.fields().text("peer-urls", Secrets.redact(String.join(",", peerUrls)));
-        }
+        RequestFields.describe(audited.fields(), new MemberChange(kind, memberId, peerUrls));
         member.changeMembers(kind, memberId, peerUrls, audited);
     }
 
@@ -153,6 +149,11 @@ public final class AuditedMember implements Member {
         AuditedReply audited = maintenance(reply);
         audited.fields().id("member", memberId);
         member.moveLeader(memberId, audited);
+    }
+
+    @Override
+    public void resign(Reply<Outcome> reply) {
+        member.resign(maintenance(reply));
     }
 
     @Override

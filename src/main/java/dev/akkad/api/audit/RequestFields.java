@@ -1,8 +1,10 @@
 package dev.akkad.api.audit;
 
 import dev.akkad.auth.Permission;
+import dev.akkad.input.Secrets;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.AuthRequest;
+import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
@@ -41,12 +43,21 @@ final class RequestFields {
             to.text("version", change.downgrade().targetVersion());
         } else if (request instanceof Request.ReportBackup report) {
             to.text("action", report.backup().isExpected() ? "report" : "forget");
+        } else if (request instanceof Request.PauseAutopilot pause) {
+            to.text("action", pause.isPaused() ? "pause" : "resume");
         } else if (request instanceof AuthRequest auth) {
             describeAuth(to, auth);
         } else if (request instanceof StandbyRequest.Transition transition) {
             to.text("mode", transition.mode().name()).number("bump", transition.bump());
         } else if (request instanceof StandbyRequest.Change) {
             to.text("action", request.getClass().getSimpleName());
+        }
+    }
+
+    static void describe(AuditFields to, MemberChange change) {
+        to.text("action", change.kind().name()).id("member", change.memberId());
+        if (!change.peerUrls().isEmpty()) {
+            to.text("peer-urls", Secrets.redact(String.join(",", change.peerUrls())));
         }
     }
 

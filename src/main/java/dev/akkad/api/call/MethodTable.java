@@ -11,6 +11,7 @@ import dev.akkad.api.metrics.MethodMetrics;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
+import dev.akkad.wire.pb.autopilotpb.AutopilotProto;
 import dev.akkad.wire.pb.clientspb.ClientsProto;
 import dev.akkad.wire.pb.etcdserverpb.RpcProto;
 import dev.akkad.wire.pb.health.HealthProto;
@@ -37,6 +38,7 @@ public final class MethodTable {
             HealthProto.getDescriptor(),
             ClientsProto.getDescriptor(),
             VerdictProto.getDescriptor(),
+            AutopilotProto.getDescriptor(),
             StandbyProto.getDescriptor());
 
     private final Map<String, GrpcMethod> methods = new HashMap<>();

@@ -4,6 +4,7 @@ import static dev.akkad.api.metrics.MetricFamilies.MILLISECONDS;
 import static dev.akkad.api.metrics.MetricFamilies.SECONDS;
 import static dev.akkad.api.metrics.MetricFamilies.UNSCALED;
 
+import dev.akkad.member.meter.AutopilotLog;
 import dev.akkad.member.meter.KeyMeters;
 import dev.akkad.member.meter.LeaseMeters;
 import dev.akkad.member.meter.MemberMeters;
@@ -34,16 +35,24 @@ final class MeterMetrics {
         raft(meters.raft());
         store(meters.store());
         certificates(meters.ports());
+        autopilot(meters.autopilot());
+    }
+
+    private void autopilot(AutopilotLog log) {
         families.counters(
-                "akkad_autopilot_steps_total",
-                "Steps that the autopilot has taken.",
-                "rule",
-                meters.autopilot().steps.all());
+                "akkad_autopilot_steps_total", "Steps that the autopilot has taken.", "rule", log.steps.all());
         families.counters(
-                "akkad_autopilot_waits_total",
-                "Reasons for waiting, each once a minute.",
-                "rule",
-                meters.autopilot().waits.all());
+                "akkad_autopilot_waits_total", "Reasons for waiting, each once a minute.", "rule", log.waits.all());
+        families.gauge(
+                "akkad_autopilot_waiting_seconds",
+                "For how long a join, repair or promotion has waited without a step.",
+                log.longestWait(System.currentTimeMillis()).millis() / 1000);
+        families.gauge(
+                "akkad_autopilot_paused", "Whether an operator has paused the autopilot.", log.isPaused() ? 1 : 0);
+        families.gauge(
+                "akkad_autopilot_files_aside",
+                "Whether member.damaged exists, which blocks the next repair.",
+                log.hasFilesAside() ? 1 : 0);
     }
 
     private void certificates(PortMeters ports) {

@@ -1,5 +1,6 @@
 package dev.akkad.ctl.client;
 
+import dev.akkad.wire.pb.autopilotpb.AutopilotStatusResponse;
 import dev.akkad.wire.pb.clientspb.AuditResponse;
 import dev.akkad.wire.pb.clientspb.TopResponse;
 import dev.akkad.wire.pb.etcdserverpb.AlarmResponse;
@@ -151,6 +152,18 @@ public final class Rpcs {
                 Rpc.read("/verdictpb.Verdict/ReportBackup", BackupReportResponse.parser());
 
         private VerdictCalls() {}
+    }
+
+    /** {@code autopilotpb.Autopilot}, which only akkad has. */
+    public static final class AutopilotCalls {
+        /** Also tells the id of a cluster's history, with or without autopilot. */
+        public static final Rpc<AutopilotStatusResponse> STATUS =
+                Rpc.read("/autopilotpb.Autopilot/Status", AutopilotStatusResponse.parser());
+
+        public static final Rpc<AutopilotStatusResponse> PAUSE =
+                Rpc.read("/autopilotpb.Autopilot/Pause", AutopilotStatusResponse.parser());
+
+        private AutopilotCalls() {}
     }
 
     /** {@code etcdserverpb.Auth}. */

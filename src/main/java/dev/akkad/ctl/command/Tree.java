@@ -31,7 +31,8 @@ public final class Tree {
                         StandbyCommands.STANDBY.or("sta"), // unambiguous in earlier releases
                         LockCommands.LOCK,
                         LockCommands.ELECT,
-                        AuthCommands.AUTH,
+                        AuthCommands.AUTH.or("aut"), // unambiguous in etcdctl, which has no autopilot
+                        AutopilotCommands.AUTOPILOT,
                         UserCommands.USER.or("u"), // unambiguous in etcdctl, which has no undo
                         RoleCommands.ROLE,
                         MirrorCommand.MAKE_MIRROR,

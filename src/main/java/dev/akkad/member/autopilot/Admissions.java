@@ -5,34 +5,46 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Outcome;
-import dev.akkad.member.MemberIds;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.consensus.HealthyPeers;
 import dev.akkad.member.join.JoinAnswer;
 import dev.akkad.member.join.JoinAnswer.Kind;
 import dev.akkad.member.join.JoinHandler;
 import dev.akkad.member.join.JoinRequest;
 import dev.akkad.member.join.JoinRules;
-import dev.akkad.member.join.Joiner;
+import dev.akkad.member.join.JoinTransport;
 import dev.akkad.member.join.Witness;
 import dev.akkad.member.protocol.CheckCommand;
+import dev.akkad.store.CheckpointStore;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
  * A running member's answers to joiners; the leader also takes the steps of {@link JoinRules}. Members without
  * {@code --autopilot} answer too, but change nothing. Thread-safe.
  */
-public final class Admissions implements JoinHandler, JoinRules.Contact {
+public final class Admissions implements JoinHandler, JoinRules.Leader {
+    /** Follows the reason when the leader's hash has gone unconfirmed for too long to be a comparison under way. */
+    public static final String UNCONFIRMED_ADVICE = ". One that has just taken a snapshot does not count;"
+            + " if the old member's data are gone for good, use akkadctl member replace";
+
+    private static final long ADVICE_MILLIS = 30_000;
     private static final long COMPARE_MILLIS = 2_000;
     private static final long AGREED_MILLIS = 30_000;
 
     private final Witness witness = new Witness();
     private final RuleContext context;
     private final MemberSettings settings;
+    private final Presences presences;
     private final Steps steps;
     private final long startedMillis;
+    private volatile BooleanSupplier hasOwnCertificate = () -> false;
     private volatile Consumer<CheckCommand> checks = command -> {};
     private volatile long nextComparisonMillis = Long.MIN_VALUE;
     private volatile long agreedUntilMillis = Long.MIN_VALUE;
@@ -40,6 +52,7 @@ public final class Admissions implements JoinHandler, JoinRules.Contact {
     public Admissions(RuleContext context) {
         this.context = context;
         this.settings = context.env().settings();
+        this.presences = new Presences(context);
         this.steps = new Steps(context, "join");
         this.startedMillis = context.nowMillis();
     }
@@ -48,101 +61,174 @@ public final class Admissions implements JoinHandler, JoinRules.Contact {
         checks = corruptionChecks::tell;
     }
 
+    /** @param hasCertificate whether this member's own peer certificate would let it join */
+    public void connect(JoinTransport transport, BooleanSupplier hasCertificate) {
+        presences.connect(transport);
+        hasOwnCertificate = hasCertificate;
+    }
+
     /** Takes over what this process has seen before it founded the cluster. */
-    public void founded(Joiner.Found decision) {
-        decision.nonces().forEach(witness::saw);
+    public void founded(Map<String, Long> witnessed) {
+        witnessed.forEach(witness::found);
+    }
+
+    /** Whether this member could not prove who it is if it lost its data. */
+    public boolean lacksCredentials() {
+        Machine machine = context.machine();
+        return machine != null
+                && machine.accounts().isEnabled()
+                && settings.autopilot().enabled()
+                && settings.autopilot().secret().isEmpty()
+                && !hasOwnCertificate.getAsBoolean();
     }
 
     @Override
-    public void handle(JoinRequest request, boolean isCertified, Consumer<JoinAnswer> reply) {
-        if (request.token() != settings.autopilot().token() && request.clusterId() != settings.clusterId()) {
+    public void handle(JoinRequest request, boolean isCertified, Consumer<JoinAnswer> replyAsIs) {
+        Consumer<JoinAnswer> reply = answer -> replyAsIs.accept(answer.by(settings.name(), 0));
+        if (!isAddressee(request)) {
+            reply.accept(JoinAnswer.misaddressed(settings.name()));
+        } else if (!isOfThisCluster(request)) {
             reply.accept(JoinAnswer.undecided("it has another --initial-cluster-token"));
         } else if (context.raftState().isNew() && !settings.founding().isEmpty()) {
-            reply.accept(witness.testify(request, settings.clusterId(), 0));
-        } else if (witness.hasSeen(request.nonce())) {
+            reply.accept(testify(request));
+        } else if (witness.hasFound(request)) {
             reply.accept(JoinAnswer.of(Kind.WAS_NEW, settings.clusterId(), 0));
         } else if (context.raftState().view().term() == 0) {
             STARTING.handle(request, isCertified, reply);
-        } else if (context.raftState().leads()) {
-            context.member()
-                    .linearize(outcome -> reply.accept(answer(request, isCertified, outcome instanceof Outcome.Done)));
         } else {
-            reply.accept(answer(request, isCertified, false));
+            boolean hasCredential = isCertified
+                    || settings.autopilot()
+                            .secret()
+                            .filter(secret -> secret.hasSigned(request.claim(), request.signature()))
+                            .isPresent();
+            if (context.raftState().leads()) {
+                context.member()
+                        .linearize(outcome ->
+                                reply.accept(answer(request, hasCredential, outcome instanceof Outcome.Done)));
+            } else {
+                reply.accept(answer(request, hasCredential, false));
+            }
         }
     }
 
-    private JoinAnswer answer(JoinRequest request, boolean isCertified, boolean hasMajority) {
+    /** The asker knows this member's URLs from its flags, or from another member. */
+    private boolean isAddressee(JoinRequest request) {
+        List<String> own = new ArrayList<>(settings.autopilot().urlsOf(settings.name()));
+        context.member().members().stream()
+                .filter(member -> member.id() == context.self())
+                .forEach(member -> own.addAll(member.peerUrls()));
+        return request.isFor(own);
+    }
+
+    private boolean isOfThisCluster(JoinRequest request) {
+        long history = request.disk().history();
+        return request.hasToken(settings.autopilot().token())
+                || request.clusterId() == settings.clusterId()
+                || history != 0 && history == context.peerState().histories.own();
+    }
+
+    private JoinAnswer testify(JoinRequest request) {
+        boolean isFounder =
+                request.peerUrls().equals(settings.autopilot().founders().get(request.name()));
+        if (isFounder && presence(request).isPresent()) {
+            witness.found(request.name(), request.nonce());
+        }
+        return witness.testify(request, settings.clusterId());
+    }
+
+    private JoinAnswer answer(JoinRequest request, boolean hasCredential, boolean hasMajority) {
         Machine machine = context.machineState().machine();
         if (machine == null || machine.members().isEmpty()) {
-            return JoinAnswer.running(0, List.of(), "it is starting");
+            return JoinAnswer.running(List.of(), "it is starting");
         }
-        JoinRules rules = new JoinRules(
-                settings.autopilot(),
-                settings.reconfiguration().learnersMax(),
-                machine.members(),
-                machine.removedMembers(),
-                this);
+        JoinRules rules = new JoinRules(settings.autopilot(), cluster(machine), this);
         if (hasMajority && context.raftState().leads()) {
-            JoinRules.Step step = rules.next(request, isCertified);
-            return take(step instanceof JoinRules.AddLearner ? ifFitToCopy(step, machine) : step, request);
+            return take(rules.next(request, hasCredential), request);
         }
         long leader = context.raftState().view().leader();
         for (MemberRecord member : machine.members()) {
             if (member.id() == leader) {
-                return JoinAnswer.running(0, member.peerUrls(), "its leader is " + member.name());
+                return JoinAnswer.running(member.peerUrls(), "its leader is " + member.name());
             }
         }
-        OptionalLong vacant = context.machine() == null ? OptionalLong.empty() : rules.vacantSecondVoter(request);
-        return vacant.isPresent()
-                ? JoinAnswer.of(Kind.ADMITTED, settings.clusterId(), vacant.getAsLong())
-                : JoinAnswer.running(
-                        0,
+        return rules.forSecondVoter(request)
+                .filter(step -> context.machine() != null)
+                .map(step -> take(step, request))
+                .orElse(JoinAnswer.running(
                         List.of(),
                         "it has no leader (if the majority's data are lost for good,"
-                                + " restart it once with --force-new-cluster)");
+                                + " restart it once with --force-new-cluster)"));
     }
 
-    /** A learner gets the leader's data. If those were corrupt, the two would then outvote a sound member. */
-    private JoinRules.Step ifFitToCopy(JoinRules.Step add, Machine machine) {
-        if (settings.reconfiguration().alone()) {
-            return new JoinRules.Wait(
-                    0,
-                    "restart the leader without --force-new-cluster, which would split the cluster at its next start");
-        }
-        if (!Collections.disjoint(Repair.alarmed(machine), List.of(0L, context.self()))) {
-            return new JoinRules.Wait(0, "the leader's own data may be corrupt");
-        }
-        long now = context.nowMillis();
-        if (now < agreedUntilMillis) {
-            return add;
-        }
-        if (now >= nextComparisonMillis) {
-            nextComparisonMillis = now + COMPARE_MILLIS;
-            checks.accept(new CheckCommand.CompareNow(() -> agreedUntilMillis = context.nowMillis() + AGREED_MILLIS));
-        }
-        return new JoinRules.Wait(0, "a majority must first confirm the leader's hash");
+    private JoinRules.Cluster cluster(Machine machine) {
+        CheckpointStore store = context.machineState().store();
+        return new JoinRules.Cluster(
+                machine.meta().history(),
+                machine.members(),
+                machine.removedMembers(),
+                machine.meta().replaced(),
+                Repair.alarmed(machine),
+                machine.accounts().isEnabled(),
+                machine.meta().isAutopilotPaused(),
+                settings.reconfiguration().learnersMax(),
+                store == null ? Long.MAX_VALUE : store.sizeInUseBytes());
     }
 
     private JoinAnswer take(JoinRules.Step step, JoinRequest request) {
         if (step instanceof JoinRules.Admit admit) {
-            Kind kind = MemberIds.isAddedByAutopilot(admit.memberId()) ? Kind.ADDED : Kind.ADMITTED;
-            return JoinAnswer.of(kind, settings.clusterId(), admit.memberId());
-        } else if (step instanceof JoinRules.Wait wait) {
-            steps.waiting(request.name() + " asks to join: " + wait.reason());
-            return JoinAnswer.running(wait.lostId(), List.of(), wait.reason());
+            return JoinAnswer.of(Kind.ADMITTED, settings.clusterId(), admit.memberId());
+        } else if (step instanceof JoinRules.TurnAway away) {
+            return JoinAnswer.of(away.why(), settings.clusterId(), 0);
         } else if (step instanceof JoinRules.Remove remove) {
             String action = "remove member %x, whose data %s has lost".formatted(remove.memberId(), request.name());
-            return change(action, MemberChange.Kind.REMOVE, remove.memberId(), List.of());
+            return change(action, MemberChange.Kind.REMOVE, remove.memberId(), request);
+        } else if (step instanceof JoinRules.AddLearner add) {
+            return change(
+                    "add " + request.name() + " as a learner", MemberChange.Kind.ADD_LEARNER, add.memberId(), request);
         }
-        long id = MemberIds.addedByAutopilot(
-                request.peerUrls(), context.env().clock().wallMillis());
-        return change("add " + request.name() + " as a learner", MemberChange.Kind.ADD_LEARNER, id, request.peerUrls());
+        String reason = ((JoinRules.Wait) step).reason();
+        steps.waiting(request.name() + " asks to join: " + reason);
+        return JoinAnswer.running(List.of(), reason);
     }
 
-    private JoinAnswer change(String action, MemberChange.Kind kind, long memberId, List<String> peerUrls) {
-        steps.take(action, reply -> context.member().changeMembers(kind, memberId, peerUrls, reply));
-        Kind told = kind == MemberChange.Kind.REMOVE ? Kind.RUNNING : Kind.ADDING;
-        return new JoinAnswer(told, 0, 0, List.of(), "it is about to " + action);
+    private JoinAnswer change(String action, MemberChange.Kind kind, long memberId, JoinRequest request) {
+        steps.take(action, reply -> context.member().changeMembers(kind, memberId, request.peerUrls(), reply));
+        return JoinAnswer.running(List.of(), "it is about to " + action);
+    }
+
+    @Override
+    public Optional<Duration> presence(JoinRequest request) {
+        return presences.of(request);
+    }
+
+    @Override
+    public Optional<String> obstacle(List<MemberRecord> members) {
+        Machine machine = context.machineState().machine();
+        long now = context.nowMillis();
+        MemberChange add = new MemberChange(MemberChange.Kind.ADD_LEARNER, 0, List.of());
+        if (settings.reconfiguration().alone()) {
+            return Optional.of(
+                    "restart the leader without --force-new-cluster, which would split the cluster at its next start");
+        } else if (machine == null || !Collections.disjoint(Repair.alarmed(machine), List.of(0L, context.self()))) {
+            return Optional.of("the leader's own data may be corrupt");
+        } else if (settings.reconfiguration().strict()
+                && !HealthyPeers.areEnough(members, context.self(), context.peerState().connections, now, add)) {
+            return Optional.of("too few voters are connected to add a member");
+        } else if (now < agreedUntilMillis) {
+            return Optional.empty();
+        }
+        // A learner gets the leader's data. If those were corrupt, a sound member's place would go to a copy of them.
+        if (now >= nextComparisonMillis) {
+            nextComparisonMillis = now + COMPARE_MILLIS;
+            checks.accept(new CheckCommand.CompareNow(() -> agreedUntilMillis = context.nowMillis() + AGREED_MILLIS));
+        }
+        long waitedMillis = context.env()
+                .meters()
+                .autopilot()
+                .longestWait(context.env().clock().wallMillis())
+                .millis();
+        return Optional.of("a majority of the voters must first confirm the leader's hash"
+                + (waitedMillis < ADVICE_MILLIS ? "" : UNCONFIRMED_ADVICE));
     }
 
     @Override
@@ -152,11 +238,11 @@ public final class Admissions implements JoinHandler, JoinRules.Contact {
     }
 
     @Override
-    public boolean isAbsent(long member) {
+    public boolean isAbsent(long member, Duration atLeast) {
         long heardMillis =
                 context.peerState().connections.lastHeardMillis(member).orElse(startedMillis);
         return member != context.self()
-                && context.nowMillis() - heardMillis >= JoinRules.ABSENCE.toMillis()
-                && !context.peerState().reports.wasReached(member, JoinRules.ABSENCE, context.nowMillis());
+                && context.nowMillis() - heardMillis >= atLeast.toMillis()
+                && !context.peerState().reports.wasReached(member, atLeast, context.nowMillis());
     }
 }

@@ -4,6 +4,8 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.MemberChange;
+import dev.akkad.member.MemberIds;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.state.MemberPorts;
@@ -26,6 +28,17 @@ public final class Autopilot {
 
     private Autopilot() {}
 
+    /**
+     * Tells autopilot's changes from an operator's by their entries, so that any leader can audit them.
+     *
+     * @param isByItself whether the affected member made the request
+     */
+    public static boolean hasAskedFor(MemberChange change, boolean isByItself) {
+        return change.isReplacement()
+                || change.kind() == MemberChange.Kind.ADD_LEARNER && MemberIds.isAddedByAutopilot(change.memberId())
+                || change.kind() == MemberChange.Kind.PROMOTE && isByItself;
+    }
+
     public static Behavior<Check> create(
             RuleContext context,
             ActorRef<GuardianCommand> guardian,
@@ -34,11 +47,15 @@ public final class Autopilot {
         return Behaviors.withTimers(timers -> {
             List<Rule> rules =
                     List.of(new Promotion(context), new Space(context, disk), new Repair(context, guardian, checks));
+            Rule copy = new CopyCheck(context, checks);
             timers.startTimerWithFixedDelay(Check.INSTANCE, INTERVAL);
             return Behaviors.receiveMessage(check -> {
                 Machine machine = context.machine();
                 if (machine != null) {
-                    rules.forEach(rule -> rule.check(machine));
+                    copy.check(machine); // it changes nothing, so it goes on during a pause
+                    if (!machine.meta().isAutopilotPaused()) {
+                        rules.forEach(rule -> rule.check(machine));
+                    }
                 }
                 return Behaviors.same();
             });

@@ -19,6 +19,7 @@ final class Promotion implements Autopilot.Rule {
     private CompletableFuture<Boolean> read = CompletableFuture.completedFuture(false);
 
     private long inSyncSinceMillis;
+    private long checkedMillis;
     private boolean wasLearner;
 
     Promotion(RuleContext context) {
@@ -37,7 +38,9 @@ final class Promotion implements Autopilot.Rule {
             return;
         }
         long now = context.nowMillis();
-        if (!read.join()) {
+        boolean wasPaused = now - checkedMillis > IN_SYNC_MILLIS;
+        checkedMillis = now;
+        if (!read.join() || wasPaused) {
             inSyncSinceMillis = now;
             steps.waiting("this learner is promoted when it has kept up with the leader for 10 s");
         } else if (now - inSyncSinceMillis >= IN_SYNC_MILLIS) {

@@ -53,11 +53,15 @@ final class DirectPeerMessages {
     static void write(CborWriter out, PeerMessage message) {
         if (message instanceof RaftBatch m) {
             out.kind("raft").list(m.messages(), DirectRaftMessages::write);
+            writeHistory(out, m.history());
         } else if (message instanceof RoundTrip m) {
             out.kind("roundTrip").number(m.sentNanos()).bool(m.echo());
             out.number(m.protocol()).number(m.source()).number(m.wallMillis());
             out.number(m.entryBytesMax()).bool(m.stalled()).bool(m.replica());
-            writeCandidacy(out, m.candidacy());
+            if (m.history() != 0 || !m.candidacy().equals(Candidacy.NONE)) {
+                writeCandidacy(out, m.candidacy());
+            }
+            writeHistory(out, m.history());
         } else if (message instanceof KeepAliveRequest m) {
             out.kind("keepAlive").number(m.correlation()).number(m.leaseId());
             writeCaller(out, m.caller());
@@ -116,7 +120,7 @@ final class DirectPeerMessages {
 
     static PeerMessage read(CborReader in) {
         PeerMessage message = switch (in.kind()) {
-            case "raft" -> new RaftBatch(in.list(DirectRaftMessages::read));
+            case "raft" -> new RaftBatch(in.list(DirectRaftMessages::read), in.hasField() ? in.number() : 0);
             case "roundTrip" ->
                 new RoundTrip(
                         in.number(),
@@ -127,7 +131,8 @@ final class DirectPeerMessages {
                         in.hasField() ? in.smallNumber() : 0,
                         in.hasField() && in.bool(),
                         in.hasField() && in.bool(),
-                        readCandidacy(in));
+                        readCandidacy(in),
+                        in.hasField() ? in.number() : 0);
             case "keepAlive" -> new KeepAliveRequest(in.number(), in.number(), readCaller(in));
             case "keptAlive" -> new KeepAliveResponse(in.number(), in.number());
             case "timeToLive" -> new TimeToLiveRequest(in.number(), in.number(), in.bool(), readCaller(in));
@@ -170,9 +175,14 @@ final class DirectPeerMessages {
     }
 
     private static void writeCandidacy(CborWriter out, Candidacy c) {
-        if (!c.equals(Candidacy.NONE)) {
-            out.size(5).number(c.priority()).number(c.appliedIndex());
-            out.number(c.transfers()).number(c.transferAgeMillis()).number(c.waitMillis());
+        out.size(5).number(c.priority()).number(c.appliedIndex());
+        out.number(c.transfers()).number(c.transferAgeMillis()).number(c.waitMillis());
+    }
+
+    /** There is none until a rolling upgrade is over, so older releases get only what they can skip without Jackson. */
+    private static void writeHistory(CborWriter out, long history) {
+        if (history != 0) {
+            out.number(history);
         }
     }
 

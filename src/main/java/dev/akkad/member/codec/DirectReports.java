@@ -23,6 +23,10 @@ final class DirectReports {
         out.number(r.slowWatchersMillis()).number(r.elections());
         out.number(r.clientCertificateExpiry()).number(r.peerCertificateExpiry());
         out.number(r.lastElectionTerm()).number(r.lastElectionAgeMillis());
+        out.bool(r.filesAside()).bool(r.lacksJoinCredentials()).number(r.autopilotWaitMillis());
+        if (!r.autopilotWait().isEmpty()) { // an older release loads Jackson to skip a text
+            out.text(r.autopilotWait());
+        }
         out.close().endKind();
     }
 
@@ -68,7 +72,11 @@ final class DirectReports {
                 laterNumber(in),
                 laterNumber(in),
                 laterNumber(in),
-                laterNumber(in));
+                laterNumber(in),
+                in.hasField() && in.bool(),
+                in.hasField() && in.bool(),
+                laterNumber(in),
+                in.hasField() ? in.text() : "");
         in.endRecord();
         return report;
     }

@@ -32,6 +32,9 @@ import java.util.List;
  * @param elections the unplanned ones that it knows of in the last ten minutes
  * @param clientCertificateExpiry in milliseconds since 1970; like the peer port's, 0 unless its renewal is due
  * @param lastElectionTerm of the last of {@code elections}; 0 = none
+ * @param filesAside whether {@code member.damaged} exists
+ * @param lacksJoinCredentials whether authentication is on, and it has nothing to rejoin with
+ * @param autopilotWait why its autopilot has waited for {@code autopilotWaitMillis}; empty = it is not waiting
  */
 public record MemberReport(
         String role,
@@ -73,7 +76,11 @@ public record MemberReport(
         @LaterField long clientCertificateExpiry,
         @LaterField long peerCertificateExpiry,
         @LaterField long lastElectionTerm,
-        @LaterField long lastElectionAgeMillis) {
+        @LaterField long lastElectionAgeMillis,
+        @LaterField boolean filesAside,
+        @LaterField boolean lacksJoinCredentials,
+        @LaterField long autopilotWaitMillis,
+        @LaterField String autopilotWait) {
     public static final String STARTING = "starting";
 
     /** Pings go once a second, so an answer older than this means that one was missed. */

@@ -1,5 +1,6 @@
 package dev.akkad.member.codec;
 
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.LaterField;
 import dev.akkad.machine.AuthChange;
@@ -12,8 +13,12 @@ import java.util.List;
 
 /** Messages between members: batches of Raft messages, calls forwarded to the leader, snapshots, probes and hashes. */
 public sealed interface PeerMessage {
-    /** Raft messages of one turn, in order. */
-    record RaftBatch(List<Message> messages) implements PeerMessage {}
+    /** Raft messages of one turn, in order. @param history the id of the sender's; 0 = it knows none */
+    record RaftBatch(
+            List<Message> messages,
+
+            @LaterField @JsonSerialize(using = ValueCodecs.UnlessZeroWriter.class)
+            long history) implements PeerMessage {}
 
     /**
      * A follower forwards a keep-alive; {@code correlation} comes back.
@@ -103,6 +108,8 @@ public sealed interface PeerMessage {
      * @param revision the responder's current one; at least the requested one if there is a hash
      * @param hash of the keys at the requested revision, computed with {@code compactRevision}
      * @param stateIndex as requested; 0 = the responder has no hash for it, or is of an older release
+     * @param history as in {@link RaftBatch}
+     * @param origin the member whose unconfirmed snapshot the responder holds, or else itself or 0
      */
     record HashAnswer(
             long correlation,
@@ -111,16 +118,24 @@ public sealed interface PeerMessage {
             int hash,
             long compactRevision,
             @LaterField long stateIndex,
-            @LaterField long stateHash)
+            @LaterField long stateHash,
+            @LaterField long history,
+            @LaterField long origin)
             implements PeerMessage {
         /** An answer without a state hash. */
         public static HashAnswer ofKeys(
                 long correlation, HashState state, long revision, int hash, long compactRevision) {
-            return new HashAnswer(correlation, state, revision, hash, compactRevision, 0, 0);
+            return new HashAnswer(correlation, state, revision, hash, compactRevision, 0, 0, 0, 0);
         }
 
         public HashAnswer with(StateHash other) {
-            return new HashAnswer(correlation, state, revision, hash, compactRevision, other.index(), other.hash());
+            return new HashAnswer(
+                    correlation, state, revision, hash, compactRevision, other.index(), other.hash(), history, origin);
+        }
+
+        public HashAnswer from(long ownHistory, long ownOrigin) {
+            return new HashAnswer(
+                    correlation, state, revision, hash, compactRevision, stateIndex, stateHash, ownHistory, ownOrigin);
         }
     }
 
@@ -174,6 +189,7 @@ public sealed interface PeerMessage {
      * @param entryBytesMax the largest entry that the sender takes; 0 = not sent
      * @param stalled whether the sender is a leader that commits nothing
      * @param replica whether the sender runs with {@code --replica}
+     * @param history as in {@link RaftBatch}
      */
     record RoundTrip(
             long sentNanos,
@@ -184,7 +200,10 @@ public sealed interface PeerMessage {
             @LaterField int entryBytesMax,
             @LaterField boolean stalled,
             @LaterField boolean replica,
-            @LaterField Candidacy candidacy)
+            @LaterField Candidacy candidacy,
+
+            @LaterField @JsonSerialize(using = ValueCodecs.UnlessZeroWriter.class)
+            long history)
             implements PeerMessage {}
 
     /** Asks for a report now: somebody looks at the sender's page, or one is overdue. Needs the fourth protocol. */

@@ -124,7 +124,23 @@ final class ValueCodecs {
         }
     }
 
-    /** For a last field, which is left out for {@link Candidacy#NONE}. */
+    /** For a last field, which is left out while it is 0. */
+    static final class UnlessZeroWriter extends StdSerializer<Long> {
+        private static final long serialVersionUID = 1L;
+
+        UnlessZeroWriter() {
+            super(Long.class);
+        }
+
+        @Override
+        public void serialize(Long value, JsonGenerator out, SerializerProvider provider) throws IOException {
+            if (value != 0) {
+                out.writeNumber(value);
+            }
+        }
+    }
+
+    /** {@link Candidacy#NONE} is left out, unless a field follows it. */
     static final class CandidacyWriter extends StdSerializer<Candidacy> {
         private static final long serialVersionUID = 1L;
 
@@ -134,7 +150,8 @@ final class ValueCodecs {
 
         @Override
         public void serialize(Candidacy c, JsonGenerator out, SerializerProvider provider) throws IOException {
-            if (!c.equals(Candidacy.NONE)) {
+            if (!c.equals(Candidacy.NONE)
+                    || out.currentValue() instanceof PeerMessage.RoundTrip trip && trip.history() != 0) {
                 long[] fields = {c.priority(), c.appliedIndex(), c.transfers(), c.transferAgeMillis(), c.waitMillis()};
                 out.writeArray(fields, 0, fields.length);
             }

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,7 @@ final class Outbox {
     private final PeerSizes sizes;
     private final Drops drops;
     private final Clock clock;
+    private final LongSupplier history;
     private final SortedMap<Long, Peer> peers = new TreeMap<>();
     private long undeliverable;
 
@@ -80,15 +82,17 @@ final class Outbox {
         }
     }
 
-    Outbox(PeerTransport transport, PeerSizes sizes, Drops drops, Clock clock) {
+    Outbox(PeerTransport transport, PeerSizes sizes, Drops drops, Clock clock, LongSupplier history) {
         this.transport = transport;
         this.sizes = sizes;
         this.drops = drops;
         this.clock = clock;
+        this.history = history;
     }
 
     static Outbox of(MemberEnvironment env, PeerState peers) {
-        return new Outbox(peers.transport(), peers.sizes, env.meters().peers().drops, env.clock());
+        return new Outbox(
+                peers.transport(), peers.sizes, env.meters().peers().drops, env.clock(), peers.histories::own);
     }
 
     /** Notes a received message: forwarded proposals and reads show that the peer has waiting clients. */
@@ -175,7 +179,7 @@ final class Outbox {
         if (messages.isEmpty()) {
             return;
         }
-        CompositeBytes payload = PeerCodec.encodeBatch(new PeerMessage.RaftBatch(messages));
+        CompositeBytes payload = PeerCodec.encodeBatch(new PeerMessage.RaftBatch(messages, history.getAsLong()));
         if (sizes.mayTake(to, payload.length())) {
             transport.send(to, lane, payload);
             return;

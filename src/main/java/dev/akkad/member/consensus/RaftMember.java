@@ -373,9 +373,10 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private Behavior<RaftCommand> onMoveLeader(MoveLeader move) {
         tick(ticker.passed());
+        boolean isToHeir = move.to() == MoveLeader.HEIR;
         transfers.await(
-                move::to,
-                leader -> leader == move.to(),
+                () -> isToHeir ? raft.heir(priorities::rank) : move.to(),
+                leader -> isToHeir ? raft.heir() == 0 : leader == move.to(),
                 () -> inFlight.pending.isWaiting(move.id()),
                 () -> inFlight.pending.complete(
                         move.id(), new Outcome.Done(new Response.Done(machineState.revision()))));

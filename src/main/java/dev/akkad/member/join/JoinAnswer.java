@@ -9,40 +9,57 @@ import java.util.Objects;
  * @param id see each kind; otherwise 0
  * @param leaderUrls of the leader, who may not be in the asker's flags; may be empty
  * @param reason why the asker must wait, for its log
+ * @param from the name of who answers; empty = an older release
+ * @param nonce of who answers, if that is a joiner and the addressee; otherwise 0
  */
-public record JoinAnswer(Kind kind, long clusterId, long id, List<String> leaderUrls, String reason) {
+public record JoinAnswer(
+        Kind kind, long clusterId, long id, List<String> leaderUrls, String reason, String from, long nonce) {
     public enum Kind {
-        /** The peer has never been in a term. The id is its nonce. */
+        /** The peer has never been in a term, and has found the asker at its URL. */
         NEW,
-        /** It was still new when it first saw the asker's nonce. */
+        /** It was still new when it found the asker there. */
         WAS_NEW,
         /** It cannot tell whether the asker's cluster has run. */
         UNDECIDED,
-        /** The cluster has run. The id is that of the member whose data the asker has lost, as the leader knows it. */
+        /** The cluster has run. An older release names the member whose data the asker has lost. */
         RUNNING,
-        /** No member has the asker's name or URLs, and the leader is about to add one. */
+        /** From an older release: the leader is about to add a learner. */
         ADDING,
-        /** Autopilot has added the learner with this id: for the asker, or for an earlier disk of its host. */
+        /** From an older release: autopilot has added the learner with this id, for some process at the asker's URL. */
         ADDED,
-        /** The asker is the member with this id, which an operator has added. */
-        ADMITTED
+        /** The asker is the member with this id. */
+        ADMITTED,
+        /** An operator has removed the asker's member, and it is to stay out. */
+        DISMISSED,
+        /** The asker's member is removed, but it cannot be rebuilt until an operator makes way. */
+        BLOCKED
     }
 
     public JoinAnswer {
         Objects.requireNonNull(kind);
         Objects.requireNonNull(reason);
         leaderUrls = List.copyOf(leaderUrls);
+        from = Objects.requireNonNullElse(from, "");
     }
 
     public static JoinAnswer of(Kind kind, long clusterId, long id) {
-        return new JoinAnswer(kind, clusterId, id, List.of(), "");
+        return new JoinAnswer(kind, clusterId, id, List.of(), "", "", 0);
     }
 
     public static JoinAnswer undecided(String reason) {
-        return new JoinAnswer(Kind.UNDECIDED, 0, 0, List.of(), reason);
+        return new JoinAnswer(Kind.UNDECIDED, 0, 0, List.of(), reason, "", 0);
     }
 
-    public static JoinAnswer running(long lostId, List<String> leaderUrls, String reason) {
-        return new JoinAnswer(Kind.RUNNING, 0, lostId, leaderUrls, reason);
+    /** For a question that a stale name or a reused address has brought here. */
+    public static JoinAnswer misaddressed(String name) {
+        return undecided("its URL leads to " + name).by(name, 0);
+    }
+
+    public static JoinAnswer running(List<String> leaderUrls, String reason) {
+        return new JoinAnswer(Kind.RUNNING, 0, 0, leaderUrls, reason, "", 0);
+    }
+
+    public JoinAnswer by(String name, long ownNonce) {
+        return new JoinAnswer(kind, clusterId, id, leaderUrls, reason, name, ownNonce);
     }
 }

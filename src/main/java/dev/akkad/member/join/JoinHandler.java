@@ -7,6 +7,6 @@ import java.util.function.Consumer;
 public interface JoinHandler {
     JoinHandler STARTING = (request, isCertified, reply) -> reply.accept(JoinAnswer.undecided("it is starting"));
 
-    /** @param isCertified whether the asker has shown a certificate of the peers' authority */
+    /** @param isCertified whether the asker has shown a certificate of the peers' authority for its peer URLs */
     void handle(JoinRequest request, boolean isCertified, Consumer<JoinAnswer> reply);
 }

@@ -1,19 +1,92 @@
 package dev.akkad.member.join;
 
+import dev.akkad.member.AutopilotSettings;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
 /**
- * What a {@link Joiner} asks each peer, in every round.
+ * What a {@link Joiner} asks each peer, in every round. An older release sends only the first six fields.
  *
  * @param token as in {@code AutopilotSettings}
  * @param clusterId the one that its flags would found
- * @param nonce random, and not older than its loss of data; 0 = it will not found a cluster
- * @param lostId the member to remove, as noted on its disk; 0 = none. So a late request cannot remove a later member
+ * @param nonce the identity of the disk that it will fill: random, and known to no other process; 0 = it only wants to
+ *     know who answers
+ * @param lostId the member that its files belong to; 0 = none. A leader of an older release must have named it
+ * @param to the peer URLs of the addressee
+ * @param signature of {@link #claim} with the shared secret; empty = it has none
  */
-public record JoinRequest(String name, List<String> peerUrls, long token, long clusterId, long nonce, long lostId) {
+public record JoinRequest(
+        String name,
+        List<String> peerUrls,
+        long token,
+        long clusterId,
+        long nonce,
+        long lostId,
+        List<String> to,
+        Disk disk,
+        String signature) {
+    /** Why the asker has no usable data. */
+    public enum State {
+        /** No sign that a cluster has run. */
+        MAY_FOUND,
+        EMPTY,
+        DAMAGED,
+        /** Its files are sound, but their member was removed. */
+        REMOVED
+    }
+
+    /**
+     * @param history of its files; 0 = none, or not known
+     * @param spareBytes the room for a copy of the data
+     * @param blocked whether it has files to set aside, and earlier ones are in the way
+     */
+    public record Disk(State state, long history, long spareBytes, boolean blocked) {
+        static final Disk UNKNOWN = new Disk(State.EMPTY, 0, Long.MAX_VALUE, false);
+
+        public Disk {
+            Objects.requireNonNull(state);
+        }
+    }
+
     public JoinRequest {
         Objects.requireNonNull(name);
         peerUrls = peerUrls.stream().sorted().toList();
+        to = to == null ? List.of() : List.copyOf(to);
+        disk = Objects.requireNonNullElse(disk, Disk.UNKNOWN);
+        signature = Objects.requireNonNullElse(signature, "");
+    }
+
+    /** Asks only who runs at {@code to}. */
+    public static JoinRequest probe(String name, AutopilotSettings settings, List<String> to) {
+        return new JoinRequest(name, settings.peerUrls(), 0, 0, 0, 0, to, Disk.UNKNOWN, "");
+    }
+
+    public boolean fromOlderRelease() {
+        return to.isEmpty();
+    }
+
+    /** See {@link #tokenFor}. */
+    public boolean hasToken(long own) {
+        return token == tokenFor(disk.state(), own);
+    }
+
+    /** A leader of an older release would add a removed member again, so it must not recognize that one's token. */
+    static long tokenFor(State state, long token) {
+        return state == State.REMOVED ? ~token : token;
+    }
+
+    /** Whether a member with these peer URLs may answer. An older release names no addressee. */
+    public boolean isFor(List<String> urls) {
+        return fromOlderRelease() || !Collections.disjoint(to, urls);
+    }
+
+    /** A signature holds for one process at one address, so it is of no use to whoever else hears it. */
+    public String claim() {
+        return claim(name, peerUrls, nonce);
+    }
+
+    static String claim(String name, List<String> peerUrls, long nonce) {
+        return nonce + " " + peerUrls.stream().sorted().toList() + " " + name;
     }
 }

@@ -2,94 +2,205 @@ package dev.akkad.member.join;
 
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.AutopilotSettings;
+import dev.akkad.member.MemberIds;
+import dev.akkad.member.join.JoinRequest.State;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's next step for a {@link JoinRequest}. It follows from the membership alone, so any leader can take over
- * after any crash.
+ * The leader's next step for a {@link JoinRequest}. It follows from the replicated state and from what the leader has
+ * seen itself, so any leader can take over after any crash. All that could stop the new member is checked before the
+ * old one is removed.
  *
- * @param members as of a read barrier after the request came
+ * @param cluster as of a read barrier after the request came
  */
-public record JoinRules(
-        AutopilotSettings settings, int learnersMax, List<MemberRecord> members, Set<Long> removed, Contact contact) {
-    /** So long must a member have been unreachable before it is replaced. */
+public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader leader) {
+    /** So long must a member have been unreachable before it is replaced, even with a shorter grace period. */
     public static final Duration ABSENCE = Duration.ofSeconds(10);
 
-    /** What the leader knows of the other members. */
-    public interface Contact {
+    private static final Duration SILENCE = Duration.ofSeconds(2);
+
+    /**
+     * @param replaced as in {@code MetaRecords}
+     * @param corrupt the ids with a CORRUPT alarm; 0 = no majority agrees
+     * @param dataBytes the size of a copy
+     */
+    public record Cluster(
+            long history,
+            List<MemberRecord> members,
+            Set<Long> removed,
+            Map<Long, List<String>> replaced,
+            List<Long> corrupt,
+            boolean hasAuth,
+            boolean isPaused,
+            int learnersMax,
+            long dataBytes) {}
+
+    /** What the leader has seen. A call may begin to find out, and so answers differently later. */
+    public interface Leader {
         boolean wasEverHeard(long member);
 
-        /** For {@link #ABSENCE}. */
-        boolean isAbsent(long member);
+        boolean isAbsent(long member, Duration atLeast);
+
+        /** For how long the asker has answered at its peer URLs; empty if it does not. */
+        Optional<Duration> presence(JoinRequest request);
+
+        /** Why a learner cannot be added to these members now, or should not get the leader's data. */
+        Optional<String> obstacle(List<MemberRecord> members);
     }
 
     public sealed interface Step {}
 
-    /** @param lostId for the joiner to note; 0 = none */
-    public record Wait(long lostId, String reason) implements Step {}
+    public record Wait(String reason) implements Step {}
 
     public record Remove(long memberId) implements Step {}
 
-    public record AddLearner() implements Step {}
+    public record AddLearner(long memberId) implements Step {}
 
     public record Admit(long memberId) implements Step {}
 
-    public Step next(JoinRequest request, boolean isCertified) {
-        MemberRecord old = members.stream()
+    /** @param why {@link JoinAnswer.Kind#DISMISSED} or {@link JoinAnswer.Kind#BLOCKED} */
+    public record TurnAway(JoinAnswer.Kind why) implements Step {}
+
+    private static final String NEEDS_CREDENTIAL = " needs a verified peer certificate for its URL, the cluster's"
+            + " --autopilot-secret-file, or akkadctl member ";
+    private static final Wait NOT_FOUND = new Wait("the leader has not found this process at its peer URL");
+    private static final Wait NO_ROOM = new Wait("its volume has no room for a copy of the data");
+
+    /** @param hasCredential whether the asker has a peer certificate for its URLs, or the shared secret */
+    public Step next(JoinRequest request, boolean hasCredential) {
+        JoinRequest.Disk disk = request.disk();
+        if (disk.history() != 0 && disk.history() != cluster.history()) {
+            return new Wait(("its files are of history %x, but the cluster's is %x; if the cluster's is the right one,"
+                            + " start it on an empty data directory")
+                    .formatted(disk.history(), cluster.history()));
+        }
+        List<MemberRecord> places = cluster.members().stream()
                 .filter(member -> overlaps(member, request))
-                .findFirst()
-                .orElse(null);
+                .toList();
+        MemberRecord old = places.isEmpty() ? null : places.get(0);
+        if (disk.state() == State.REMOVED && places.stream().noneMatch(member -> hasSameUrls(member, request))) {
+            List<String> successor = cluster.replaced().get(request.lostId());
+            if (successor == null) {
+                return new TurnAway(JoinAnswer.Kind.DISMISSED);
+            } else if (!successor.equals(request.peerUrls())) {
+                return new Wait("its member has moved to " + String.join(",", successor) + "; stop this process");
+            }
+        }
+        if (places.size() > 1 || old != null && old.isStarted() && !old.name().equals(request.name())) {
+            return new Wait("its peer URL is that of a member with another name");
+        }
         // A voter may have voted before it could publish itself, so autopilot replaces even one that seems vacant.
         if (old != null && isVacant(old, request) && (old.learner() || !settings.enabled())) {
-            return new Admit(old.id());
+            return admit(old, request);
         }
-        if (!settings.enabled()) {
-            return new Wait(0, "it runs without --autopilot; use akkadctl member replace, or member add");
-        }
-        if (old == null) {
-            return add(request, isCertified);
-        }
-        if (!hasSameUrls(old, request) || old.isStarted() && !old.name().equals(request.name())) {
-            return new Wait(0, "member %x has this name or URL, but not both".formatted(old.id()));
-        }
-        if (request.lostId() != old.id() || !contact.isAbsent(old.id())) {
-            return new Wait(
-                    old.id(), "member %x must have been unreachable for %d s".formatted(old.id(), ABSENCE.toSeconds()));
-        }
-        return new Remove(old.id());
+        return refusal(request, old, hasCredential).<Step>map(Wait::new).orElseGet(() -> change(request, old));
     }
 
-    /** The voter that an operator has added to a single member. Until it starts there is no leader to ask. */
-    public OptionalLong vacantSecondVoter(JoinRequest request) {
+    /** For the voter that an operator has added to a single member. Until it starts there is no leader to ask. */
+    public Optional<Step> forSecondVoter(JoinRequest request) {
         List<MemberRecord> voters =
-                members.stream().filter(member -> !member.learner()).toList();
+                cluster.members().stream().filter(member -> !member.learner()).toList();
         return voters.stream()
                 .filter(voter -> voters.size() == 2 && isVacant(voter, request))
-                .mapToLong(MemberRecord::id)
-                .findFirst();
+                .findFirst()
+                .map(voter -> admit(voter, request));
     }
 
-    /** Added, and never run. A founder has its name from the beginning, so it is never vacant. */
+    /**
+     * Added by an operator or for this very disk, and never run. A founder has its name from the beginning, so it is
+     * never vacant.
+     */
     private boolean isVacant(MemberRecord member, JoinRequest request) {
         return hasSameUrls(member, request)
                 && !member.isStarted()
-                && !contact.wasEverHeard(member.id())
-                && member.id() != request.lostId();
+                && !leader.wasEverHeard(member.id())
+                && member.id() != request.lostId()
+                && (!MemberIds.isAddedByAutopilot(member.id()) || member.id() == idFor(request));
     }
 
-    private Step add(JoinRequest request, boolean isCertified) {
-        boolean isKnown = removed.contains(request.lostId())
-                || request.peerUrls().equals(settings.founders().get(request.name()));
-        if (!isKnown && !isCertified) {
-            return new Wait(0, "a new name needs a verified peer certificate, or akkadctl member add --learner");
+    private Step admit(MemberRecord vacant, JoinRequest request) {
+        if (!request.fromOlderRelease() && leader.presence(request).isEmpty()) {
+            return NOT_FOUND;
         }
-        return members.stream().filter(MemberRecord::learner).count() < learnersMax
-                ? new AddLearner()
-                : new Wait(0, "--max-learners leaves no room until a learner is promoted or removed");
+        boolean isRebuild =
+                request.disk().state() == State.DAMAGED || request.disk().state() == State.REMOVED;
+        return isRebuild && request.disk().spareBytes() < cluster.dataBytes() ? NO_ROOM : new Admit(vacant.id());
+    }
+
+    /** An operator may have removed the learner before its process heard of it. */
+    private long idFor(JoinRequest request) {
+        long nonce = request.nonce();
+        while (cluster.removed().contains(MemberIds.addedByAutopilot(request.peerUrls(), nonce))) {
+            nonce++;
+        }
+        return MemberIds.addedByAutopilot(request.peerUrls(), nonce);
+    }
+
+    /** Why the cluster is not changed for this asker. Nothing is dialled for one that is refused. */
+    private Optional<String> refusal(JoinRequest request, @Nullable MemberRecord old, boolean hasCredential) {
+        // Where nothing is guarded, anybody could also call member add. Elsewhere a name alone proves nothing.
+        boolean isOpen = !cluster.hasAuth() && settings.secret().isEmpty() && !settings.verifiesCertificates();
+        boolean isKnown = old != null && (isOpen || hasSameUrls(old, request))
+                || request.peerUrls().equals(settings.founders().get(request.name()))
+                || cluster.replaced().containsValue(request.peerUrls());
+        if (!settings.enabled()) {
+            return Optional.of("it runs without --autopilot; use akkadctl member replace, or member add");
+        } else if (request.fromOlderRelease()) {
+            return Optional.of("it runs an older release than the leader; upgrade it, or use akkadctl member replace");
+        } else if (!isKnown && !hasCredential) {
+            return Optional.of((old == null ? "a new name" : "a new address") + NEEDS_CREDENTIAL + "add --learner");
+        } else if (cluster.hasAuth() && !hasCredential) {
+            return Optional.of("authentication is on, so it" + NEEDS_CREDENTIAL + "replace");
+        }
+        return cluster.isPaused()
+                ? Optional.of("autopilot is paused; resume it with akkadctl autopilot resume")
+                : Optional.empty();
+    }
+
+    private Step change(JoinRequest request, @Nullable MemberRecord old) {
+        JoinRequest.Disk disk = request.disk();
+        Optional<Duration> presence = leader.presence(request);
+        if (presence.isEmpty()) {
+            return NOT_FOUND;
+        } else if (old != null && !leader.isAbsent(old.id(), SILENCE)) {
+            return absenceOf(old); // and nothing is hashed for the twin of a running member
+        }
+        // Damaged files never serve again, and their CORRUPT alarm stops all writes until their member is removed.
+        boolean isLost = old != null && disk.state() == State.DAMAGED;
+        List<MemberRecord> rest =
+                cluster.members().stream().filter(member -> !member.equals(old)).toList();
+        if (disk.blocked() && old == null) {
+            return new TurnAway(JoinAnswer.Kind.BLOCKED);
+        } else if (disk.blocked() && !isLost) {
+            return new Wait("it cannot set its files aside while member.damaged exists");
+        } else if (disk.spareBytes() < cluster.dataBytes() && !isLost) {
+            return NO_ROOM;
+        } else if (rest.stream().filter(MemberRecord::learner).count() >= cluster.learnersMax()
+                && (old == null || !cluster.corrupt().contains(old.id()))) {
+            return new Wait("--max-learners leaves no room until a learner is promoted or removed");
+        }
+        Optional<String> obstacle = leader.obstacle(rest);
+        if (old != null && (presence.get().compareTo(settings.grace()) < 0 || !leader.isAbsent(old.id(), absence()))) {
+            return absenceOf(old);
+        }
+        return obstacle.<Step>map(Wait::new)
+                .orElse(old == null ? new AddLearner(idFor(request)) : new Remove(old.id()));
+    }
+
+    private Duration absence() {
+        return settings.grace().compareTo(ABSENCE) > 0 ? settings.grace() : ABSENCE;
+    }
+
+    private Wait absenceOf(MemberRecord old) {
+        return new Wait(("member %x must have been unreachable for %d s, and this process must have asked"
+                        + " for its place for %d s (--autopilot-grace-period)")
+                .formatted(old.id(), absence().toSeconds(), settings.grace().toSeconds()));
     }
 
     private static boolean overlaps(MemberRecord member, JoinRequest request) {

@@ -1,7 +1,8 @@
 package dev.akkad.member.join;
 
+import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.join.JoinAnswer.Kind;
-import java.time.Duration;
+import dev.akkad.member.join.JoinRequest.State;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,88 +13,115 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Decides whether a process without data founds a cluster or joins one. Its host sends {@link #request} to all
- * {@link #peers}, passes the answers to {@link #decide}, and repeats that.
+ * Decides whether a process without usable data founds a cluster or joins one. {@link Pilot} sends its
+ * {@link #requests}, passes the answers to {@link #decide}, and repeats that.
  *
  * <p>It founds only if every other founder was new at some time since this process began. Then no earlier disk of this
  * member can have taken part in an election that any disk remembers. A majority is not enough: two emptied members
  * would found an empty cluster while the third is away. Thread-safe.
  */
-public final class Joiner implements JoinHandler {
-    public static final Duration ROUND = Duration.ofMillis(300);
-
+final class Joiner implements JoinHandler {
     private static final String LEADER = "the leader";
     /** How long the others may run without this founder before it asks to be added like any other member. */
     private static final int LATE_ROUNDS_MAX = 20;
 
-    /** What the host does next. */
-    public sealed interface Decision {}
+    /** What the pilot does next. */
+    sealed interface Decision {}
 
-    public record Wait(String reason) implements Decision {}
+    record Wait(String reason) implements Decision {}
 
-    /** Before the next round, note on disk that a cluster has run, and this id. */
-    public record Remember(long lostId) implements Decision {}
+    /** Before the next round, note on disk that a cluster has run. */
+    record Remember() implements Decision {}
 
     /** Start as a founder, and pass these to the member's {@link Witness}. */
-    public record Found(List<Long> nonces) implements Decision {}
+    record Found(Map<String, Long> nonces) implements Decision {}
 
     /** Start empty, as this member. Any former one is removed. */
-    public record Join(long clusterId, long memberId) implements Decision {}
+    record Join(long clusterId, long memberId) implements Decision {}
 
+    /** Exit, as {@link Kind#DISMISSED} or {@link Kind#BLOCKED}. */
+    record GiveUp(Kind why) implements Decision {}
+
+    private final Pilot.Flags flags;
+    private final long nonce;
+    private final String signature;
     private final Witness witness = new Witness();
     private final SortedMap<String, List<String>> peers;
     private final Set<String> unconfirmed;
-    private JoinRequest request;
+    private State state;
+    private long lostId;
     private boolean isNoted;
-    /** If so, its learner is younger than this process, and no earlier disk can have run under that id. */
+    private int lateRounds;
+    /** A leader of an older release does not know for whom it has added a learner. This is the best guess. */
     private boolean hasSeenAdding;
 
-    private int lateRounds;
-
-    /**
-     * @param first without a nonce if the flags or the disk say that a cluster has run
-     * @param founders the peer URLs of the initial cluster, by name
-     */
-    public Joiner(JoinRequest first, Map<String, List<String>> founders) {
-        this.request = first;
-        this.peers = new TreeMap<>(founders);
-        peers.remove(first.name());
+    /** @param lostId the member that the files belong to; 0 = none, or not known */
+    Joiner(Pilot.Flags flags, long nonce, State state, long lostId) {
+        AutopilotSettings autopilot = flags.autopilot();
+        String claim = JoinRequest.claim(flags.name(), autopilot.peerUrls(), nonce);
+        this.flags = flags;
+        this.nonce = nonce;
+        this.signature = autopilot.secret().map(secret -> secret.sign(claim)).orElse("");
+        this.state = state;
+        this.lostId = lostId;
+        this.isNoted = state == State.DAMAGED || state == State.REMOVED; // the files show that a cluster has run
+        this.peers = flags.others();
         this.unconfirmed = new TreeSet<>(peers.keySet());
     }
 
-    public synchronized JoinRequest request() {
-        return request;
-    }
-
-    public synchronized SortedMap<String, List<String>> peers() {
-        return new TreeMap<>(peers);
+    /** One round's, by the addressee's name. The parameters are those of {@link JoinRequest.Disk}. */
+    synchronized SortedMap<String, JoinRequest> requests(long history, long spareBytes, boolean isBlocked) {
+        AutopilotSettings autopilot = flags.autopilot();
+        JoinRequest.Disk disk = new JoinRequest.Disk(state, history, spareBytes, isBlocked);
+        SortedMap<String, JoinRequest> requests = new TreeMap<>();
+        peers.forEach((peer, urls) -> requests.put(
+                peer,
+                new JoinRequest(
+                        flags.name(),
+                        autopilot.peerUrls(),
+                        JoinRequest.tokenFor(state, autopilot.token()),
+                        state == State.REMOVED ? 0 : flags.clusterId(),
+                        nonce,
+                        lostId,
+                        urls,
+                        disk,
+                        signature)));
+        return requests;
     }
 
     @Override
     public synchronized void handle(JoinRequest other, boolean isCertified, Consumer<JoinAnswer> reply) {
-        reply.accept(
-                mayFound()
-                        ? witness.testify(other, request.clusterId(), request.nonce())
-                        : JoinAnswer.undecided("it has no usable data either"));
+        if (!other.isFor(flags.autopilot().urlsOf(flags.name()))) {
+            reply.accept(JoinAnswer.misaddressed(flags.name()));
+            return;
+        }
+        JoinAnswer answer = mayFound()
+                ? witness.testify(other, flags.clusterId())
+                : JoinAnswer.undecided("it has no usable data either");
+        reply.accept(answer.by(flags.name(), nonce));
     }
 
     private boolean mayFound() {
-        return request.nonce() != 0;
+        return state == State.MAY_FOUND;
     }
 
-    /** @param answers to the current request, by the names of {@link #peers}; without those that are silent */
-    public synchronized Decision decide(SortedMap<String, JoinAnswer> answers) {
+    /** @param answers to the last {@link #requests}, without those that are silent */
+    synchronized Decision decide(SortedMap<String, JoinAnswer> answers) {
         boolean hasRun = false;
-        long lostId = request.lostId();
         for (Map.Entry<String, JoinAnswer> each : answers.entrySet()) {
             JoinAnswer answer = each.getValue();
-            hasSeenAdding |= answer.kind() == Kind.ADDING;
-            boolean isAdmitted = answer.kind() == Kind.ADMITTED || answer.kind() == Kind.ADDED && hasSeenAdding;
+            Kind kind = answer.kind();
+            hasSeenAdding |= kind == Kind.ADDING;
+            boolean isAdmitted = kind == Kind.ADMITTED || kind == Kind.ADDED && hasSeenAdding;
             if (isAdmitted && isNoted) {
                 return new Join(answer.clusterId(), answer.id());
-            } else if (answer.kind() == Kind.NEW || answer.kind() == Kind.WAS_NEW) {
-                confirm(each.getKey(), answer);
-            } else if (answer.kind() != Kind.UNDECIDED) {
+            } else if (kind == Kind.DISMISSED || kind == Kind.BLOCKED) {
+                return new GiveUp(kind);
+            } else if (state == State.REMOVED && answer.from().isEmpty()) {
+                return new GiveUp(Kind.DISMISSED); // an older release does not record who has removed a member
+            } else if (kind == Kind.NEW || kind == Kind.WAS_NEW || kind == Kind.UNDECIDED) {
+                hear(each.getKey(), answer);
+            } else {
                 hasRun = true;
                 lostId = !isAdmitted && answer.id() != 0 ? answer.id() : lostId;
                 follow(answer.leaderUrls());
@@ -102,26 +130,31 @@ public final class Joiner implements JoinHandler {
         if (mayFound() && unconfirmed.isEmpty()) {
             return new Found(witness.nonces());
         }
-        if ((hasRun || lateRounds > LATE_ROUNDS_MAX) && (!isNoted || lostId != request.lostId())) {
+        if ((hasRun || lateRounds > LATE_ROUNDS_MAX) && !isNoted) {
             isNoted = true;
-            request = new JoinRequest(
-                    request.name(), request.peerUrls(), request.token(), request.clusterId(), 0, lostId);
-            return new Remember(lostId);
+            state = State.EMPTY;
+            return new Remember();
         }
         return new Wait(reason(answers));
     }
 
-    private void confirm(String founder, JoinAnswer answer) {
-        // A wrong name server could lead a founder's URL to this process.
-        if (answer.id() != request.nonce()) {
+    private void hear(String founder, JoinAnswer answer) {
+        if (!answer.from().equals(founder)) {
+            return;
+        }
+        if (answer.nonce() != 0) {
+            witness.found(founder, answer.nonce());
+        }
+        if (answer.kind() != Kind.UNDECIDED) {
             unconfirmed.remove(founder);
-            witness.saw(answer.id());
             lateRounds += answer.kind() == Kind.WAS_NEW ? 1 : 0;
         }
     }
 
     private void follow(List<String> leaderUrls) {
-        if (!leaderUrls.isEmpty() && !peers.containsValue(leaderUrls) && !leaderUrls.equals(request.peerUrls())) {
+        if (!leaderUrls.isEmpty()
+                && !peers.containsValue(leaderUrls)
+                && !leaderUrls.equals(flags.autopilot().peerUrls())) {
             peers.put(LEADER, leaderUrls);
         }
     }
@@ -131,9 +164,15 @@ public final class Joiner implements JoinHandler {
         StringJoiner reason = new StringJoiner("; ").add(goal);
         for (String peer : mayFound() ? unconfirmed : peers.keySet()) {
             JoinAnswer answer = answers.get(peer);
-            reason.add(peer + ": "
-                    + (answer == null ? "no answer" : answer.reason().isEmpty() ? "it is new" : answer.reason()));
+            reason.add(peer + ": " + (answer == null ? "no answer" : reason(answer)));
         }
         return reason.toString();
+    }
+
+    private static String reason(JoinAnswer answer) {
+        if (!answer.reason().isEmpty()) {
+            return answer.reason();
+        }
+        return answer.from().isEmpty() ? "it runs an older release" : "it is new";
     }
 }

@@ -1,38 +1,41 @@
 package dev.akkad.member.join;
 
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /**
- * The nonces that a founder has seen while it was new. Founders do not finish their rounds together, so the first two
+ * The process that a founder has last found at each other founder's URL, while it was new. Only that one may found
+ * with it, because a founder's id follows from its name. Founders do not finish their rounds together, so the first two
  * may have elected a leader when the third asks again. Thread-safe.
  */
 public final class Witness {
-    private static final int NONCES_MAX = 256;
+    private final Map<String, Long> nonces = new TreeMap<>();
 
-    private final Set<Long> nonces = new LinkedHashSet<>();
-
-    public synchronized void saw(long nonce) {
-        if (nonce != 0 && nonces.add(nonce) && nonces.size() > NONCES_MAX) {
-            nonces.remove(nonces.iterator().next());
-        }
+    public synchronized void found(String founder, long nonce) {
+        nonces.put(founder, nonce);
     }
 
-    public synchronized boolean hasSeen(long nonce) {
-        return nonces.contains(nonce);
+    public synchronized boolean hasFound(JoinRequest request) {
+        return request.disk().state() == JoinRequest.State.MAY_FOUND
+                && Objects.equals(nonces.get(request.name()), request.nonce());
     }
 
-    public synchronized List<Long> nonces() {
-        return List.copyOf(nonces);
+    public synchronized Map<String, Long> nonces() {
+        return new TreeMap<>(nonces);
     }
 
     /** The answer of a founder that is new now. */
-    public JoinAnswer testify(JoinRequest request, long clusterId, long ownNonce) {
+    public JoinAnswer testify(JoinRequest request, long clusterId) {
         if (request.clusterId() != clusterId) {
             return JoinAnswer.undecided("it has another --initial-cluster or --initial-cluster-token");
+        } else if (request.fromOlderRelease()) {
+            return JoinAnswer.undecided("it runs a newer release; found the cluster with one release");
+        } else if (request.disk().state() != JoinRequest.State.MAY_FOUND) {
+            return JoinAnswer.undecided("it is new");
         }
-        saw(request.nonce());
-        return JoinAnswer.of(JoinAnswer.Kind.NEW, clusterId, ownNonce);
+        return hasFound(request)
+                ? JoinAnswer.of(JoinAnswer.Kind.NEW, clusterId, 0)
+                : JoinAnswer.undecided("it has not found this process at its peer URL");
     }
 }

@@ -164,10 +164,15 @@ final class Applier {
             machine.skip(entry.index(), entry.term());
             return;
         }
-        Applied applied = machine.applyMemberChange(entry.index(), entry.term(), MemberEntries.of(change));
+        MemberChange asked = MemberEntries.of(change);
+        long requestId = MemberChange.requestId(change.context());
+        Applied applied = machine.applyMemberChange(entry.index(), entry.term(), asked);
         if (applied.outcome() instanceof Outcome.Done) {
             Milestones.membersChanged(change);
+            if (entry.index() > machineState.appliedIndex()) {
+                machineState.memberChangeApplied(asked, requestId);
+            }
         }
-        changes.add(new Answer(MemberChange.requestId(change.context()), applied.outcome()));
+        changes.add(new Answer(requestId, applied.outcome()));
     }
 }

@@ -16,9 +16,7 @@ import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.codec.PeerMessage.HashAnswer;
 import dev.akkad.member.codec.PeerMessage.HashQuestion;
-import dev.akkad.member.codec.PeerMessage.HashState;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.CheckCommand.Answered;
 import dev.akkad.member.protocol.CheckCommand.Asked;
@@ -370,7 +368,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             LOG.warn("member {} returned no hash for revision {}", Long.toHexString(peer), round.revision());
         }
         round.close();
-        if (!of.isRepeated && round.isTieWithMissingHash(self)) {
+        if (!of.isRepeated && round.isTieWithMissingHash(tally(of, round).witnesses())) {
             // The missing hash would tell which member is corrupt, and a peer that lagged has probably caught up.
             of.isRepeated = true;
             ask(of, round.own());
@@ -453,13 +451,13 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             blame(of, self);
             return;
         }
-        if (of.isByReplica && 2 * countAhead(round, after) > round.members() - 1) {
+        if (of.isByReplica && 2 * tally(of, round).ahead(after).size() > round.members() - 1) {
             LOG.error("this replica lacks revisions: local hash {}, voters {}", after, round.answers());
             exit(true);
             return;
         }
         for (var answer : round.answers().entrySet()) {
-            if (!of.isByReplica && isAhead(answer.getValue(), after)) {
+            if (!of.isByReplica && HashTally.isAhead(answer.getValue(), after)) {
                 LOG.warn(
                         "member {} is ahead of a quorum: {} at {}",
                         Long.toHexString(answer.getKey()),
@@ -467,15 +465,15 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
                         after);
                 raiseCorrupt.accept(
                         env.settings().autopilot().enabled()
-                                ? outvoted(answer.getKey(), round, after)
+                                ? tally(of, round).outvoted(answer.getKey(), after)
                                 : answer.getKey());
                 return;
             }
         }
         HashVerdict verdict = verdict(of, round);
         verdict.blamed().forEach(member -> blame(of, member));
-        if (verdict.blamed().isEmpty() && 2 * (verdict.compared() + 1) > round.members()) {
-            of.ifAgreed.forEach(Runnable::run);
+        if (verdict.blamed().isEmpty()) {
+            agreed(of, tally(of, round));
         }
         if (!isUnconfirmedReplica(of, verdict, round)) {
             timers.cancel(Timer.COMPARE_LATE);
@@ -483,26 +481,18 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         LOG.info("finished peer corruption check at {}: {} peers checked", before.revision(), verdict.compared());
     }
 
-    /** Autopilot rebuilds the member that an alarm names, and it may be this one that lacks revisions. */
-    private long outvoted(long suspect, HashRound round, KeyspaceHash after) {
-        long hashed = round.answers().values().stream()
-                .filter(answer -> answer.state() == HashState.HASHED)
-                .count();
-        long ahead = countAhead(round, after);
-        return 2 * ahead > round.members()
-                ? self
-                : 2 * (hashed - ahead + 1) > round.members() ? suspect : HashVerdict.WHOLE_CLUSTER;
+    private void agreed(Comparison of, HashTally tally) {
+        if (tally.confirmsOwnCopy()) {
+            guardian.tell(new GuardianCommand.CopyConfirmed(of.machine));
+        }
+        if (tally.hasMajority()) {
+            of.ifAgreed.forEach(Runnable::run);
+        }
     }
 
-    private static long countAhead(HashRound round, KeyspaceHash after) {
-        return round.answers().values().stream()
-                .filter(answer -> isAhead(answer, after))
-                .count();
-    }
-
-    private static boolean isAhead(HashAnswer answer, KeyspaceHash after) {
-        return answer.state() == HashState.HASHED
-                && (answer.revision() > after.revision() || answer.compactRevision() > after.compactRevision());
+    private HashTally tally(Comparison of, HashRound round) {
+        return new HashTally(
+                round, new Witnesses(self, responder.origin(of.machine), round.answers()), of.machine.members());
     }
 
     private void judgeCompaction(Comparison of, HashRound round) {
@@ -521,31 +511,11 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     }
 
     private HashVerdict verdict(Comparison of, HashRound round) {
-        HashVerdict verdict = verdictOfAll(of, round);
+        HashVerdict verdict = tally(of, round).verdict();
         return of.isByReplica
                 ? new HashVerdict(
                         verdict.compared(), new TreeSet<>(HashVerdict.outvotesReplica(round) ? Set.of(self) : Set.of()))
                 : verdict;
-    }
-
-    private HashVerdict verdictOfAll(Comparison of, HashRound round) {
-        KeyspaceHash own = of.own;
-        if (own == null) {
-            throw new AssertionError("no local hash for revision " + round.revision());
-        }
-        HashVerdict verdict = HashVerdict.of(self, own, round.answers(), round.members());
-        if (!verdict.blamed().isEmpty()) {
-            LOG.error("members differ at revision {}: local hash {}, peers {}", round.revision(), own, round.answers());
-            return verdict;
-        }
-        HashVerdict states = HashVerdict.ofStates(self, round.ownState(), round.answers(), round.members());
-        if (!states.blamed().isEmpty()) {
-            LOG.error(
-                    "members differ in leases, users, alarms or members: local hash {}, peers {}",
-                    round.ownState(),
-                    round.answers());
-        }
-        return new HashVerdict(verdict.compared(), states.blamed());
     }
 
     // Responding to peers.

@@ -14,6 +14,7 @@ import dev.akkad.member.protocol.CheckCommand.Asked;
 import dev.akkad.member.protocol.ReadWork;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerHistories;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -35,6 +36,7 @@ final class HashResponder {
 
     private final MemberEnvironment env;
     private final MachineState machineState;
+    private final PeerHistories histories;
     private final Readers readers;
     private final ActorRef<CheckCommand> owner;
     private final BiConsumer<Long, PeerMessage> send;
@@ -47,9 +49,17 @@ final class HashResponder {
             BiConsumer<Long, PeerMessage> send) {
         this.env = shared.env();
         this.machineState = shared.machineState();
+        this.histories = shared.peerState().histories;
         this.readers = readers;
         this.owner = owner;
         this.send = send;
+    }
+
+    /** Only autopilot has copies confirmed. Without it every member is a witness, as in etcd, and a person acts. */
+    long origin(@Nullable Machine machine) {
+        return machine != null && env.settings().autopilot().enabled()
+                ? machine.meta().origin()
+                : 0;
     }
 
     void decline(Asked asked) {
@@ -109,7 +119,8 @@ final class HashResponder {
 
     private HashAnswer answer(long correlation, Outcome outcome) {
         if (outcome instanceof Outcome.Done done && done.response() instanceof Response.HashKv kv) {
-            return HashAnswer.ofKeys(correlation, HashState.HASHED, kv.revision(), kv.hash(), kv.compactRevision());
+            return HashAnswer.ofKeys(correlation, HashState.HASHED, kv.revision(), kv.hash(), kv.compactRevision())
+                    .from(histories.own(), origin(machineState.opened()));
         }
         if (outcome instanceof Outcome.Refused refused) {
             return switch (refused.error()) {

@@ -113,11 +113,9 @@ final class HashRound {
     }
 
     /** Whether hashes differ without a majority, while some peer, lagging or silent, gave none to compare. */
-    boolean isTieWithMissingHash(long self) {
+    boolean isTieWithMissingHash(Witnesses witnesses) {
         int members = members();
-        return Stream.of(
-                        HashVerdict.of(self, own, answers, members),
-                        HashVerdict.ofStates(self, ownState, answers, members))
+        return Stream.of(HashVerdict.of(own, witnesses, members), HashVerdict.ofStates(ownState, witnesses, members))
                 .anyMatch(verdict ->
                         verdict.blamed().contains(HashVerdict.WHOLE_CLUSTER) && verdict.compared() < members - 1);
     }

@@ -6,11 +6,13 @@ import dev.akkad.member.codec.PeerMessage.HashState;
 import dev.akkad.mvcc.KeyspaceHash;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -24,54 +26,61 @@ record HashVerdict(int compared, SortedSet<Long> blamed) {
     /** The member id by which an alarm refers to the whole cluster. */
     static final long WHOLE_CLUSTER = 0;
 
-    /** @param answers of the peers that responded; @param members the cluster size, including this member */
-    static HashVerdict of(long self, KeyspaceHash own, SortedMap<Long, HashAnswer> answers, int members) {
-        SortedMap<Long, SortedSet<Long>> byHash = new TreeMap<>();
-        byHash.computeIfAbsent((long) own.hash(), hash -> new TreeSet<>()).add(self);
-        int compared = 0;
-        for (Map.Entry<Long, HashAnswer> peer : answers.entrySet()) {
-            HashAnswer answer = peer.getValue();
-            if (answer.state() == HashState.HASHED && answer.compactRevision() == own.compactRevision()) {
-                compared++;
-                byHash.computeIfAbsent((long) answer.hash(), hash -> new TreeSet<>())
-                        .add(peer.getKey());
-            }
-        }
-        return new HashVerdict(compared, blamed(byHash, members));
+    /** @param members the cluster size, including this member */
+    static HashVerdict of(KeyspaceHash own, Witnesses witnesses, int members) {
+        return judge(byKeys(own, witnesses), witnesses, members);
+    }
+
+    /** The members that have the hash {@code own}, this one among them. */
+    static SortedSet<Long> agreeing(KeyspaceHash own, Witnesses witnesses) {
+        return Objects.requireNonNull(byKeys(own, witnesses).get((long) own.hash()));
+    }
+
+    private static SortedMap<Long, SortedSet<Long>> byKeys(KeyspaceHash own, Witnesses witnesses) {
+        return byHash(
+                own.hash(),
+                witnesses,
+                answer -> answer.state() == HashState.HASHED && answer.compactRevision() == own.compactRevision(),
+                HashAnswer::hash);
     }
 
     /**
      * The same for leases, users, alarms and members. Skips peers whose release has no state hash, and peers that no
      * longer have it for that index.
      */
-    static HashVerdict ofStates(long self, StateHash own, SortedMap<Long, HashAnswer> answers, int members) {
-        SortedMap<Long, SortedSet<Long>> byHash = new TreeMap<>();
-        byHash.computeIfAbsent(own.hash(), hash -> new TreeSet<>()).add(self);
-        int compared = 0;
-        for (Map.Entry<Long, HashAnswer> peer : answers.entrySet()) {
-            if (own.index() != 0 && peer.getValue().stateIndex() == own.index()) {
-                compared++;
-                byHash.computeIfAbsent(peer.getValue().stateHash(), hash -> new TreeSet<>())
-                        .add(peer.getKey());
-            }
-        }
-        return new HashVerdict(compared, blamed(byHash, members));
+    static HashVerdict ofStates(StateHash own, Witnesses witnesses, int members) {
+        Predicate<HashAnswer> isComparable = answer -> own.index() != 0 && answer.stateIndex() == own.index();
+        return judge(byHash(own.hash(), witnesses, isComparable, HashAnswer::stateHash), witnesses, members);
     }
 
-    private static SortedSet<Long> blamed(SortedMap<Long, SortedSet<Long>> byHash, int members) {
+    private static SortedMap<Long, SortedSet<Long>> byHash(
+            long own, Witnesses witnesses, Predicate<HashAnswer> isComparable, ToLongFunction<HashAnswer> hash) {
+        SortedMap<Long, SortedSet<Long>> byHash = new TreeMap<>();
+        byHash.put(own, new TreeSet<>(List.of(witnesses.self())));
+        witnesses.answers().forEach((peer, answer) -> {
+            if (isComparable.test(answer)) {
+                byHash.computeIfAbsent(hash.applyAsLong(answer), first -> new TreeSet<>())
+                        .add(peer);
+            }
+        });
+        return byHash;
+    }
+
+    private static HashVerdict judge(SortedMap<Long, SortedSet<Long>> byHash, Witnesses witnesses, int members) {
+        int compared = byHash.values().stream().mapToInt(SortedSet::size).sum() - 1;
         SortedSet<Long> blamed = new TreeSet<>();
         if (byHash.size() == 1) {
-            return blamed;
+            return new HashVerdict(compared, blamed);
         }
         boolean isAnyMajority = false;
         for (SortedSet<Long> alike : byHash.values()) {
-            if (alike.size() > members / 2) {
+            if (witnesses.among(alike) > members / 2) {
                 isAnyMajority = true;
             } else {
                 blamed.addAll(alike);
             }
         }
-        return isAnyMajority ? blamed : new TreeSet<>(List.of(WHOLE_CLUSTER));
+        return new HashVerdict(compared, isAnyMajority ? blamed : new TreeSet<>(List.of(WHOLE_CLUSTER)));
     }
 
     /** Whether a majority of the voters agree on other keys, or on another state, than the replica that asked them. */

@@ -162,6 +162,9 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             machine.bootstrapMembers(MemberRecords.of(settings.founding()));
             machine.applied();
         }
+        if (settings.autopilot().enabled() && machine.meta().origin() == 0) {
+            machine.meta().setOrigin(settings.memberId());
+        }
         return machine;
     }
 
@@ -250,6 +253,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                 .onMessageEquals(Defragmented.INSTANCE, () -> run(upkeep::defragmented))
                 .onMessageEquals(Own.COMPARE_FIRST, this::onCompareFirst)
                 .onMessage(Compared.class, this::onCompared)
+                .onMessage(KeyspaceCommand.CopyConfirmed.class, this::onCopyConfirmed)
                 .build();
     }
 
@@ -309,6 +313,16 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         if (compared.machine() == machine && !serving) {
             timers.cancel(Own.COMPARE_FIRST);
             serve();
+        }
+        return this;
+    }
+
+    private Behavior<KeyspaceCommand> onCopyConfirmed(KeyspaceCommand.CopyConfirmed confirmed) {
+        if (confirmed.machine() == machine) {
+            machine.meta().setOrigin(settings.memberId());
+            machine.applied();
+            schedule.hurry();
+            getContext().getLog().info("the other members have confirmed the hash of the snapshot that this one took");
         }
         return this;
     }

@@ -63,6 +63,7 @@ final class MachinePublisher {
         }
         machineState.publishMachine(machine);
         env.meters().leases().bindMachine(machine::liveLeases);
+        env.meters().autopilot().bindPaused(machine.meta()::isAutopilotPaused);
         env.meters()
                 .keys()
                 .bindMachine(

@@ -25,6 +25,10 @@ public final class Drops {
         MISADDRESSED(Level.INFO, "it is for another member or cluster, or from a removed member"),
         MALFORMED(Level.WARN, "it cannot be decoded or handled"),
         OTHER_SNAPSHOT(Level.INFO, "the peer is not known to be restored from the same snapshot"),
+        OTHER_HISTORY(
+                Level.ERROR,
+                "the peer has the data of another founding or restore; find out with akkadctl status which"
+                        + " members have the right data, and stop the others"),
         LOG_FULL(Level.WARN, "the log in memory is full, because the store is behind"),
         REPLICA_FULL(Level.WARN, "this replica's disk is full; it catches up when there is space"),
         LEADER_TRANSFER(Level.WARN, "too many proposals wait for the end of a leadership transfer");

@@ -183,6 +183,11 @@ final class AuthorizedMember implements Member {
     }
 
     @Override
+    public void resign(Reply<Outcome> reply) {
+        asRoot(reply, () -> node.membership().resign(reply));
+    }
+
+    @Override
     public SnapshotStream openSnapshotStream(SnapshotStreamListener listener) {
         SnapshotStreamHandle handle = node.snapshotStreamHandle(listener);
         asRoot(

@@ -70,6 +70,7 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
     @Override
     public void measure() throws IOException {
         directory.space().refresh();
+        member.env().meters().autopilot().filesAside(directory.hasFilesAside());
     }
 
     @Override

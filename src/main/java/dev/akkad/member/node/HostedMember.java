@@ -102,6 +102,11 @@ public final class HostedMember {
         });
     }
 
+    /** Call before {@link #start}, with the id of the history that the store holds. */
+    public void storedHistory(long id) {
+        context.peerState().histories.stored(id);
+    }
+
     public Inspection inspection() {
         return new Inspection(context, node);
     }

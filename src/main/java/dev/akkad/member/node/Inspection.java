@@ -4,9 +4,12 @@ import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.KeyBrowser;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Protocol;
+import dev.akkad.member.AutopilotStatus;
 import dev.akkad.member.Clock;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
+import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
@@ -61,6 +64,19 @@ public final class Inspection implements Diagnosis {
         long asked = clock().monotonicMillis();
         node.exchange.askPeers();
         return () -> new Observer(member, node, asked).look();
+    }
+
+    @Override
+    public AutopilotStatus autopilot() {
+        return new AutopilotStatus(
+                node.history(),
+                settings().autopilot().enabled(),
+                node.meters().autopilot().isPaused(),
+                settings().reconfiguration().learnersMax(),
+                node.members().stream()
+                        .filter(info -> member.peerState().protocols.predates(info.id(), Protocol.EIGHTH))
+                        .map(MemberInfo::name)
+                        .toList());
     }
 
     /** From the reports at hand; see {@link ReportExchange#askPeers}. */

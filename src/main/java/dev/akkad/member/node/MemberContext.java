@@ -51,14 +51,16 @@ public record MemberContext(
         InFlight inFlight = new InFlight(settings.limits().queues());
         LongSupplier wallSeconds = () -> TimeUnit.MILLISECONDS.toSeconds(clock.wallMillis());
         MutableRaftState raftState = new MutableRaftState(settings);
+        PeerState peerState = new PeerState(
+                settings.autopilot().leaderPriority(),
+                () -> PreferredLeader.fitIndex(settings.memberId(), machineState, inFlight));
+        peerState.histories.follow(machineState::history);
         return new MemberContext(
                 env,
                 raftState,
                 machineState,
                 inFlight,
-                new PeerState(
-                        settings.autopilot().leaderPriority(),
-                        () -> PreferredLeader.fitIndex(settings.memberId(), machineState, inFlight)),
+                peerState,
                 new Identities(settings.auth(), clock::monotonicMillis, wallSeconds),
                 new StartupGate(env, raftState, machineState, inFlight),
                 new MaintenanceQueues(),

@@ -208,7 +208,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 "peer-probe",
                 PeerProbe.create(env, raftState, machineState, peerState, reports, preferred),
                 DEFAULT);
-        this.router = new PeerRouter(env, raftState, peerState, raft, context.getSelf(), probe);
+        this.router = new PeerRouter(member, raft, context.getSelf(), probe);
         peerState.transport().receiver(router);
     }
 
@@ -285,6 +285,10 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 .onMessage(AdoptSnapshot.class, this::onAdoptSnapshot)
                 .onMessage(RetryAdoption.class, retry -> adopt(retry.index()))
                 .onMessage(DiscardSnapshots.class, this::onDiscardSnapshots)
+                .onMessage(GuardianCommand.CopyConfirmed.class, confirmed -> {
+                    keyspace.tell(new KeyspaceCommand.CopyConfirmed(confirmed.machine()));
+                    return this;
+                })
                 .onMessage(Fatal.class, this::onFatal)
                 .onMessage(FromPeer.class, this::onFromPeer)
                 .onMessage(Undecoded.class, this::onUndecoded)
@@ -368,7 +372,18 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             leaveLater(leave.left() - 1);
             return this;
         }
-        return onFatal(new Fatal(ExitReason.REMOVED, "the member has been permanently removed from the cluster", null));
+        ExitReason why = mayBeReplaced() ? ExitReason.REPLACED : ExitReason.REMOVED;
+        return onFatal(new Fatal(why, ExitReason.REMOVAL, null));
+    }
+
+    /** A member that has only been told of its removal does not know who asked for it. */
+    private boolean mayBeReplaced() {
+        var machine = machineState.opened();
+        long self = env.settings().memberId();
+        boolean isByOperator = machine != null
+                && machine.removedMembers().contains(self)
+                && !machine.meta().replaced().containsKey(self);
+        return env.settings().autopilot().enabled() && !isByOperator;
     }
 
     private void leaveLater(int left) {
@@ -447,7 +462,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     }
 
     private Behavior<GuardianCommand> onUndecoded(Undecoded rare) {
-        PeerMessage message = router.decode(rare.from(), rare.payload());
+        PeerMessage message = router.decodeRare(rare.from(), rare.payload());
         return message == null ? this : onFromPeer(new FromPeer(rare.from(), message));
     }
 

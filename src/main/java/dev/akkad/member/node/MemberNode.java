@@ -28,6 +28,7 @@ import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.autopilot.Admissions;
+import dev.akkad.member.autopilot.Autopilot;
 import dev.akkad.member.keyspace.Readers;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -82,8 +83,7 @@ public final class MemberNode implements Member {
 
     public MemberNode(MemberContext member) {
         this.member = member;
-        this.reports = new MemberReports(member);
-        this.exchange = new ReportExchange(member, reports);
+
         this.env = member.env();
         this.raftState = member.raftState();
         this.machineState = member.machineState();
@@ -91,11 +91,18 @@ public final class MemberNode implements Member {
         this.membership = new MembershipCalls(env, raftState, machineState, inFlight, member.peerState());
         this.admission = new Admission(member, this::wakeProposals);
         this.admissions = new Admissions(member.forAutopilot(this));
+        this.reports = new MemberReports(member, admissions);
+        this.exchange = new ReportExchange(member, reports);
         env.meters().raft().bindProposalsPending(inFlight.pending::proposals);
     }
 
     public Admissions admissions() {
         return admissions;
+    }
+
+    /** The id of its history; 0 = none yet. */
+    public long history() {
+        return member.peerState().histories.own();
     }
 
     MembershipCalls membership() {
@@ -213,6 +220,19 @@ public final class MemberNode implements Member {
         machineState.onClusterEntry((command, applied) -> {
             if (raftState.leads() || RequestIds.isOf(env.settings().memberId(), command.requestId())) {
                 listener.accept(command.request(), applied);
+            }
+        });
+    }
+
+    /** The same for the changes of membership that no client has asked for. */
+    public void onOwnMemberChange(Consumer<MemberChange> listener) {
+        machineState.onMemberChange((change, requestId) -> {
+            boolean isProposer =
+                    requestId == 0 || RequestIds.isOf(env.settings().memberId(), requestId);
+            if ((isProposer || raftState.leads())
+                    && (requestId == 0
+                            || Autopilot.hasAskedFor(change, RequestIds.isOf(change.memberId(), requestId)))) {
+                listener.accept(change);
             }
         });
     }
@@ -433,6 +453,11 @@ public final class MemberNode implements Member {
     @Override
     public void moveLeader(long memberId, Reply<Outcome> reply) {
         as(Credentials.NOBODY).moveLeader(memberId, reply);
+    }
+
+    @Override
+    public void resign(Reply<Outcome> reply) {
+        as(Credentials.NOBODY).resign(reply);
     }
 
     @Override

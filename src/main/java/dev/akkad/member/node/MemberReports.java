@@ -3,7 +3,9 @@ package dev.akkad.member.node;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.Build;
+import dev.akkad.member.autopilot.Admissions;
 import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.meter.AutopilotLog;
 import dev.akkad.member.meter.Elections;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.meter.PortMeters;
@@ -62,12 +64,14 @@ public final class MemberReports {
     final ProgressTracker progress;
 
     private final MemberContext member;
+    private final Admissions admissions;
     private final long startedMillis;
     private volatile Supplier<Map<String, Long>> mailboxes = Map::of;
     private volatile @Nullable Load counted;
     private volatile String pageUrl = "";
 
-    MemberReports(MemberContext member) {
+    MemberReports(MemberContext member, Admissions admissions) {
+        this.admissions = admissions;
         this.member = member;
         this.progress = new ProgressTracker(member);
         this.startedMillis = member.env().clock().monotonicMillis();
@@ -120,6 +124,8 @@ public final class MemberReports {
         long nowMillis = env.clock().monotonicMillis();
         List<Elections.Election> elections = env.meters().raft().elections.recent(nowMillis);
         Elections.Election last = elections.isEmpty() ? null : elections.get(elections.size() - 1);
+        AutopilotLog.Wait wait =
+                env.meters().autopilot().longestWait(env.clock().wallMillis());
         return new MemberReport(
                 summary.role(),
                 view.term(),
@@ -160,7 +166,11 @@ public final class MemberReports {
                 expiryIfDue(PortMeters.Port.CLIENT),
                 expiryIfDue(PortMeters.Port.PEER),
                 last == null ? 0 : last.term(),
-                last == null ? 0 : nowMillis - last.atMillis());
+                last == null ? 0 : nowMillis - last.atMillis(),
+                env.meters().autopilot().hasFilesAside(),
+                admissions.lacksCredentials(),
+                wait.millis(),
+                cut(wait.reason()));
     }
 
     private long expiryIfDue(PortMeters.Port port) {

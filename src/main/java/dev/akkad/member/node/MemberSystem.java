@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MachineStore;
 import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.MetaRecords;
 import dev.akkad.member.Clock;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
@@ -96,6 +97,10 @@ public final class MemberSystem {
                 settings.limits().sizes(),
                 member.env().meters().peers().drops,
                 this::portFailed);
+        node.admissions()
+                .connect(
+                        peerPort::askToJoin,
+                        () -> remote.isCertifiedFor(settings.autopilot().peerUrls()));
         peerPort.answerJoins(node.admissions());
         PeerTraffic traffic = peerPort.traffic();
         member.env().meters().peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);
@@ -171,7 +176,12 @@ public final class MemberSystem {
         // The seed must differ between members and incarnations, or elections could tie forever.
         SplittableRandom random = new SplittableRandom(settings.memberId() ^ clock.monotonicNanos());
         LevelJournal journal = directory.openJournal();
-        Map<Long, List<String>> storedUrls = storedPeerUrls(directory);
+        Map<Long, List<String>> storedUrls;
+        long storedHistory;
+        try (TableStore store = directory.openStore()) {
+            storedUrls = storedPeerUrls(store);
+            storedHistory = MetaRecords.storedHistory(key -> store.get(MachineStore.Bucket.META, key));
+        }
         HostedMember hosted = new HostedMember(
                 settings.withFoundersAt(storedUrls),
                 directory.space()::low,
@@ -179,6 +189,7 @@ public final class MemberSystem {
                 new RequestIds(settings.memberId(), clock.wallMillis()),
                 random.split());
         hosted.context().peerState().restoredFrom(directory.source());
+        hosted.storedHistory(storedHistory);
         OwnAddress ownAddress = OwnAddress.of(settings.memberId(), storedUrls);
         RemoteSettings first =
                 firstAddress(settings.clusterId(), ownAddress, ownAddress.registered(remote), isAddressNamed);
@@ -186,15 +197,13 @@ public final class MemberSystem {
                 hosted, storedUrls, ownAddress, first, directory, journal, portDecorator, random, fatal);
     }
 
-    private static Map<Long, List<String>> storedPeerUrls(DataDir directory) throws IOException {
+    private static Map<Long, List<String>> storedPeerUrls(MachineStore store) {
         Map<Long, List<String>> urls = new TreeMap<>();
-        try (TableStore store = directory.openStore()) {
-            store.scan(MachineStore.Bucket.MEMBERS, (key, value) -> {
-                MemberRecord member = MemberRecord.decode(value);
-                urls.put(member.id(), member.peerUrls());
-                return true;
-            });
-        }
+        store.scan(MachineStore.Bucket.MEMBERS, (key, value) -> {
+            MemberRecord member = MemberRecord.decode(value);
+            urls.put(member.id(), member.peerUrls());
+            return true;
+        });
         return urls;
     }
 

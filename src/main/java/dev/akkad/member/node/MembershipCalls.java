@@ -69,7 +69,12 @@ final class MembershipCalls {
             boolean adds = kind == MemberChange.Kind.ADD || kind == MemberChange.Kind.ADD_LEARNER;
             long now = env.clock().wallMillis() / MILLIS_PER_SECOND;
             long id = adds && memberId == 0 ? MemberIds.added(peerUrls, now) : memberId;
-            forward(machine, target, caller, new MemberChange(kind, id, hasUrls ? peerUrls : List.of()), reply);
+            forward(
+                    machine,
+                    target,
+                    caller,
+                    new MemberChange(kind, id, kind == MemberChange.Kind.PROMOTE ? List.of() : peerUrls),
+                    reply);
         }
     }
 
@@ -124,6 +129,15 @@ final class MembershipCalls {
         } else {
             announceTransfer(to);
             transfer(target, to, reply);
+        }
+    }
+
+    void resign(Reply<Outcome> reply) {
+        ActorRef<RaftCommand> target = raft;
+        if (target == null || inFlight.isStopping()) {
+            refuse(reply, EtcdError.STOPPED);
+        } else {
+            transfer(target, RaftCommand.MoveLeader.HEIR, reply);
         }
     }
 

@@ -55,7 +55,10 @@ final class Observer {
                         .toList(),
                 status.mode(),
                 status.store().compactRevision(),
-                machine == null ? LastBackup.NONE : machine.lastBackup());
+                machine == null ? LastBackup.NONE : machine.lastBackup(),
+                node.meters().autopilot().isPaused(),
+                node.history(),
+                member.peerState().histories.foreign());
     }
 
     private long toWall(long monotonicMillis) {

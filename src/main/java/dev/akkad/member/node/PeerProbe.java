@@ -95,6 +95,7 @@ final class PeerProbe {
         peerState.sizes.keepOnly(peers.keySet());
         peerState.priorities.keepOnly(peers.keySet());
         peerState.replicas.keepOnly(peers.keySet());
+        peerState.histories.expire(env.clock().monotonicMillis());
         peers.keySet().forEach(this::probe);
         reports.round(peers.keySet()); // on this timer, so that an idle member wakes no more often
         return Behaviors.same();
@@ -126,7 +127,8 @@ final class PeerProbe {
                 env.settings().limits().sizes().entryBytesMax(),
                 raftState.stall().isOwn(env.clock().monotonicMillis()),
                 env.settings().reconfiguration().replica(),
-                peerState.candidacy(env.clock().monotonicMillis()));
+                peerState.candidacy(env.clock().monotonicMillis()),
+                peerState.histories.own());
     }
 
     private SortedMap<Long, String> peers() {

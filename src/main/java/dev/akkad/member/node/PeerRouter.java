@@ -48,21 +48,21 @@ final class PeerRouter implements PeerTransport.Receiver {
     private final MemberEnvironment env;
     private final RaftState raftState;
     private final PeerState peerState;
+    private final HistoryGuard histories;
     private final ActorRef<PeerProbe.Command> probe;
 
     PeerRouter(
-            MemberEnvironment env,
-            RaftState raftState,
-            PeerState peerState,
+            MemberContext member,
             ActorRef<RaftCommand> raft,
             ActorRef<GuardianCommand> guardian,
             ActorRef<PeerProbe.Command> probe) {
-        this.self = env.settings().memberId();
+        this.self = member.env().settings().memberId();
         this.raft = raft;
         this.guardian = guardian;
-        this.env = env;
-        this.raftState = raftState;
-        this.peerState = peerState;
+        this.env = member.env();
+        this.raftState = member.raftState();
+        this.peerState = member.peerState();
+        this.histories = new HistoryGuard(member, guardian);
         this.probe = probe;
     }
 
@@ -86,21 +86,26 @@ final class PeerRouter implements PeerTransport.Receiver {
             if (genuine.size() < batch.messages().size()) {
                 env.dropped(Reason.MISADDRESSED, from);
             }
-            if (peerState.source() == 0 || sharesSource(from, genuine)) {
-                raft.tell(new RaftCommand.FromPeer(genuine));
-            } else {
+            if (peerState.source() != 0 && !sharesSource(from, genuine)) {
                 env.dropped(Reason.OTHER_SNAPSHOT, from);
+            } else if (histories.admits(from, batch)) {
+                raft.tell(new RaftCommand.FromPeer(genuine));
             }
         } else if (message instanceof PeerMessage.RoundTrip trip) {
             onRoundTrip(from, trip);
-        } else {
+        } else if (histories.admits(from, message)) {
             guardian.tell(new GuardianCommand.FromPeer(from, message));
         }
     }
 
-    /** Null if the payload is dropped. Thread-safe. */
+    /** Decodes a message that {@link #receive} has left to the guardian; null if it is dropped. */
     @Nullable
-    PeerMessage decode(long from, Bytes payload) {
+    PeerMessage decodeRare(long from, Bytes payload) {
+        PeerMessage message = decode(from, payload);
+        return message != null && histories.admits(from, message) ? message : null;
+    }
+
+    private @Nullable PeerMessage decode(long from, Bytes payload) {
         PeerMessage message;
         try {
             message = PeerCodec.decode(payload);
@@ -121,6 +126,7 @@ final class PeerRouter implements PeerTransport.Receiver {
     /** A member that was removed while it was down learns this from any peer that it contacts. */
     @Override
     public void turnedAway(long from) {
+        echo(from, 0); // first, so that a member of another history does not believe it
         peerState.transport().send(from, PeerTransport.Lane.RAFT, YOU_ARE_REMOVED);
     }
 
@@ -131,6 +137,24 @@ final class PeerRouter implements PeerTransport.Receiver {
 
     /** Echoes on the transport's thread, so that the round trip measures the network and not an actor's mailbox. */
     private void onRoundTrip(long from, PeerMessage.RoundTrip trip) {
+        peerState.histories.told(from, trip.history(), env.clock().monotonicMillis());
+        if (!trip.echo()) {
+            echo(from, trip.sentNanos());
+        }
+        // The check of the source has the more exact advice.
+        if (differs(trip.source()) || histories.admits(from, trip)) {
+            onAnnouncement(from, trip);
+        } else {
+            histories.endIfOutnumbered();
+        }
+    }
+
+    private void echo(long to, long sentNanos) {
+        Bytes echo = PeerCodec.encode(PeerProbe.roundTrip(env, raftState, peerState, sentNanos, true));
+        peerState.transport().send(to, PeerTransport.Lane.RAFT, echo);
+    }
+
+    private void onAnnouncement(long from, PeerMessage.RoundTrip trip) {
         peerState.protocols.told(from, trip.protocol());
         peerState.replicas.told(from, trip.replica()); // first, or its size limit would count for a moment
         peerState.sizes.told(from, trip.entryBytesMax());
@@ -151,9 +175,6 @@ final class PeerRouter implements PeerTransport.Receiver {
         }
         if (trip.echo()) {
             probe.tell(new PeerProbe.Echoed(from, trip.sentNanos(), trip.wallMillis()));
-        } else {
-            Bytes echo = PeerCodec.encode(PeerProbe.roundTrip(env, raftState, peerState, trip.sentNanos(), true));
-            peerState.transport().send(from, PeerTransport.Lane.RAFT, echo);
         }
     }
 

@@ -61,6 +61,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
     private final MemberNode node;
 
     private final StartupLog startupLog;
+    private final HistoryProposer history;
     private final long startedAtMillis;
     private int quickPollsLeft;
     private boolean published;
@@ -100,6 +101,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
         this.peerState = peerState;
         this.node = node;
         this.startupLog = new StartupLog(env.clock());
+        this.history = new HistoryProposer(env, raftState, peerState);
         this.startedAtMillis = env.clock().monotonicMillis();
         this.agreedAtMillis = startedAtMillis;
         this.quickPollsLeft = context.getSystem().settings().config().getInt("akkad.quick-polls");
@@ -119,6 +121,9 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
         startupLog.observe(node.startup());
         Machine machine = machineState.machine();
         long now = env.clock().monotonicMillis();
+        if (machine != null) {
+            history.next(machine).ifPresent(set -> node.admission.propose(machine, Principal.SELF, set, outcome -> {}));
+        }
         if (machine == null || raftState.view().leader() == 0 || now - proposedAtMillis < REPEAT_MILLIS) {
             // The last proposal may be applied already: check the state instead of waiting for its reply.
             return machine == null ? this : check(machine);

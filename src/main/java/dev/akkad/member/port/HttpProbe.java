@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.member.join.JoinAnswer;
 import dev.akkad.member.join.JoinRequest;
+import dev.akkad.member.join.JoinTransport;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.remote.ClusterInfo;
 import io.netty.handler.codec.http.DefaultHttpRequest;
@@ -11,19 +12,16 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** The client of {@link PeerPages}. */
 final class HttpProbe implements Probe {
-    private static final long ANSWER_SECONDS_MAX = 5;
 
     private final PortContext port;
     private final LongSupplier ownUptimeNanos;
@@ -61,19 +59,23 @@ final class HttpProbe implements Probe {
                         MembersJson.decode(response.content().toString(UTF_8))));
     }
 
-    SortedMap<String, JoinAnswer> askToJoin(JoinRequest request, Map<String, List<String>> peers) {
-        HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.PUT, JoinJson.PATH);
-        head.headers().set(JoinJson.HEADER, JoinJson.encode(request));
-        Map<String, CompletableFuture<Optional<JoinAnswer>>> pending = new HashMap<>();
-        peers.forEach((name, urls) -> pending.put(
-                name,
-                limited(ask(
-                        urls,
-                        head,
-                        response -> JoinJson.answer(response.content().toString(UTF_8))))));
-        SortedMap<String, JoinAnswer> answers = new TreeMap<>();
-        pending.forEach((name, answer) -> answer.join().ifPresent(given -> answers.put(name, given)));
-        return answers;
+    /** Encodes off the loop, because the first request loads Jackson. */
+    void askToJoin(JoinRequest request, Consumer<Optional<JoinAnswer>> reply) {
+        CompletableFuture<Optional<JoinAnswer>> answer;
+        try {
+            answer = CompletableFuture.supplyAsync(() -> JoinJson.encode(request), port.lookups())
+                    .thenCompose(encoded -> {
+                        HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.PUT, JoinJson.PATH);
+                        head.headers().set(JoinJson.HEADER, encoded);
+                        return limited(ask(
+                                request.to(),
+                                head,
+                                response -> JoinJson.answer(response.content().toString(UTF_8))));
+                    });
+        } catch (RejectedExecutionException e) {
+            answer = CompletableFuture.completedFuture(Optional.empty());
+        }
+        var unused = answer.exceptionally(failure -> Optional.empty()).thenAccept(reply);
     }
 
     private static HttpRequest get(String path) {
@@ -89,7 +91,7 @@ final class HttpProbe implements Probe {
     }
 
     private static <T> CompletableFuture<Optional<T>> limited(CompletableFuture<T> answer) {
-        return answer.orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS)
+        return answer.orTimeout(JoinTransport.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                 .handle((value, late) -> Optional.ofNullable(value));
     }
 

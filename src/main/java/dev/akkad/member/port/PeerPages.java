@@ -6,7 +6,8 @@ import dev.akkad.base.EtcdVersion;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.member.join.JoinHandler;
 import dev.akkad.member.join.JoinRequest;
-import dev.akkad.tls.TlsContext;
+import dev.akkad.member.remote.PeerUrls;
+import dev.akkad.tls.Origins;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -152,10 +153,11 @@ final class PeerPages {
                 send(channel, () -> text(HttpResponseStatus.BAD_REQUEST, "400 Bad Request"));
                 return;
             }
-            TlsContext tls = port.settings().tls();
+            SslHandler tls = channel.pipeline().get(SslHandler.class);
             boolean isCertified = tls != null
-                    && tls.settings().asksForCertificate()
-                    && channel.pipeline().get(SslHandler.class) != null;
+                    && port.settings().verifiesPeers()
+                    && request.get().peerUrls().stream()
+                            .allMatch(url -> Origins.names(tls.engine().getSession(), PeerUrls.serverName(url)));
             joins.handle(
                     request.get(),
                     isCertified,

@@ -34,9 +34,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -185,9 +184,9 @@ public final class PeerPort implements AutoCloseable {
         pages.answerJoins(handler);
     }
 
-    /** Blocks for some seconds at most. @param peers their URLs by name */
-    public SortedMap<String, JoinAnswer> askToJoin(JoinRequest request, Map<String, List<String>> peers) {
-        return probe.askToJoin(request, peers);
+    /** This port as a {@link dev.akkad.member.join.JoinTransport}. */
+    public void askToJoin(JoinRequest request, Consumer<Optional<JoinAnswer>> reply) {
+        probe.askToJoin(request, reply);
     }
 
     /** Not for the port's own thread. */

@@ -11,7 +11,7 @@ public sealed interface CheckCommand {
     /** Compares this state machine with the peers' before it is served; KeyspaceActor repeats this until answered. */
     record CompareFirst(Machine machine, ActorRef<KeyspaceCommand> keyspace) implements CheckCommand {}
 
-    /** Unless a comparison is running. @param ifAgreed runs if a majority has the leader's hash, and nobody another */
+    /** Unless a comparison is running. @param ifAgreed runs if most voters witness this hash, and nobody another */
     record CompareNow(Runnable ifAgreed) implements CheckCommand {}
 
     /** A peer requests this member's hash. */

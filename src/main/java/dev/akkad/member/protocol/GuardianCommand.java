@@ -2,6 +2,7 @@ package dev.akkad.member.protocol;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.Machine;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.codec.PeerMessage;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,9 @@ public sealed interface GuardianCommand {
 
     /** Deletes the received snapshots except the one at {@code wanted} (0 = none). No adoption is pending. */
     record DiscardSnapshots(long wanted) implements GuardianCommand {}
+
+    /** Passed on as {@link KeyspaceCommand.CopyConfirmed}. */
+    record CopyConfirmed(Machine machine) implements GuardianCommand {}
 
     /** The member cannot continue. */
     record Fatal(ExitReason ending, String reason, @Nullable Throwable cause) implements GuardianCommand {}

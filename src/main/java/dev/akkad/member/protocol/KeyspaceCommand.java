@@ -46,6 +46,9 @@ public sealed interface KeyspaceCommand {
     /** The initial corruption check passed for this state machine. */
     record Compared(Machine machine) implements KeyspaceCommand {}
 
+    /** This state machine began as another member's snapshot, and is now a witness of its own. */
+    record CopyConfirmed(Machine machine) implements KeyspaceCommand {}
+
     /** Timers and other messages that are private to the actor. */
     non-sealed interface Internal extends KeyspaceCommand {}
 }

@@ -51,7 +51,10 @@ public sealed interface RaftCommand {
     record AskChange(long from, PeerMessage.ChangeAsked asked) implements RaftCommand {}
 
     /** A client wants {@code to} to lead; answered through {@code PendingRequests} under {@code id}. */
-    record MoveLeader(long to, long id) implements RaftCommand {}
+    record MoveLeader(long to, long id) implements RaftCommand {
+        /** In place of a member: the successor that {@link HandOver} would choose. */
+        public static final long HEIR = 0;
+    }
 
     /** Transfers leadership to the best successor, if there is one, then runs {@code done}. */
     record HandOver(Runnable done) implements RaftCommand {}

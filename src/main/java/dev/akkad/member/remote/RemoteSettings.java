@@ -96,6 +96,20 @@ public record RemoteSettings(
                 .toList();
     }
 
+    /** Whether this member's peers show it a certificate, which it verifies. */
+    public boolean verifiesPeers() {
+        return tls != null
+                && tls.settings().asksForCertificate()
+                && listenUrls.stream().anyMatch(PeerUrls::isTls);
+    }
+
+    /** Whether a peer with the same settings would take this member's certificate as one for these URLs. */
+    public boolean isCertifiedFor(List<String> peerUrls) {
+        return tls != null
+                && verifiesPeers()
+                && peerUrls.stream().map(PeerUrls::serverName).allMatch(tls::dialsAs);
+    }
+
     public boolean hasArtery() {
         return artery != ArteryMode.OFF;
     }

@@ -2,11 +2,13 @@ package dev.akkad.member.state;
 
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Protocol;
 import dev.akkad.machine.StandbyState;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.wire.EntryCodec;
 import java.util.function.BiConsumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine and its store, as KeyspaceActor publishes them to other threads. Outlives every actor. */
@@ -40,6 +42,9 @@ public interface MachineState {
     /** Sets the one listener for entries that the cluster proposed itself. It runs on the applying thread. */
     void onClusterEntry(BiConsumer<EntryCodec.Decoded, Applied> listener);
 
+    /** The same for every change of the membership, with the id of its request; 0 = {@code --force-new-cluster}. */
+    void onMemberChange(ObjLongConsumer<MemberChange> listener);
+
     /** Index up to which the store on disk holds the machine, 0 = not open yet. */
     default long durableIndex() {
         CheckpointStore open = store();
@@ -61,6 +66,14 @@ public interface MachineState {
     default StandbyState standby() {
         Machine current = machine();
         return current == null ? StandbyState.INITIAL : current.standby();
+    }
+
+    /** The id of the history; 0 = none is agreed or applied yet. */
+    default long history() {
+        Machine current = opened();
+        long history = current == null ? 0 : current.meta().history();
+        Machine serving = machine(); // a reopened machine may lack what its predecessor had applied
+        return history != 0 || serving == null ? history : serving.meta().history();
     }
 
     /** The protocol that all members support, according to the log. */

@@ -2,12 +2,14 @@ package dev.akkad.member.state;
 
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.MemberChange;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.wire.EntryCodec;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,7 @@ public final class MutableMachineState implements MachineState {
     private volatile boolean storeReplaced;
     private volatile Runnable hurryStore = () -> {};
     private volatile BiConsumer<EntryCodec.Decoded, Applied> clusterEntryListener = (command, applied) -> {};
+    private volatile ObjLongConsumer<MemberChange> memberChangeListener = (change, requestId) -> {};
     private volatile Runnable standbyListener = () -> {};
     private volatile long lastWanted = Long.MAX_VALUE;
 
@@ -91,6 +94,15 @@ public final class MutableMachineState implements MachineState {
 
     public void clusterEntryApplied(EntryCodec.Decoded command, Applied applied) {
         clusterEntryListener.accept(command, applied);
+    }
+
+    @Override
+    public void onMemberChange(ObjLongConsumer<MemberChange> listener) {
+        memberChangeListener = listener;
+    }
+
+    public void memberChangeApplied(MemberChange change, long requestId) {
+        memberChangeListener.accept(change, requestId);
     }
 
     /** For a member that stops: completes when what is applied now is in the store; never, if the store is stuck. */

@@ -13,6 +13,7 @@ public final class PeerState {
     public final PeerReports reports = new PeerReports();
 
     public final PeerProtocols protocols = new PeerProtocols();
+    public final PeerHistories histories = new PeerHistories();
 
     public final PeerSizes sizes = new PeerSizes();
     public final PeerReplicas replicas = new PeerReplicas();

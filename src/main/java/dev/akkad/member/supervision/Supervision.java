@@ -126,7 +126,7 @@ public final class Supervision {
     /** Ends the member; only the first reason is reported. */
     public void end(ExitReason ending, String reason, @Nullable Throwable cause) {
         if (isEnding.compareAndSet(false, true)) {
-            if (ending != ExitReason.REMOVED) {
+            if (ending != ExitReason.REMOVED && ending != ExitReason.REPLACED) {
                 LOG.error("member stops: {}", reason, cause);
             }
             fatal.accept(ending, reason);

@@ -7,6 +7,7 @@ import dev.akkad.machine.StandbyState;
 import dev.akkad.member.codec.MemberReport;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
  *
  * @param peers every other member
  * @param elections the unplanned changes of leader in the last ten minutes
+ * @param history the id of this member's; 0 = none yet
+ * @param otherHistories the ids that differ from it, by the peer that announces them
  */
 public record Situation(
         long now,
@@ -26,7 +29,10 @@ public record Situation(
         List<Election> elections,
         StandbyState.Mode mode,
         long compactRevision,
-        LastBackup backup) {
+        LastBackup backup,
+        boolean isAutopilotPaused,
+        long history,
+        SortedMap<Long, Long> otherHistories) {
     /** @param cause what held this member up before it; empty = nothing */
     public record Election(long at, long term, String cause) {}
 

@@ -330,6 +330,16 @@ final class Flags {
                         "false",
                         "Found, join, rejoin, repair and clear NOSPACE without an operator."),
                 honoured(
+                        "autopilot-grace-period",
+                        DURATION,
+                        "10s",
+                        "How long an empty member must ask before its old self is removed."),
+                honoured(
+                        "autopilot-secret-file",
+                        TEXT,
+                        "",
+                        "File with a secret that all members share; it lets a member join."),
+                honoured(
                         "nospace-compaction-retention",
                         DURATION,
                         "0s",

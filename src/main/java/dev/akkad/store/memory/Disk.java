@@ -81,6 +81,10 @@ public final class Disk {
         store.put(row);
     }
 
+    public synchronized @Nullable Bytes stored(MachineStore.Bucket bucket, Bytes key) {
+        return store.bucket(bucket).get(key);
+    }
+
     public synchronized @Nullable Row row(Revision revision) {
         return store.revisions().get(revision);
     }

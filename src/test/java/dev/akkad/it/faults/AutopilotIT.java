@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Pki;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Load;
+import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.server.config.ExitCode;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each member keeps one command line, whatever happens to its disk. */
-@Group.Membership
+@Group.Autopilot
+@SharesTheMachine
 @AsProcesses
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class AutopilotIT {
@@ -68,6 +72,30 @@ final class AutopilotIT {
         }
 
         Eventually.holds("it leads", LIMIT, () -> cluster.leader() == preferred);
+    }
+
+    @Test
+    void thePreStopHookHandsOverByPriority() {
+        TestCluster cluster = TestCluster.of(3);
+        int leader = cluster.leader();
+        int[] others = cluster.others(leader);
+        // The higher id, which no order of the member list would try first.
+        int second = others[Long.compareUnsigned(id(cluster, others[0]), id(cluster, others[1])) > 0 ? 0 : 1];
+        cluster.member(second).terminate(LIMIT);
+        cluster.member(second).flags("--leader-priority=5");
+        cluster.start(second);
+        awaitLog(cluster.member(leader), "has a higher priority, and leads when");
+
+        Shell.run(
+                        LIMIT,
+                        Map.of(),
+                        List.of(
+                                "deploy/hand-over",
+                                "--url",
+                                cluster.member(leader).clientUrl()))
+                .ok();
+
+        assertThat(cluster.leader()).isEqualTo(second);
     }
 
     @Test
@@ -118,6 +146,7 @@ final class AutopilotIT {
         damage(damaged, cluster);
         assertThat(damaged.awaitEnd(LIMIT)).isEqualTo(ExitCode.DISK);
         assertThat(damaged.log()).contains("does not rebuild it again");
+        assertThat(cluster.etcdctl(0).patient().run("member", "list").ok()).doesNotContain(damaged.peerUrl());
     }
 
     @Test
@@ -129,7 +158,7 @@ final class AutopilotIT {
 
         awaitLog(cluster.member(1), "the leader's own data may be corrupt");
         assertThat(cluster.etcdctl(2).patient().run("get", "k").ok()).contains("right");
-        assertThat(cluster.etcdctl(2).patient().run("member", "list").lines()).hasSize(2);
+        assertThat(cluster.etcdctl(2).patient().run("member", "list").lines()).hasSize(3);
     }
 
     private static void damage(ClusterMember member, TestCluster cluster) throws IOException {
@@ -171,12 +200,12 @@ final class AutopilotIT {
         assertVoters(cluster);
     }
 
-    private static void wipe(ClusterMember member) {
+    static void wipe(ClusterMember member) {
         member.kill();
         FileTree.delete(member.dataDirectory());
     }
 
-    private static long id(TestCluster cluster, int index) {
+    static long id(TestCluster cluster, int index) {
         return Eventually.find(
                 "its id",
                 LIMIT,
@@ -189,17 +218,17 @@ final class AutopilotIT {
                         .findFirst());
     }
 
-    private static void awaitPromotion(ClusterMember member) {
+    static void awaitPromotion(ClusterMember member) {
         awaitLog(member, "this member is a voter");
     }
 
-    private static void awaitLog(ClusterMember member, String text) {
+    static void awaitLog(ClusterMember member, String text) {
         Eventually.holds(
                 member.name() + " logs " + text, LIMIT, () -> member.log().contains(text) || !member.isAlive());
         assertThat(member.log()).contains(text);
     }
 
-    private static void assertVoters(TestCluster cluster) {
+    static void assertVoters(TestCluster cluster) {
         assertThat(cluster.etcdctl().patient().run("member", "list").lines())
                 .hasSize(cluster.size())
                 .allMatch(line -> line.endsWith("false"));

@@ -29,10 +29,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A cluster changes to another release member by member, under load: nothing is lost, and no read is wrong. Where an
@@ -54,10 +57,12 @@ final class UpgradeIT {
         assumeTrue(Program.underTest() == Program.AKKAD);
     }
 
-    @Test
-    void rollsFromTheFirstReleasesPackageToThisOneAndBack() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rollsFromTheFirstReleasesPackageToThisOneAndBack(boolean hasAutopilot) {
         Path first = Release.FIRST.deb();
         rollThereAndBack(
+                hasAutopilot,
                 member -> {
                     root(member).install(first);
                     root(member).editSettings();
@@ -71,23 +76,49 @@ final class UpgradeIT {
                         .contains("going back from " + Build.VERSION + " to 0.1.0~SNAPSHOT")));
     }
 
-    @Test
-    void rollsFromTheSecondReleaseToThisOneAndBack() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rollsFromTheSecondReleaseToThisOneAndBack(boolean hasAutopilot) {
         Path second = Release.SECOND.executable();
         rollThereAndBack(
+                hasAutopilot,
                 member -> member.program(second),
                 member -> member.program(Program.AKKAD.executable()),
                 replacing(member -> member.program(second)));
     }
 
     /** It has the same format, so each member keeps its directory. */
-    @Test
-    void rollsFromTheThirdReleaseToThisOneAndBack() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rollsFromTheThirdReleaseToThisOneAndBack(boolean hasAutopilot) {
         Path third = Release.THIRD.executable();
         rollThereAndBack(
+                hasAutopilot,
                 member -> member.program(third),
                 member -> member.program(Program.AKKAD.executable()),
                 (cluster, load) -> roll(cluster, load, member -> member.program(third)));
+    }
+
+    /** As in a StatefulSet whose pods get an empty volume at each start. */
+    @Test
+    void anUpgradedMemberWithoutDataRejoinsUnderTheThirdReleasesAutopilot() {
+        Path third = Release.THIRD.executable();
+        try (TestCluster cluster = TestCluster.create(3, "--autopilot")) {
+            cluster.members().forEach(member -> member.program(third));
+            cluster.startAll();
+            cluster.etcdctl().patient().run("put", "k", "kept").ok();
+            ClusterMember upgraded = cluster.member(2);
+            upgraded.terminate(LIMIT);
+            FileTree.delete(upgraded.dataDirectory());
+
+            upgraded.program(Program.AKKAD.executable()).start(cluster.initialCluster());
+
+            Eventually.holds(
+                    "it votes", LIMIT.multipliedBy(3), () -> upgraded.log().contains("this member is a voter"));
+            assertThat(cluster.etcdctl(2).patient().run("get", "k").ok()).contains("kept");
+            assertThat(cluster.etcdctl(2).akkadctl().run("autopilot", "pause").stderr())
+                    .contains("first upgrade");
+        }
     }
 
     private static BiConsumer<TestCluster, Load> replacing(Consumer<ClusterMember> downgrade) {
@@ -103,15 +134,21 @@ final class UpgradeIT {
      * release.
      */
     private static void rollThereAndBack(
-            Consumer<ClusterMember> install, Consumer<ClusterMember> upgrade, BiConsumer<TestCluster, Load> wayBack) {
+            boolean hasAutopilot,
+            Consumer<ClusterMember> install,
+            Consumer<ClusterMember> upgrade,
+            BiConsumer<TestCluster, Load> wayBack) {
         try (TestCluster cluster = TestCluster.create(3, "--snapshot-count=20", "--snapshot-catchup-entries=5")) {
             cluster.members().forEach(install);
+            // A variable, which the releases without autopilot ignore.
+            cluster.members().forEach(member -> member.environment("ETCD_AUTOPILOT", String.valueOf(hasAutopilot)));
             cluster.startAll();
             try (Watchers watchers = Watchers.start(cluster);
                     Load load = Load.start(cluster)) {
                 load.awaitProgress(WRITES, LIMIT);
                 roll(cluster, load, upgrade);
                 load.throttled(() -> awaitProtocolOfAll(cluster));
+                load.throttled(() -> awaitOneHistory(cluster));
                 load.awaitProgress(WRITES, LIMIT);
                 wayBack.accept(cluster, load);
                 List<Op> ops = load.stop();
@@ -167,6 +204,19 @@ final class UpgradeIT {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static void awaitOneHistory(TestCluster cluster) {
+        Eventually.holds("all members have one history id", LIMIT, () -> {
+            List<String> lines = IntStream.range(0, cluster.size())
+                    .mapToObj(index -> cluster.etcdctl(index)
+                            .akkadctl()
+                            .run("autopilot", "status")
+                            .stdout())
+                    .distinct()
+                    .toList();
+            return lines.size() == 1 && lines.get(0).contains("; history ");
+        });
     }
 
     /** From here on members may send and write what only this release reads. */

@@ -42,7 +42,7 @@ class DirectCodecsTest {
     private static boolean isReadDirectly(PeerMessage message) {
         if (message instanceof PeerMessage.ReportResponse response) {
             MemberReport report = response.report();
-            return Stream.of(report.role(), report.stalls(), report.pageUrl(), report.version())
+            return Stream.of(report.role(), report.stalls(), report.pageUrl(), report.version(), report.autopilotWait())
                     .allMatch(text -> text.length() <= UNSPLIT_CHARS_MAX);
         }
         return DirectPeerMessages.writes(message)
@@ -190,7 +190,7 @@ class DirectCodecsTest {
     }
 
     private static PeerMessage wrapped(Object record) {
-        return record instanceof Message raft ? new PeerMessage.RaftBatch(List.of(raft)) : (PeerMessage) record;
+        return record instanceof Message raft ? new PeerMessage.RaftBatch(List.of(raft), 0) : (PeerMessage) record;
     }
 
     private static List<PeerMessage> messages(int seed) throws Exception {

@@ -84,8 +84,8 @@ class PeerCodecTest {
         GOLDEN.put(new PeerMessage.SnapshotAck(80, 1, false, 9, 2), "9f686368756e6b41636b9f185001f40902ffff");
         GOLDEN.put(new PeerMessage.HashQuestion(7, 101, 90, 12), "9f64686173689f071865185a0cffff");
         GOLDEN.put(
-                new PeerMessage.HashAnswer(7, PeerMessage.HashState.HASHED, 102, -1, 90, 12, 3),
-                "9f666861736865649f0766484153484544186620185a0c03ffff");
+                new PeerMessage.HashAnswer(7, PeerMessage.HashState.HASHED, 102, -1, 90, 12, 3, 4, 5),
+                "9f666861736865649f0766484153484544186620185a0c030405ffff");
         GOLDEN.put(new PeerMessage.AmIKnown(), "9f68616d494b6e6f776e9fffff");
         GOLDEN.put(
                 new PeerMessage.ChangeAsked(7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 12, CALLER),
@@ -96,14 +96,20 @@ class PeerCodecTest {
         GOLDEN.put(new PeerMessage.ReportRequest(), "9f67706963747572659fffff");
         GOLDEN.put(
                 new PeerMessage.ReportResponse(report("v", 13, true, 14, 15, 16, 1)),
-                FOURTH_REPORT + "61760df50e0f10" + "0102030405060708090a0b0c0d0e0f10" + "ffffff");
+                FOURTH_REPORT + "61760df50e0f10" + "0102030405060708090a0b0c0d0e0f10" + "f5f5116177" + "ffffff");
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");
         GOLDEN.put(
-                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, Candidacy.NONE),
+                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, Candidacy.NONE, 0),
                 "9f69726f756e64547269709f07f402050608f5f5ffff");
         GOLDEN.put(
-                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, new Candidacy(-1, 2, 3, 4, 5)),
+                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, new Candidacy(-1, 2, 3, 4, 5), 0),
                 "9f69726f756e64547269709f07f402050608f5f5852002030405ffff");
+        GOLDEN.put(
+                new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, Candidacy.NONE, 9),
+                "9f69726f756e64547269709f07f402050608f5f585000000000009ffff");
+        GOLDEN.put(
+                new PeerMessage.RaftBatch(List.of(new Message.TimeoutNow(2, 1, 3)), 9),
+                "9f64726166749f819f6a74696d656f75744e6f779f020103ffff09ffff");
         GOLDEN.put(new PeerMessage.YouAreKnown(true), "9f6b796f754172654b6e6f776e9ff5ffff");
     }
 
@@ -149,11 +155,15 @@ class PeerCodecTest {
                 13 * step,
                 14 * step,
                 15 * step,
-                16 * step);
+                16 * step,
+                step > 0,
+                step > 0,
+                17 * step,
+                "w".repeat((int) step));
     }
 
     private static void raft(Message message, String golden) {
-        GOLDEN.put(new PeerMessage.RaftBatch(List.of(message)), golden);
+        GOLDEN.put(new PeerMessage.RaftBatch(List.of(message), 0), golden);
     }
 
     @Test
@@ -191,7 +201,7 @@ class PeerCodecTest {
                 messages.addAll(batch.messages());
             }
         }
-        PeerMessage all = new PeerMessage.RaftBatch(messages);
+        PeerMessage all = new PeerMessage.RaftBatch(messages, 0);
 
         assertThat(PeerCodec.decode(PeerCodec.encode(all))).isEqualTo(all);
     }
@@ -202,7 +212,8 @@ class PeerCodecTest {
         new Random(1).nextBytes(large);
         List<Bytes> payloads = List.of(Bytes.wrap(large), Bytes.utf8("small"), Bytes.wrap(large));
         PeerMessage.RaftBatch batch = new PeerMessage.RaftBatch(
-                List.of(new Message.ForwardedProposal(1, 2, 3, Collections.nCopies(3, Entry.Kind.COMMAND), payloads)));
+                List.of(new Message.ForwardedProposal(1, 2, 3, Collections.nCopies(3, Entry.Kind.COMMAND), payloads)),
+                0);
 
         CompositeBytes encoded = PeerCodec.encodeBatch(batch);
 
@@ -242,15 +253,15 @@ class PeerCodecTest {
     @Test
     void fieldsThatAnOlderVersionDoesNotSendAreReadAsNothing() throws Exception {
         assertThat(PeerCodec.decode(bytes("9f64726166749f819f6662656174656e9f02030105ffffffff")))
-                .isEqualTo(new PeerMessage.RaftBatch(List.of(new Message.HeartbeatResponse(2, 3, 1, 5, false))));
+                .isEqualTo(new PeerMessage.RaftBatch(List.of(new Message.HeartbeatResponse(2, 3, 1, 5, false)), 0));
         assertThat(PeerCodec.decode(bytes("9f656368756e6b9f18500100f5204200ff80ffff")))
                 .isEqualTo(new PeerMessage.SnapshotChunk(80, 1, 0, true, -1, Bytes.of(0, 0xff), List.of(), 0, 0));
         assertThat(PeerCodec.decode(bytes("9f686368756e6b41636b9f185001f4ffff")))
                 .isEqualTo(new PeerMessage.SnapshotAck(80, 1, false, 0, 0));
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4ffff")))
-                .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0, 0, 0, false, false, Candidacy.NONE));
+                .isEqualTo(new PeerMessage.RoundTrip(7, false, 0, 0, 0, 0, false, false, Candidacy.NONE, 0));
         assertThat(PeerCodec.decode(bytes("9f69726f756e64547269709f07f4020506ffff")))
-                .isEqualTo(new PeerMessage.RoundTrip(7, false, 2, 5, 6, 0, false, false, Candidacy.NONE));
+                .isEqualTo(new PeerMessage.RoundTrip(7, false, 2, 5, 6, 0, false, false, Candidacy.NONE, 0));
         assertThat(PeerCodec.decode(bytes("9f666368616e67659f076341444409816a687474703a2f2f683a31f5ffff")))
                 .isEqualTo(new PeerMessage.ChangeAsked(
                         7, MemberChange.Kind.ADD, 9, List.of("http://h:1"), true, 0, Principal.SELF));
@@ -268,7 +279,7 @@ class PeerCodecTest {
     @Test
     void reportsOfOlderAndNewerReleasesAreReadByBothDecoders() throws Exception {
         PeerMessage expected = new PeerMessage.ReportResponse(report("", 0, false, 0, 0, 0, 0));
-        for (String tail : List.of("", "6000f4000000", "6000f4" + "00".repeat(19) + "07f5")) {
+        for (String tail : List.of("", "6000f4000000", "6000f4" + "00".repeat(19) + "f4f40060" + "07f5")) {
             Bytes input = bytes(FOURTH_REPORT + tail + "ffffff");
 
             assertThat(CborReader.read(input, DirectPeerMessages::read)).isEqualTo(expected);

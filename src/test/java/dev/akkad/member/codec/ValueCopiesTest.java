@@ -65,7 +65,7 @@ final class ValueCopiesTest {
     private Request replicated(Principal principal, Request request) {
         Bytes data = copying(1, () -> EntryCodec.encode(1, principal, request));
         List<Entry> entries = List.of(new Entry(1, 1, Entry.Kind.COMMAND, data));
-        var sent = new PeerMessage.RaftBatch(List.of(new Message.AppendRequest(1, 1, 2, 0, 0, 0, entries)));
+        var sent = new PeerMessage.RaftBatch(List.of(new Message.AppendRequest(1, 1, 2, 0, 0, 0, entries)), 0);
         Bytes payload = copying(0, () -> PeerCodec.encodeBatch(sent)).joined();
         var received = (PeerMessage.RaftBatch) copying(0, () -> PeerCodec.decode(payload));
         Entry entry =

@@ -27,7 +27,7 @@ final class OutboxTest {
     private final ManualClock clock = new ManualClock();
     private final PeerSizes sizes = new PeerSizes();
     private final Drops drops = new Drops();
-    private final Outbox outbox = new Outbox(new Wire(), sizes, drops, clock);
+    private final Outbox outbox = new Outbox(new Wire(), sizes, drops, clock, () -> 0);
 
     @Test
     void messagesOfOneTurnLeaveAsOnePayloadForEachLane() {

@@ -6,6 +6,7 @@ import dev.akkad.machine.StateHash;
 import dev.akkad.member.codec.PeerMessage.HashAnswer;
 import dev.akkad.member.codec.PeerMessage.HashState;
 import dev.akkad.mvcc.KeyspaceHash;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ final class HashVerdictTest {
     private static final KeyspaceHash OWN = new KeyspaceHash(0xabc, 5, 9);
 
     private final SortedMap<Long, HashAnswer> answers = new TreeMap<>();
+    private long ownOrigin;
 
     private HashVerdictTest answer(long from, int hash, long compactRevision) {
         answers.put(from, HashAnswer.ofKeys(0, HashState.HASHED, 9, hash, compactRevision));
@@ -22,7 +24,11 @@ final class HashVerdictTest {
     }
 
     private HashVerdict of(int members) {
-        return HashVerdict.of(SELF, OWN, answers, members);
+        return HashVerdict.of(OWN, witnesses(), members);
+    }
+
+    private Witnesses witnesses() {
+        return new Witnesses(SELF, ownOrigin, answers);
     }
 
     @Test
@@ -94,11 +100,40 @@ final class HashVerdictTest {
         answers.put(3L, keys);
         answers.put(4L, keys.with(new StateHash(12, 8)));
 
-        HashVerdict verdict = HashVerdict.ofStates(SELF, own, answers, 3);
+        HashVerdict verdict = HashVerdict.ofStates(own, witnesses(), 3);
 
         assertThat(verdict.blamed()).containsExactly(4L);
         assertThat(verdict.compared()).isEqualTo(2);
-        assertThat(HashVerdict.ofStates(SELF, StateHash.NONE, answers, 3).blamed())
+        assertThat(HashVerdict.ofStates(StateHash.NONE, witnesses(), 3).blamed())
                 .isEmpty();
+    }
+
+    private void copy(long member, int hash, long origin) {
+        answer(member, hash, OWN.compactRevision());
+        answers.put(member, answers.get(member).from(0, origin));
+    }
+
+    @Test
+    void aCopyDoesNotOutvoteAThirdTogetherWithItsSender() {
+        copy(2, OWN.hash(), SELF);
+        copy(3, 0xbad, 3);
+        assertThat(of(3).blamed()).containsExactly(HashVerdict.WHOLE_CLUSTER);
+
+        copy(2, OWN.hash(), 2);
+        assertThat(of(3).blamed()).containsExactly(3L);
+    }
+
+    @Test
+    void aCopyIsConfirmedByAThirdOrByAllVotersButNotByItsSenderOrItsSibling() {
+        ownOrigin = 2;
+        copy(2, OWN.hash(), 2);
+        copy(3, OWN.hash(), 2);
+        copy(4, OWN.hash(), 4);
+        List<Long> voters = List.of(SELF, 2L, 3L, 4L, 5L);
+
+        assertThat(witnesses().confirmOwnCopy(List.of(SELF, 2L, 3L), voters)).isFalse();
+        assertThat(witnesses().confirmOwnCopy(List.of(SELF, 4L), voters)).isTrue();
+        assertThat(witnesses().confirmOwnCopy(List.of(SELF, 2L, 3L), voters.subList(0, 3)))
+                .isTrue();
     }
 }

@@ -127,10 +127,10 @@ final class RemotingTest {
                 () -> seen.clock().monotonicMillis()
                                 - seen.lastHeardMillis(follower.id).orElseThrow()
                         > JoinRules.ABSENCE.toMillis());
-        assertThat(admissions.isAbsent(follower.id)).isFalse();
+        assertThat(admissions.isAbsent(follower.id, JoinRules.ABSENCE)).isFalse();
 
         follower.cutFrom.add((long) leader.id);
-        Eventually.holds("it is absent", LIMIT, () -> admissions.isAbsent(follower.id));
+        Eventually.holds("it is absent", LIMIT, () -> admissions.isAbsent(follower.id, JoinRules.ABSENCE));
     }
 
     @Test

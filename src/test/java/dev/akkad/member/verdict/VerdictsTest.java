@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +29,8 @@ final class VerdictsTest {
     private final List<Situation.Election> elections = new ArrayList<>();
     private StandbyState.Mode mode = StandbyState.Mode.SERVING;
     private LastBackup backup = LastBackup.NONE;
+    private boolean isPaused;
+    private final SortedMap<Long, Long> otherHistories = new TreeMap<>();
     private long compactRevision;
 
     private static final class Seen {
@@ -77,7 +81,10 @@ final class VerdictsTest {
                 elections,
                 mode,
                 compactRevision,
-                backup));
+                backup,
+                isPaused,
+                0xa1,
+                otherHistories));
     }
 
     private Finding says(Kind kind, String... phrases) {
@@ -284,5 +291,22 @@ final class VerdictsTest {
         says(Kind.STALE_BACKUP, "backup forget");
         backup = new LastBackup(NOW + 600_001, 600_000);
         says(Kind.STALE_BACKUP, "in the future");
+    }
+
+    @Test
+    void whatHoldsUpAutopilotIsAFinding() {
+        isPaused = true;
+        says(Kind.AUTOPILOT_PAUSED, "autopilot resume");
+        m3.set("lacksJoinCredentials", true);
+        says(Kind.NO_JOIN_CREDENTIALS, "m3", "--autopilot-secret-file", "--peer-client-cert-auth");
+        m2.set("filesAside", true);
+        says(Kind.FILES_ASIDE, "m2 holds member.damaged");
+        m2.set("autopilotWait", "m4 asks to join: no room");
+        m2.set("autopilotWaitMillis", 20_000);
+        says(Kind.FILES_ASIDE, "cannot rebuild it again");
+        m2.set("autopilotWaitMillis", 30_000);
+        says(Kind.AUTOPILOT_WAITS, "On m2: m4 asks to join: no room.");
+        otherHistories.put(3L, 0xb2L);
+        says(Kind.OTHER_HISTORY, "m1 has history a1", "m3 has history b2");
     }
 }

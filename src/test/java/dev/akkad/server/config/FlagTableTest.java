@@ -35,6 +35,8 @@ class FlagTableTest {
             "audit-skip-prefix",
             "client-limits",
             "autopilot",
+            "autopilot-grace-period",
+            "autopilot-secret-file",
             "front",
             "keep-log",
             "leader-priority",

@@ -1,0 +1,56 @@
+package dev.akkad.api.service;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.akkad.api.call.GrpcCall;
+import dev.akkad.machine.Privilege;
+import dev.akkad.machine.Request;
+import dev.akkad.machine.Response;
+import dev.akkad.member.AutopilotStatus;
+import dev.akkad.wire.GrpcCode;
+import dev.akkad.wire.GrpcError;
+import dev.akkad.wire.pb.autopilotpb.AutopilotStatusResponse;
+import dev.akkad.wire.pb.autopilotpb.HandOverResponse;
+import dev.akkad.wire.pb.autopilotpb.PauseRequest;
+import java.util.List;
+
+/** {@code autopilotpb.Autopilot}, which etcd does not have. */
+public final class AutopilotCalls {
+    private AutopilotCalls() {}
+
+    public static void status(GrpcCall call, byte[] emptyMessage) {
+        call.member().authorize(Privilege.AUTHENTICATED, call.reply(AutopilotCalls::answer, Response.class));
+    }
+
+    public static void pause(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
+        boolean isPaused = PauseRequest.parseFrom(message).getPaused();
+        call.member().authorize(Privilege.ROOT, call.reply((same, allowed) -> pause(same, isPaused), Response.class));
+    }
+
+    private static void pause(GrpcCall call, boolean isPaused) {
+        List<String> older = call.loop().member().diagnosis().autopilot().olderMembers();
+        if (isPaused && !older.isEmpty()) {
+            call.fail(new GrpcError(
+                    GrpcCode.FAILED_PRECONDITION,
+                    "akkad: an older release ignores the pause; first upgrade " + String.join(", ", older)));
+        } else {
+            call.member()
+                    .submit(new Request.PauseAutopilot(isPaused), call.reply(AutopilotCalls::answer, Response.class));
+        }
+    }
+
+    private static void answer(GrpcCall call, Response unused) {
+        AutopilotStatus status = call.loop().member().diagnosis().autopilot();
+        call.complete(AutopilotStatusResponse.newBuilder()
+                .setHistory(status.history())
+                .setEnabled(status.isEnabled())
+                .setPaused(status.isPaused())
+                .setMaxLearners(status.learnersMax())
+                .build());
+    }
+
+    public static void handOver(GrpcCall call, byte[] emptyMessage) {
+        call.member()
+                .resign(call.reply(
+                        (same, done) -> same.complete(HandOverResponse.getDefaultInstance()), Response.class));
+    }
+}

@@ -1,0 +1,14 @@
+package dev.akkad.member.join;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Carries a {@link JoinRequest} to whoever listens at its addressee's URLs. */
+@FunctionalInterface
+public interface JoinTransport {
+    Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** Does not block. @param reply called once, on any thread; with nothing after {@link #PATIENCE} */
+    void ask(JoinRequest request, Consumer<Optional<JoinAnswer>> reply);
+}

@@ -1,0 +1,237 @@
+package dev.akkad.member.join;
+
+import dev.akkad.member.AutopilotSettings;
+import dev.akkad.member.Clock;
+import dev.akkad.member.join.JoinRequest.State;
+import dev.akkad.member.meter.AutopilotLog;
+import dev.akkad.store.Identity;
+import dev.akkad.store.level.DamagedException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+
+/**
+ * The life of a process with {@code --autopilot}. Without usable data it runs a {@link Joiner} and prepares the
+ * directory for what that decides. It then starts the member, and begins again if the member's data turn out to be
+ * damaged, or the member was replaced.
+ *
+ * <p>All methods run on the host's one thread. An exception from any of them ends the process. Each write to the
+ * directory is a task of its own, so that the simulation can crash the process after it.
+ */
+public final class Pilot {
+    private static final Duration ROUND = Duration.ofMillis(300);
+    private static final String RULE = "join";
+
+    @FunctionalInterface
+    public interface Task {
+        void run() throws IOException;
+    }
+
+    /** The process around the pilot: the server's, or the simulation's. */
+    public interface Host {
+        /** Thread-safe. Does nothing once the process is stopping. */
+        void later(Duration delay, Task task);
+
+        /** Opens the peer port for {@code handler}. */
+        JoinTransport listen(JoinHandler handler) throws IOException;
+
+        void stopListening();
+
+        /**
+         * @param witnessed for the member's {@link Witness}
+         * @throws DamagedException if its files are damaged
+         */
+        void startMember(Map<String, Long> witnessed) throws IOException;
+
+        /** Runs {@code then} when the member has let go of its files and ports. */
+        void stopMember(Task then);
+
+        void exitAsRemoved();
+    }
+
+    /**
+     * @param clusterId the one that these flags would found
+     * @param isExisting {@code --initial-cluster-state=existing}
+     * @param isAlone {@code --force-new-cluster}
+     */
+    public record Flags(String name, long clusterId, boolean isExisting, boolean isAlone, AutopilotSettings autopilot) {
+        /** The peer URLs of the other founders, by name. */
+        SortedMap<String, List<String>> others() {
+            SortedMap<String, List<String>> others = new TreeMap<>(autopilot.founders());
+            others.remove(name);
+            return others;
+        }
+
+        private boolean canRejoin() {
+            return !others().isEmpty() && !isAlone;
+        }
+    }
+
+    private final Flags flags;
+    private final JoinFiles files;
+    private final Host host;
+    private final Clock clock;
+    private final RandomGenerator nonces;
+    private final AutopilotLog log = new AutopilotLog();
+
+    /** @param nonces no other process may draw the same */
+    public Pilot(Flags flags, JoinFiles files, Host host, Clock clock, RandomGenerator nonces) {
+        this.flags = flags;
+        this.files = files;
+        this.host = host;
+        this.clock = clock;
+        this.nonces = nonces;
+    }
+
+    public void start() throws IOException {
+        OptionalLong marked = files.markedHistory();
+        if (marked.isPresent()) {
+            new Enrolment(State.DAMAGED, marked.getAsLong()).start();
+            return;
+        }
+        try {
+            if (files.hasLog()) {
+                host.startMember(Map.of());
+                return;
+            }
+            files.requireUsable(); // before the cluster is changed for it
+        } catch (DamagedException e) {
+            markDamaged(String.valueOf(e.getMessage()), 0);
+            host.later(Duration.ZERO, this::start);
+            return;
+        }
+        boolean mayFound = flags.autopilot().founders().containsKey(flags.name())
+                && !flags.isExisting()
+                && !files.hasNote()
+                && !files.hasFilesAside();
+        new Enrolment(mayFound ? State.MAY_FOUND : State.EMPTY, 0).start();
+    }
+
+    /** The member serves clients. */
+    public void onReady() throws IOException {
+        files.deleteNote();
+    }
+
+    /** The member refuses clients, because its data are damaged. @param history theirs; 0 = not known */
+    public void onDamaged(String reason, long history) throws IOException {
+        markDamaged(reason, history); // first: if the member does not stop, the next process goes on from here
+        host.stopMember(this::start);
+    }
+
+    /** The member has heard that it is removed. Its files stay as they are until the leader has a place for it. */
+    public void onRemoved(long history) {
+        if (flags.canRejoin()) {
+            step("this member was removed; asking the leader whether it is to rejoin");
+            host.stopMember(() -> new Enrolment(State.REMOVED, history).start());
+        } else {
+            host.exitAsRemoved();
+        }
+    }
+
+    private void markDamaged(String reason, long history) throws IOException {
+        if (!flags.canRejoin() || !files.isFounded()) {
+            throw new DamagedException(reason);
+        }
+        files.mark(reason, history);
+        log.step(clock.wallMillis(), "repair", "this member must be rebuilt: " + reason);
+    }
+
+    private void step(String text) {
+        log.step(clock.wallMillis(), RULE, text);
+    }
+
+    /** The way from no usable data to a member, under one nonce. */
+    private final class Enrolment {
+        private final long history;
+        private final boolean hasFiles;
+        private final Joiner joiner;
+
+        Enrolment(State state, long history) throws IOException {
+            if (flags.others().isEmpty() && state != State.MAY_FOUND) {
+                throw new IOException("cannot join: --initial-cluster names no other member");
+            } else if (flags.isAlone() && !flags.others().isEmpty()) {
+                throw new IOException("--force-new-cluster is for the member that still has its data");
+            }
+            this.history = history;
+            this.hasFiles = state == State.DAMAGED || state == State.REMOVED;
+            this.joiner = new Joiner(flags, nonces.nextLong() | 1, state, hasFiles ? files.memberId() : 0);
+        }
+
+        void start() throws IOException {
+            ask(host.listen(joiner));
+        }
+
+        private void ask(JoinTransport transport) throws IOException {
+            SortedMap<String, JoinRequest> requests = joiner.requests(history, files.spareBytes(), isBlocked());
+            SortedMap<String, JoinAnswer> answers = new TreeMap<>();
+            Set<String> pending = new TreeSet<>(requests.keySet());
+            Task decideIfOver = () -> {
+                if (pending.isEmpty()) {
+                    carryOut(joiner.decide(answers), transport);
+                }
+            };
+            requests.forEach((peer, request) -> transport.ask(
+                    request,
+                    answer -> host.later(Duration.ZERO, () -> {
+                        answer.ifPresent(given -> answers.put(peer, given));
+                        pending.remove(peer);
+                        decideIfOver.run();
+                    })));
+            decideIfOver.run(); // a single founder has nobody to ask
+        }
+
+        private boolean isBlocked() {
+            return hasFiles && files.hasFilesAside();
+        }
+
+        private void carryOut(Joiner.Decision decision, JoinTransport transport) throws IOException {
+            if (decision instanceof Joiner.Wait wait) {
+                log.waiting(clock.wallMillis(), RULE, wait.reason());
+                host.later(ROUND, () -> ask(transport));
+            } else if (decision instanceof Joiner.Remember) {
+                files.writeNote();
+                step("the cluster has run, so this member joins it");
+                host.later(Duration.ZERO, () -> ask(transport));
+            } else if (decision.equals(new Joiner.GiveUp(JoinAnswer.Kind.DISMISSED))) {
+                host.exitAsRemoved();
+            } else if (isBlocked() || decision instanceof Joiner.GiveUp) {
+                throw new DamagedException("this member is removed, and autopilot does not rebuild it again while "
+                        + files.aside() + " exists: check the disk, delete that directory, and start again");
+            } else if (hasFiles) {
+                setAside();
+                host.later(Duration.ZERO, () -> takeId(decision));
+            } else {
+                takeId(decision);
+            }
+        }
+
+        private void setAside() throws IOException {
+            if (files.markedHistory().isEmpty()) {
+                files.mark("its member was replaced; the files are not known to be damaged", history);
+            }
+            files.setAside();
+            step("kept the old files as " + files.aside());
+        }
+
+        private void takeId(Joiner.Decision decision) throws IOException {
+            host.stopListening();
+            if (decision instanceof Joiner.Join join) {
+                files.assign(Optional.of(new Identity(join.clusterId(), join.memberId(), flags.name())));
+                step("joining as member " + Long.toHexString(join.memberId()));
+            } else {
+                files.assign(Optional.empty());
+                step("founding a cluster: no founder has run before");
+            }
+            Map<String, Long> witnessed = decision instanceof Joiner.Found found ? found.nonces() : Map.of();
+            host.later(Duration.ZERO, () -> host.startMember(witnessed));
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package dev.akkad.member.node;
+
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.Protocol;
+import dev.akkad.machine.Request;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerState;
+import dev.akkad.member.state.RaftState;
+import dev.akkad.member.state.RaftView;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SplittableRandom;
+
+/**
+ * Proposes the id of a history that has none: after its founding, its restore, or its upgrade from a release without
+ * ids.
+ */
+final class HistoryProposer {
+    private static final long REPEAT_MILLIS = 1_000;
+    /** A member that lacks the others' id for this long has applied the entry under an older release. */
+    private static final long MISSED_MILLIS = 5_000;
+
+    private final MemberEnvironment env;
+    private final RaftState raftState;
+    private final PeerState peerState;
+    private long nextMillis = Long.MIN_VALUE;
+    private long inStepMillis;
+
+    HistoryProposer(MemberEnvironment env, RaftState raftState, PeerState peerState) {
+        this.env = env;
+        this.raftState = raftState;
+        this.peerState = peerState;
+        this.inStepMillis = env.clock().monotonicMillis();
+    }
+
+    /** The entry to propose now, if any. */
+    Optional<Request> next(Machine machine) {
+        RaftView view = raftState.view();
+        if (peerState.histories.own() != 0) {
+            return Optional.empty();
+        }
+        long now = env.clock().monotonicMillis();
+        List<Long> voters = machine.members().stream()
+                .filter(member -> !member.learner())
+                .map(MemberRecord::id)
+                .toList();
+        boolean isCurrent = view.leader() != 0 && machine.appliedTerm() == view.term();
+        long known = raftState.leads()
+                ? ofMajority(voters)
+                : peerState.histories.of(view.leader()).orElse(0);
+        if (known == 0 || !isCurrent) {
+            inStepMillis = now;
+        }
+        boolean isDue =
+                known != 0 ? now - inStepMillis >= MISSED_MILLIS : raftState.leads() && needsNewId(machine, voters);
+        if (!isCurrent || !isDue || now < nextMillis) {
+            return Optional.empty();
+        }
+        nextMillis = now + REPEAT_MILLIS;
+        return Optional.of(new Request.SetHistory(known != 0 ? known : draw()));
+    }
+
+    /** One peer's id is not enough for a leader: that peer may be left of an earlier founding or restore. */
+    private long ofMajority(List<Long> voters) {
+        List<Long> ids =
+                voters.stream().map(id -> peerState.histories.of(id).orElse(0)).toList();
+        return ids.stream()
+                .filter(id -> 2 * Collections.frequency(ids, id) > ids.size())
+                .findFirst()
+                .orElse(0L);
+    }
+
+    /** Any majority has a member that knows an earlier id, unless an older release made it skip the entry. */
+    private boolean needsNewId(Machine machine, List<Long> voters) {
+        long withoutId = voters.stream()
+                .filter(id -> id == env.settings().memberId() || announcesNone(id))
+                .count();
+        return 2 * withoutId > voters.size()
+                && machine.members().stream()
+                        .noneMatch(member -> peerState.protocols.predates(member.id(), Protocol.EIGHTH));
+    }
+
+    private boolean announcesNone(long peer) {
+        return peerState.protocols.speaks(peer, Protocol.EIGHTH)
+                && peerState.histories.of(peer).equals(OptionalLong.of(0));
+    }
+
+    /** Not from the member's generator, which belongs to Raft's thread. */
+    private long draw() {
+        long seed = env.nextId()
+                ^ Long.reverse(env.clock().monotonicNanos())
+                ^ env.clock().wallMillis();
+        return new SplittableRandom(seed).nextLong() | 1;
+    }
+}
