@@ -4,9 +4,12 @@ import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
+import dev.akkad.ctl.client.Rpcs.AutopilotCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.input.GoText;
+import dev.akkad.wire.pb.autopilotpb.AutopilotStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.etcdserverpb.Member;
@@ -18,7 +21,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Asks single members at their client URLs. An answer from another member at that address does not count. */
 final class MemberChecks {
@@ -120,6 +125,31 @@ final class MemberChecks {
             hash(member, revision, deadline).ifPresent(hashes::add);
         }
         return hashes;
+    }
+
+    /** The lowest {@code --max-learners} of these members, since any may lead; empty for etcd and older releases. */
+    OptionalInt learnersMax(List<Member> members) throws RpcException, Failure, InterruptedException {
+        IntStream.Builder limits = IntStream.builder();
+        for (Member member : members) {
+            for (String url : member.getClientURLsList()) {
+                if (!answers(
+                        member.toBuilder().clearClientURLs().addClientURLs(url).build())) {
+                    continue;
+                }
+                try (Client client = at(url)) {
+                    limits.add(client.call(
+                                    AutopilotCalls.STATUS,
+                                    AutopilotStatusRequest.getDefaultInstance(),
+                                    session.deadline())
+                            .getMaxLearners());
+                } catch (RpcException e) {
+                    if (e.code() != GrpcStatus.UNIMPLEMENTED) {
+                        throw e;
+                    }
+                }
+            }
+        }
+        return limits.build().min();
     }
 
     boolean answers(Member member) throws Failure, InterruptedException {

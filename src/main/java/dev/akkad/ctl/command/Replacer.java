@@ -23,11 +23,12 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
  * The steps of {@code member replace}. Each follows from the current members, so a lost response or a killed command
- * repeats nothing. It uses only etcd's API.
+ * repeats nothing. It works with etcd too.
  */
 final class Replacer {
     static final MemberListRequest LIST =
@@ -120,11 +121,36 @@ final class Replacer {
         if (!isFitToCopy(members)) {
             return;
         }
+        requireRoomForLearner(members);
         state.write(file);
         var removed = call(
                 ClusterCalls.REMOVE,
                 MemberRemoveRequest.newBuilder().setID(old.getID()).build());
         MemberCommands.print(session, old.getID(), "removed from", removed.getHeader(), removed);
+    }
+
+    /** What would refuse the new member, checked while the old one can still be started again. */
+    private void requireRoomForLearner(List<Member> members) throws RpcException, Failure, InterruptedException {
+        List<Member> rest = members.stream()
+                .filter(member -> member.getID() != state.oldId())
+                .toList();
+        List<Member> voters =
+                rest.stream().filter(member -> !member.getIsLearner()).toList();
+        int answering = checks.requireMajority(voters, Set.of()).size();
+        if (voters.size() > 1 && answering <= (voters.size() + 1) / 2) {
+            throw new Failure(Failure.ERROR, "too few voters answer for a member to be added; nothing was changed");
+        }
+        int learners = rest.size() - voters.size();
+        OptionalInt learnersMax = learners == 0 ? OptionalInt.of(1) : checks.learnersMax(voters);
+        if (learnersMax.isEmpty()) {
+            session.warn("cannot read --max-learners from this server; it must be above " + learners);
+        } else if (learners >= learnersMax.getAsInt()) {
+            throw new Failure(
+                            Failure.ERROR,
+                            "--max-learners=%d leaves no room for the new member; nothing was changed"
+                                    .formatted(learnersMax.getAsInt()))
+                    .withHint("akkadctl: promote or remove a learner, or raise --max-learners on every voter");
+        }
     }
 
     /** The new member gets the leader's data. If those were corrupt, the two would then outvote a sound member. */

@@ -8,6 +8,7 @@ import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.ctl.Akkadctl;
 import dev.akkad.ctl.command.Io;
+import dev.akkad.it.cluster.Changes;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.FileTree;
@@ -140,6 +141,26 @@ final class MemberReplaceIT {
         Files.writeString(directory.resolve("state"), "other");
         assertThat(run(cluster, 1, replace("m3"))).contains("is not a state file");
         assertThat(run(cluster, 0, "member list --consistency=s")).hasLineCount(3);
+    }
+
+    @Test
+    @Group.Membership
+    void removesNobodyWhoseSuccessorCouldNotBeAdded() {
+        TestCluster cluster = TestCluster.of(3);
+        new Changes(cluster)
+                .insist(
+                        0,
+                        "member",
+                        "add",
+                        "replica",
+                        "--learner",
+                        "--peer-urls=http://127.0.0.1:" + Ports.free(1).get(0));
+        cluster.member(2).terminate(Duration.ofMinutes(1));
+
+        assertThat(run(cluster, 1, replace("m3"))).contains("--max-learners=1 leaves no room");
+
+        assertThat(run(cluster, 0, "member list")).contains("m3");
+        assertThat(directory).isEmptyDirectory();
     }
 
     private static void tamperWithTheSecond(TestCluster cluster, String value) {
