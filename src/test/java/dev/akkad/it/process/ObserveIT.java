@@ -76,7 +76,8 @@ final class ObserveIT {
     }
 
     @Test
-    void everyMetricOfTheDashboardAndTheRulesIsThereAndMoves() {
+    void everyMetricOfTheDashboardAndTheRulesIsThereAndMoves() throws IOException {
+        holdUpAutopilot();
         try (TestCluster withCertificate = TestCluster.create(1, "--peer-auto-tls")) {
             withCertificate.member(0).peersOverTls();
             fence(withCertificate.started());
@@ -97,6 +98,22 @@ final class ObserveIT {
                 return still().isEmpty();
             });
             assertThat(MonitoringFiles.labels()).hasSizeGreaterThan(60).allMatch(labels::has);
+        }
+    }
+
+    private void holdUpAutopilot() throws IOException {
+        try (TestCluster cluster = TestCluster.of(1, "--autopilot")) {
+            String founders = cluster.initialCluster();
+            cluster.etcdctl().akkadctl().patient().run("autopilot", "pause").ok();
+            Files.createDirectory(cluster.member(0).dataDirectory().resolve("member.damaged"));
+            cluster.enlarge().flags("--autopilot").start(founders); // a stranger, which has to wait
+            Eventually.holds(
+                    "autopilot needs an operator",
+                    LIMIT,
+                    () -> Stream.of("paused", "files_aside", "waiting_seconds")
+                            .allMatch(name -> cluster.member(0).metric("akkad_autopilot_" + name) > 0));
+            cluster.member(1).kill();
+            look(cluster);
         }
     }
 
@@ -332,6 +349,11 @@ final class ObserveIT {
     void aMemberWhoseDirectoryIsRemovedLogsItAndExits() {
         try (TestCluster cluster = TestCluster.of(1)) {
             ClusterMember member = cluster.member(0);
+            // A snapshot waits for the store. A write that is already under way would fail with another text.
+            cluster.etcdctl()
+                    .patient()
+                    .run("snapshot", "save", directory.resolve("snapshot.db").toString())
+                    .ok();
             FileTree.delete(member.dataDirectory());
             cluster.etcdctl().run(Duration.ofSeconds(30), "put", "a", "b", "--command-timeout=15s");
 
