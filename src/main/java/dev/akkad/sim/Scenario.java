@@ -65,7 +65,7 @@ public enum Scenario {
             EnumSet.noneOf(Defect.class)),
     /** A new leader answered reads before it knew what was committed. */
     ETCD_7331(
-            "hand-over=60 isolate-leader=20 crash=20 read-percent=60 keys=2",
+            "hand-over=60 isolate-leader=20 crash=20 read-percent=60 keys=2 clients=8 think-millis=5 disk-micros=5000",
             EnumSet.of(Defect.READ_BEFORE_OWN_COMMIT)),
     /** Answers to an earlier round confirmed a later read. */
     ETCD_20418(
