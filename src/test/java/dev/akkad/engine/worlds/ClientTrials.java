@@ -18,6 +18,7 @@ import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.lease.LeaseKeepAliveResponse;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.support.Observers;
+import io.etcd.jetcd.watch.WatchResponse;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Metadata;
@@ -174,19 +175,19 @@ final class ClientTrials {
         world.sometimes("the watch breaks");
         world.process("p", me -> {
             try (Client client = SimulatedGrpc.connect(me, Client.builder()).build()) {
-                Set<String> seen = new TreeSet<>();
+                Watched watched = new Watched();
                 client.getWatchClient()
                         .watch(
                                 bytes("k"),
                                 WatchOption.builder()
                                         .isPrefix(true)
                                         .withRevision(1)
+                                        .withCreateNotify(true)
                                         .build(),
-                                response -> response.getEvents()
-                                        .forEach(event -> seen.add(
-                                                event.getKeyValue().getKey().toString(UTF_8))),
+                                watched::hear,
                                 failure -> world.sometimes("the watch breaks"));
                 for (int n = 0; n < 20; n++) {
+                    watched.written.add("k" + n);
                     while (me.etcd().get("k" + n) == null) {
                         var unused = client.getKVClient()
                                 .put(bytes("k" + n), bytes("v"))
@@ -194,10 +195,36 @@ final class ClientTrials {
                                 .get();
                     }
                 }
-                while (seen.size() < 20) {
+                while (!watched.isComplete()) {
                     me.sleep(Duration.ofMillis(200));
                 }
             }
         });
+    }
+
+    /**
+     * The keys that a watch of jetcd must deliver. jetcd 0.8 resumes from the revision in the header of the "created"
+     * response, so it skips the backlog if the stream breaks between that response and the first events.
+     */
+    private static final class Watched {
+        final Set<String> written = new TreeSet<>();
+        private final Set<String> delivered = new TreeSet<>();
+        private final Set<String> skipped = new TreeSet<>();
+        private List<String> backlog = List.of();
+
+        void hear(WatchResponse response) {
+            if (response.isCreatedNotify()) {
+                skipped.addAll(backlog);
+                backlog = List.copyOf(written);
+                return;
+            }
+            backlog = List.of();
+            response.getEvents()
+                    .forEach(event -> delivered.add(event.getKeyValue().getKey().toString(UTF_8)));
+        }
+
+        boolean isComplete() {
+            return written.stream().allMatch(key -> delivered.contains(key) || skipped.contains(key));
+        }
     }
 }
