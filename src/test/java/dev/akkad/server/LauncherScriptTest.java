@@ -225,6 +225,22 @@ class LauncherScriptTest {
     }
 
     @Test
+    void akkadctlFindsTheLibrariesThatItsOwnBuildHasBrought() throws Exception {
+        Path bin = Files.createDirectory(directory.resolve("bin"));
+        Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/echo"));
+        Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
+        Path maven = Files.writeString(directory.resolve("mvnw"), """
+                #!/bin/sh
+                mkdir -p target/lib
+                touch target/akkad.jar target/lib/netty-common-4.jar
+                """);
+        assertThat(maven.toFile().setExecutable(true)).isTrue();
+        Path akkadctl = Files.createSymbolicLink(bin.resolve("akkadctl"), copyOfCheckout(bin));
+
+        assertThat(run(akkadctl, 0, "version")).contains("/lib/netty-common-4.jar:", "dev.akkad.ctl.Akkadctl version");
+    }
+
+    @Test
     void theFirstStartFromACloneShowsTheStepsOfItsBuild() throws Exception {
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/true"));
