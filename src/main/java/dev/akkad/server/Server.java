@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -124,8 +125,8 @@ public final class Server {
     }
 
     private static void warnOfOtherFiles(Path directory) {
-        String[] others =
-                directory.toFile().list((parent, name) -> !name.equals("member") && !name.equals(RebuildFiles.NOTE));
+        Set<String> own = Set.of("member", RebuildFiles.NOTE, RebuildFiles.ASIDE);
+        String[] others = directory.toFile().list((parent, name) -> !own.contains(name));
         for (String name : others == null ? new String[0] : others) {
             LOG.atWarn()
                     .addKeyValue("filename", name)

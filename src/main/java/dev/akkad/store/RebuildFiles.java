@@ -20,6 +20,7 @@ import java.util.OptionalLong;
  */
 public final class RebuildFiles {
     public static final String NOTE = ".rejoin";
+    public static final String ASIDE = "member.damaged";
 
     private static final String HISTORY = "history=";
 
@@ -34,7 +35,7 @@ public final class RebuildFiles {
     }
 
     public Path aside() {
-        return layout.root().resolve("member.damaged");
+        return layout.root().resolve(ASIDE);
     }
 
     public boolean isMarked() {

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 public final class Admissions implements JoinHandler, JoinRules.Leader {
     /** Follows the reason when the leader's hash has gone unconfirmed for too long to be a comparison under way. */
     public static final String UNCONFIRMED_ADVICE = ". One that has just taken a snapshot does not count;"
-            + " if the old member's data are gone for good, use akkadctl member replace";
+            + " if this lasts and the old member's data are gone for good, use akkadctl member replace";
 
     private static final long ADVICE_MILLIS = 30_000;
     private static final long COMPARE_MILLIS = 2_000;
@@ -157,7 +157,7 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
                 .orElse(JoinAnswer.running(
                         List.of(),
                         "it has no leader (if the majority's data are lost for good,"
-                                + " restart it once with --force-new-cluster)"));
+                                + " restart that member once with --force-new-cluster)"));
     }
 
     private JoinRules.Cluster cluster(Machine machine) {

@@ -105,7 +105,10 @@ final class RaftRecovery {
             return List.of();
         }
         List<RaftEvent> events = ForceNewCluster.events(log, env.settings().memberId());
-        LOG.warn("forcing a new one-member cluster; previous membership: {}", log.membership());
+        LOG.warn(
+                "forcing a new one-member cluster; previous membership: voters {}, learners {}",
+                log.membership().voters().stream().map(Long::toHexString).toList(),
+                log.membership().learners().stream().map(Long::toHexString).toList());
         return events;
     }
 

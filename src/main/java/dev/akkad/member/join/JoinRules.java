@@ -69,7 +69,7 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
 
     private static final String NEEDS_CREDENTIAL = " needs a verified peer certificate for its URL, the cluster's"
             + " --autopilot-secret-file, or akkadctl member ";
-    private static final Wait NOT_FOUND = new Wait("the leader has not found this process at its peer URL");
+    private static final Wait NOT_FOUND = new Wait("the leader has not found this process at its peer URL yet");
     private static final Wait NO_ROOM = new Wait("its volume has no room for a copy of the data");
 
     /** @param hasCredential whether the asker has a peer certificate for its URLs, or the shared secret */
