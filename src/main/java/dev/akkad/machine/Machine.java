@@ -314,6 +314,11 @@ public final class Machine {
         return keyspace.anySurvives(revision);
     }
 
+    /** Whether a release before {@link Protocol#NINTH} computes the same hash; it counts superseded bumps. */
+    public boolean hashesAsFormerReleases() {
+        return keyspace.bumps() < 2;
+    }
+
     /**
      * Returns {@code Response.HashKv} at {@code revision}, 0 = current. The hashes of recent compactions are
      * cached.

@@ -38,7 +38,9 @@ public enum Protocol {
     /** Adds the request for the leader's order of leases. */
     SEVENTH("3.7.0"),
     /** Adds the history's id and the pause of autopilot. Older members skip both entries, so it is never recorded. */
-    EIGHTH("3.7.0");
+    EIGHTH("3.7.0"),
+    /** Adds a standby's mode ABORTING, and is recorded only then. HashKV omits superseded bumps of the revision. */
+    NINTH("3.7.0");
 
     /** The protocol of this release. */
     public static final Protocol CURRENT = values()[values().length - 1];

@@ -30,12 +30,12 @@ final class HashSegments {
      * Hashes the puts up to {@code compacted} that are visible at {@code nextSeenAt}. No later compaction may delete
      * meanwhile, or the result must be discarded.
      */
-    HashSegments next(KeyIndex index, RevisionStore store, long compacted, long nextSeenAt) {
-        Builder next = new Builder(store, new HiddenRevisions(index, compacted, nextSeenAt));
+    HashSegments next(KeyIndex index, Bumps bumps, RevisionStore store, long compacted, long nextSeenAt) {
+        Builder next = new Builder(store, new HiddenRevisions(index, bumps, compacted, nextSeenAt));
         // Otherwise a revision that is hashed here may be gone from the index, and its segment would look unchanged.
         boolean isReusable = toMain <= compacted + 1 && compacted <= seenAt && seenAt <= nextSeenAt;
         if (isReusable) {
-            HiddenRevisions hidden = new HiddenRevisions(index, compacted, nextSeenAt);
+            HiddenRevisions hidden = new HiddenRevisions(index, bumps, compacted, nextSeenAt);
             for (Segment segment : segments) {
                 if (!hidden.anyWithin(segment.fromMain(), segment.toMain())) {
                     next.scanTo(segment.fromMain());
@@ -73,7 +73,6 @@ final class HashSegments {
             }
         }
 
-        /** A blank revision is in no key's history, so it is hashed: etcd takes it for a put of the empty key. */
         private boolean add(RevisionHead head) {
             if (!head.tombstone() && !hidden.contains(head.revision())) {
                 if (revisions >= REVISIONS_PER_SEGMENT && head.revision().main() >= nextMain) {

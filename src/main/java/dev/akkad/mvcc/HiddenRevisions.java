@@ -2,6 +2,7 @@ package dev.akkad.mvcc;
 
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 
@@ -16,7 +17,10 @@ import java.util.Queue;
 final class HiddenRevisions {
     private final Queue<KeyHistory.Prefix> heap = new PriorityQueue<>(Comparator.comparing(KeyHistory.Prefix::first));
 
-    HiddenRevisions(KeyIndex index, long compacted, long seenAt) {
+    private final List<Long> hiddenBumps;
+
+    HiddenRevisions(KeyIndex index, Bumps bumps, long compacted, long seenAt) {
+        this.hiddenBumps = bumps.hidden(compacted, seenAt);
         for (Iterator<KeyHistory> changed = index.changed(); changed.hasNext(); ) {
             KeyHistory.Prefix hidden = changed.next().hidden(compacted, seenAt);
             if (hidden != null) {
@@ -27,13 +31,15 @@ final class HiddenRevisions {
 
     boolean contains(Revision revision) {
         skipTo(revision);
-        return !heap.isEmpty() && heap.element().first().equals(revision);
+        return (!heap.isEmpty() && heap.element().first().equals(revision))
+                || (!hiddenBumps.isEmpty() && hiddenBumps.contains(revision.main()));
     }
 
     /** Whether there is one with {@code fromMain} ≤ main &lt; {@code toMain}. */
     boolean anyWithin(long fromMain, long toMain) {
         skipTo(new Revision(fromMain, 0));
-        return !heap.isEmpty() && heap.element().first().main() < toMain;
+        return (!heap.isEmpty() && heap.element().first().main() < toMain)
+                || hiddenBumps.stream().anyMatch(bump -> bump >= fromMain && bump < toMain);
     }
 
     private void skipTo(Revision revision) {

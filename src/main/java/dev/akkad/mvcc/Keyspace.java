@@ -31,6 +31,7 @@ public final class Keyspace {
 
     private final RevisionStore store;
     private final KeyIndex index;
+    private final Bumps bumps;
     private final KeyspaceHasher hasher;
     private volatile Published published;
     private volatile long compactRevision;
@@ -42,10 +43,18 @@ public final class Keyspace {
     private long liveBytes;
     private List<Event> events = new ArrayList<>();
 
-    Keyspace(RevisionStore store, KeyIndex index, long revision, long liveKeys, long liveBytes, Compacted compacted) {
+    Keyspace(
+            RevisionStore store,
+            KeyIndex index,
+            Bumps bumps,
+            long revision,
+            long liveKeys,
+            long liveBytes,
+            Compacted compacted) {
         this.store = store;
         this.index = index;
-        this.hasher = new KeyspaceHasher(index, store);
+        this.bumps = bumps;
+        this.hasher = new KeyspaceHasher(index, bumps, store);
         this.published = new Published(revision, liveKeys, liveBytes);
         this.liveKeys = liveKeys;
         this.liveBytes = liveBytes;
@@ -184,6 +193,11 @@ public final class Keyspace {
         return index.anySurvives(EVERYTHING, revision);
     }
 
+    /** How many restores and promotions have bumped the revision. */
+    public int bumps() {
+        return bumps.countUpTo(Long.MAX_VALUE);
+    }
+
     /** The hash of the history up to {@code revision}; null if that is compacted. */
     public @Nullable KeyspaceHash hash(long revision) {
         return hasher.hash(this, revision);
@@ -265,6 +279,7 @@ public final class Keyspace {
     public void bump(long revisions) {
         long next = published.revision() + revisions;
         store.putRevision(new Revision(next, 0), false, Bytes.EMPTY);
+        bumps.add(next);
         published = new Published(next, liveKeys, liveBytes);
     }
 

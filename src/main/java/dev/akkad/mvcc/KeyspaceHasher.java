@@ -11,11 +11,13 @@ final class KeyspaceHasher {
     private static final Bytes BUCKET = Bytes.utf8("key");
 
     private final KeyIndex index;
+    private final Bumps bumps;
     private final RevisionStore store;
     private volatile HashSegments ofLastCompaction = HashSegments.NONE;
 
-    KeyspaceHasher(KeyIndex index, RevisionStore store) {
+    KeyspaceHasher(KeyIndex index, Bumps bumps, RevisionStore store) {
         this.index = index;
+        this.bumps = bumps;
         this.store = store;
     }
 
@@ -28,8 +30,8 @@ final class KeyspaceHasher {
                 return null;
             }
             // As in etcd: if no key survives the revision, everything that compaction has kept is hashed.
-            long seenAt = keyspace.anySurvives(revision) ? revision : compacted;
-            HashSegments segments = ofLastCompaction.next(index, store, Math.min(compacted, revision), seenAt);
+            long seenAt = anySurvives(keyspace, revision) ? revision : compacted;
+            HashSegments segments = ofLastCompaction.next(index, bumps, store, Math.min(compacted, revision), seenAt);
             KeyspaceHash hash = join(segments, compacted, revision);
             if (keyspace.compactRevision() == compacted) {
                 return hash;
@@ -43,10 +45,14 @@ final class KeyspaceHasher {
      */
     KeyspaceHash hashOfCompaction(Keyspace keyspace, long previous, long revision) {
         // A tombstone at exactly the compacted revision is kept, so it counts as visible.
-        boolean isAnyKept = keyspace.anySurvives(revision) || isAnyDeletedAt(revision);
-        HashSegments segments = ofLastCompaction.next(index, store, previous, isAnyKept ? revision : previous);
+        boolean isAnyKept = anySurvives(keyspace, revision) || isAnyDeletedAt(revision);
+        HashSegments segments = ofLastCompaction.next(index, bumps, store, previous, isAnyKept ? revision : previous);
         ofLastCompaction = segments;
         return join(segments, previous, revision);
+    }
+
+    private boolean anySurvives(Keyspace keyspace, long revision) {
+        return keyspace.anySurvives(revision) || bumps.countUpTo(revision) > 0;
     }
 
     private boolean isAnyDeletedAt(long revision) {

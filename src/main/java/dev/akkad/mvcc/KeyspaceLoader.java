@@ -11,6 +11,7 @@ import dev.akkad.base.Checks;
 final class KeyspaceLoader {
     private final RevisionStore store;
     private final LoadListener loaded;
+    private final Bumps bumps = new Bumps();
     private HistoryTable histories = new HistoryTable();
     private long revision = Keyspace.EMPTY_REVISION;
     private long liveKeys;
@@ -26,13 +27,14 @@ final class KeyspaceLoader {
         KeyHistory[] all = histories.toArray();
         histories = new HistoryTable(); // frees memory for the tree
         long current = Math.max(revision, compacted.revision());
-        return new Keyspace(store, new KeyIndex(all), current, liveKeys, liveBytes, compacted);
+        return new Keyspace(store, new KeyIndex(all), bumps, current, liveKeys, liveBytes, compacted);
     }
 
     private boolean add(RevisionHead head) {
         Revision at = head.revision();
         boolean tombstone = head.tombstone();
         if (KeyValueCodec.isBlank(head.withoutValue())) {
+            bumps.add(at.main());
             revision = at.main();
             return true;
         }

@@ -151,6 +151,24 @@ class KeyspaceHasherTest {
         }
     }
 
+    /** etcd takes each bump for a put of the empty key, which then survives every deletion. */
+    @Test
+    void ofSeveralBumpsOnlyTheNewestIsHashed() {
+        fill();
+        for (int bump = 0; bump < 3; bump++) {
+            keyspace.bump(1000);
+            compactAndCompare(keyspace.revision());
+            change(KEYS - 1, 1, false);
+            compactAndCompare(keyspace.revision());
+        }
+        long compacted = keyspace.compactRevision();
+        keyspace = Keyspace.open(store, new Keyspace.Compacted(compacted, 0), (key, lease) -> {});
+        assertThat(keyspace.hash(compacted)).isEqualTo(expected(compacted, compacted));
+
+        change(0, KEYS, true);
+        assertThat(keyspace.hash(compacted + 1)).isEqualTo(expected(compacted, compacted + 1));
+    }
+
     /** So few keys that often none is left, or one is deleted and put again in the compacted revision. */
     @Test
     void fewKeysHashAndCompactAsDefinedWhileHashesAndDeletionsLag() {

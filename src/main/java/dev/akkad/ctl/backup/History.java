@@ -183,14 +183,25 @@ public final class History implements Closeable {
         return hash.getHashRevision() <= revision && Math.max(0, hash.getCompactRevision()) >= snapshotCompaction;
     }
 
-    /** Of the compacted records, HashKV counts the visible ones; but all that were kept, if no key is left. */
+    /**
+     * Of the compacted records, HashKV counts the visible ones; but all that were kept, if no key is left. Of the
+     * keyless records that bump the revision it counts the newest; akkad up to c37a5dea counted all.
+     */
     boolean matches(HashKVResponse hash) throws IOException {
-        return hashKv(hash, hash.getHashRevision()) == hash.getHash()
-                || hashKv(hash, hash.getCompactRevision()) == hash.getHash();
+        BitSet olderBumps = new BitSet();
+        heads.scan((number, head) -> olderBumps.set(number, head.key().isEmpty()));
+        olderBumps.clear(Math.max(0, olderBumps.length() - 1));
+        return matches(hash, olderBumps) || (!olderBumps.isEmpty() && matches(hash, new BitSet()));
     }
 
-    private int hashKv(HashKVResponse bounds, long seenAt) throws IOException {
+    private boolean matches(HashKVResponse hash, BitSet hidden) throws IOException {
+        return hashKv(hash, hash.getHashRevision(), hidden) == hash.getHash()
+                || hashKv(hash, hash.getCompactRevision(), hidden) == hash.getHash();
+    }
+
+    private int hashKv(HashKVResponse bounds, long seenAt, BitSet hidden) throws IOException {
         BitSet omitted = supersededAt(seenAt);
+        omitted.or(hidden);
         heads.scan((number, head) -> {
             long main = head.revision().main();
             boolean isHidden = main <= bounds.getCompactRevision() && (omitted.get(number) || head.isTombstone());

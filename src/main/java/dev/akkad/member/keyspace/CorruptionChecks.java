@@ -10,13 +10,16 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Response;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.codec.PeerMessage.HashAnswer;
 import dev.akkad.member.codec.PeerMessage.HashQuestion;
+import dev.akkad.member.codec.PeerMessage.HashState;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.CheckCommand.Answered;
 import dev.akkad.member.protocol.CheckCommand.Asked;
@@ -354,12 +357,24 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         Comparison of = comparison;
         if (of != null && of.round != null && of.round.unanswered().contains(answered.from())) {
             long now = env.clock().monotonicMillis();
-            of.round.answered(answered.from(), answered.answer(), now);
+            HashAnswer answer = answered.answer();
+            of.round.answered(
+                    answered.from(),
+                    isComparable(answered.from())
+                            ? answer
+                            : HashAnswer.ofKeys(answer.correlation(), HashState.UNAVAILABLE, 0, 0, 0),
+                    now);
             if (of.round.isOver(now)) {
                 over(of, of.round);
             }
         }
         return this;
+    }
+
+    /** During an upgrade, another definition of the hash must not pass for corruption. */
+    private boolean isComparable(long peer) {
+        Machine machine = machineState.opened();
+        return machine == null || machine.hashesAsFormerReleases() || peerState.protocols.speaks(peer, Protocol.NINTH);
     }
 
     private void over(Comparison of, HashRound round) {
@@ -527,7 +542,11 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
                     ? compareAsLeaderDoes(asked.question())
                     : this;
         }
-        responder.asked(asked);
+        if (isComparable(asked.from())) {
+            responder.asked(asked);
+        } else {
+            responder.decline(asked);
+        }
         return this;
     }
 

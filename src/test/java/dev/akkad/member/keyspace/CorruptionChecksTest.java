@@ -10,8 +10,11 @@ import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.Outcome;
+import dev.akkad.machine.Protocol;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
+import dev.akkad.machine.StandbyRequest;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.codec.PeerMessage.HashAnswer;
@@ -86,6 +89,28 @@ final class CorruptionChecksTest {
 
         assertThat(verdict()).isEmpty();
         assertThat(agreed).containsExactly("repair", "admission");
+    }
+
+    @Test
+    void afterTwoBumpsOnlyAPeerWithTheSameDefinitionOfTheHashIsCompared() {
+        for (Protocol protocol : List.of(Protocol.EIGHTH, Protocol.NINTH)) {
+            member.peerState().protocols.told(PEER, protocol.number());
+            begin(promotedTwice("own"));
+            respond(PEER, promotedTwice("other"));
+            passReadBarrier();
+
+            assertThat(verdict()).hasSize(protocol == Protocol.NINTH ? 1 : 0);
+        }
+    }
+
+    private static Machine promotedTwice(String value) {
+        Machine machine = machine(1, value, List.of(SELF, PEER));
+        for (long id = 0; id < 4; id += 2) {
+            machine.apply(id + 2, 1, new StandbyRequest.Transition(id, StandbyState.Mode.FENCED, id + 1, 0, 0));
+            machine.apply(id + 3, 1, new StandbyRequest.Transition(id + 1, StandbyState.Mode.SERVING, id + 2, 0, 9));
+        }
+        machine.applied();
+        return machine;
     }
 
     private static Machine machineAfter(int puts) {
