@@ -5,9 +5,11 @@ import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.ClientSettings;
 import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.client.Login;
 import dev.akkad.ctl.client.Loops;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
+import dev.akkad.ctl.client.Secret;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.input.GoDuration;
 import dev.akkad.input.GoParse;
@@ -87,10 +89,8 @@ public final class DiscoveryClient {
                 || addresses.stream().anyMatch(address -> address.security() == Address.Security.ALWAYS);
         return new ClientSettings(
                 addresses,
-                isSecure ? ClientTls.context(authority, certificate, path(flags.apply("key")), trustsAny) : null,
-                flags.apply("user"),
-                flags.apply("password"),
-                "",
+                isSecure ? new ClientTls(authority, certificate, path(flags.apply("key")), trustsAny) : null,
+                Login.of(flags.apply("user"), Secret.of(flags.apply("password"))),
                 GoDuration.parse(flags.apply("dial-timeout")),
                 GoDuration.parse(flags.apply("keepalive-time")),
                 GoDuration.parse(flags.apply("keepalive-timeout")));

@@ -1,16 +1,28 @@
 package dev.akkad.tls;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** TLS for the command-line client, which reads its files only once. */
+/** TLS for the command-line client. Like etcd's client, each handshake uses the files as they are then. Thread-safe. */
 public final class ClientTls {
-    private ClientTls() {}
+    private final @Nullable Path authority;
+    private final @Nullable Path certificate;
+    private final @Nullable Path key;
+    private final boolean trustsAnyServer;
+    private FileMarks marks;
+    private @Nullable OwnKey own;
+    private TrustManager trust;
+    private SSLContext context;
+    private String flaw = "";
 
     /**
      * @param authority the CA of the servers' certificates; null = the JDK's trust store
@@ -18,19 +30,79 @@ public final class ClientTls {
      * @param trustsAnyServer whether to skip verification of the server's certificate
      * @throws TlsException when a file cannot be used
      */
+    public ClientTls(@Nullable Path authority, @Nullable Path certificate, @Nullable Path key, boolean trustsAnyServer)
+            throws TlsException {
+        this.authority = authority;
+        this.certificate = certificate;
+        this.key = key;
+        this.trustsAnyServer = trustsAnyServer;
+        this.marks = marks();
+        this.own = readOwnKey();
+        this.trust = readTrust();
+        this.context = Material.context(own, trust);
+    }
+
+    /** For files that never change. */
     public static SSLContext context(
             @Nullable Path authority, @Nullable Path certificate, @Nullable Path key, boolean trustsAnyServer)
             throws TlsException {
-        OwnKey own = certificate == null || key == null ? null : Material.ownKey(certificate, key);
-        List<X509Certificate> authorities = authority == null ? List.of() : Material.certificates(authority);
-        TrustManager trust =
-                PeerCheck.of(settings(authority, trustsAnyServer), PeerCheck.Legacy.REFUSED, authorities, Set.of());
-        return Material.context(own, trust);
+        return new ClientTls(authority, certificate, key, trustsAnyServer).current();
     }
 
-    private static TlsSettings settings(@Nullable Path authority, boolean trustsAnyServer) {
+    /** Files that cannot be used, as in the middle of a renewal, leave their previous content in force. */
+    public synchronized SSLContext current() {
+        FileMarks found = marks();
+        if (!found.equals(marks) || !flaw.isEmpty()) {
+            marks = found;
+            flaw = "";
+            if (isFile(certificate) && isFile(key)) {
+                renew(() -> own = readOwnKey());
+            }
+            if (isFile(authority)) {
+                renew(() -> trust = readTrust());
+            }
+            renew(() -> context = Material.context(own, trust));
+        }
+        return context;
+    }
+
+    /** Why the files on disk are not in use. */
+    public synchronized Optional<String> flaw() {
+        return Optional.of(flaw).filter(text -> !text.isEmpty());
+    }
+
+    private interface Renewal {
+        void run() throws TlsException;
+    }
+
+    private void renew(Renewal renewal) {
+        try {
+            renewal.run();
+        } catch (TlsException e) {
+            flaw = e.text();
+        }
+    }
+
+    private FileMarks marks() {
+        return FileMarks.of(
+                Stream.of(authority, certificate, key).filter(Objects::nonNull).toList());
+    }
+
+    /** A pipe, as from {@code --key <(…)}, can be read only once. */
+    private static boolean isFile(@Nullable Path path) {
+        return path != null && Files.isRegularFile(path);
+    }
+
+    private @Nullable OwnKey readOwnKey() throws TlsException {
+        return certificate == null || key == null ? null : Material.ownKey(certificate, key);
+    }
+
+    private TrustManager readTrust() throws TlsException {
+        List<X509Certificate> authorities = authority == null ? List.of() : Material.certificates(authority);
         Path none = Path.of("");
         TlsFiles files = new TlsFiles(none, none, null, null, authority, null);
-        return new TlsSettings(files, false, false, TlsSettings.Allowed.ANY, Protocols.DEFAULT, trustsAnyServer);
+        TlsSettings settings =
+                new TlsSettings(files, false, false, TlsSettings.Allowed.ANY, Protocols.DEFAULT, trustsAnyServer);
+        return PeerCheck.of(settings, PeerCheck.Legacy.REFUSED, authorities, Set.of());
     }
 }

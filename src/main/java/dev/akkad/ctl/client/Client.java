@@ -5,6 +5,7 @@ import dev.akkad.ctl.client.Rpcs.AuthCalls;
 import dev.akkad.wire.pb.etcdserverpb.AuthenticateRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A blocking etcd v3 client. Not thread-safe.
  *
- * <p>A call that was never sent is retried at the next endpoint until its deadline, and so is a read that failed with
- * UNAVAILABLE. A write that may have taken effect is never retried.
+ * <p>A call that was never sent is retried at the next endpoint until its deadline, and so is one that a
+ * learner refused, and a read that failed with UNAVAILABLE. A write that may have taken effect is never retried.
  */
 public final class Client implements AutoCloseable {
     private static final int ATTEMPTS_MAX = 100;
@@ -28,6 +29,7 @@ public final class Client implements AutoCloseable {
     private static final int MOVE_MILLIS = 100;
     private static final Duration ATTEMPT = Duration.ofSeconds(5);
     private static final String AUTH_IS_OFF = "etcdserver: authentication is not enabled";
+    private static final String WRONG_PASSWORD = "etcdserver: authentication failed, invalid user ID or password";
 
     private final ClientSettings settings;
     private final Loops loops;
@@ -43,7 +45,7 @@ public final class Client implements AutoCloseable {
         this.settings = settings;
         this.loops = loops;
         this.dialer = new Dialer(settings, loops);
-        this.token = settings.token();
+        this.token = settings.login().token().current();
     }
 
     /** Returns a new client with the same settings, for use by another thread. */
@@ -101,7 +103,15 @@ public final class Client implements AutoCloseable {
     /** Makes a unary call. */
     public <A extends MessageLite> A call(Rpc<A> rpc, MessageLite request, Deadline deadline)
             throws RpcException, InterruptedException {
-        byte[] bytes = request.toByteArray();
+        try {
+            return repeat(rpc, request.toByteArray(), deadline);
+        } catch (RpcException e) {
+            throw e.from(settings.cluster());
+        }
+    }
+
+    private <A extends MessageLite> A repeat(Rpc<A> rpc, byte[] bytes, Deadline deadline)
+            throws RpcException, InterruptedException {
         int pause = PAUSE_MILLIS;
         boolean mayLogInAgain = true;
         for (int attempt = 1; ; attempt++) {
@@ -109,12 +119,15 @@ public final class Client implements AutoCloseable {
             try {
                 return once(connection, rpc, bytes, deadline);
             } catch (RpcException e) {
-                if (mayLogInAgain && !settings.user().isEmpty() && e.isStaleToken()) {
+                if (mayLogInAgain && renewsToken(e)) {
                     mayLogInAgain = false;
-                    token = "";
                     continue;
                 }
-                boolean mayRepeat = e.isRefused() || e.code() == GrpcStatus.UNAVAILABLE && rpc.repeatable();
+                boolean mayRepeat = e.isRefused()
+                        || e.code() == GrpcStatus.UNAVAILABLE && rpc.repeatable()
+                        || e.isFromLearner()
+                                && pinned == null
+                                && settings.addresses().size() > 1;
                 if (!mayRepeat || attempt >= ATTEMPTS_MAX) {
                     throw e;
                 }
@@ -122,6 +135,16 @@ public final class Client implements AutoCloseable {
                 pause = pause(pause, deadline);
             }
         }
+    }
+
+    /** Whether the call failed for its token, and the next one will have another: from a new login, or from its file. */
+    public boolean renewsToken(RpcException failure) {
+        if (!failure.isStaleToken()) {
+            return false;
+        }
+        String stale = token;
+        token = settings.login().token().current();
+        return !settings.user().isEmpty() || !token.equals(stale);
     }
 
     /** Like {@link #call}, but also retries after timeouts and lost connections: for idempotent requests only. */
@@ -142,7 +165,7 @@ public final class Client implements AutoCloseable {
     /** Pauses, then switches to the next endpoint. Drops the login token, which a restarted member has forgotten. */
     public void failOver(Deadline deadline) throws InterruptedException {
         dialer.next();
-        token = settings.token();
+        token = settings.login().token().current();
         int unused = pause(MOVE_MILLIS, deadline);
     }
 
@@ -177,7 +200,13 @@ public final class Client implements AutoCloseable {
         Connection connection = ready(rpc, deadline);
         List<String> all = new ArrayList<>(metadata);
         all.addAll(tokenMetadata());
-        Call<A> call = new Call<>(rpc, first.toByteArray(), unary, all, responses, end);
+        Call<A> call = new Call<>(
+                rpc,
+                first.toByteArray(),
+                unary,
+                all,
+                responses,
+                failure -> end.accept(failure == null ? null : failure.from(settings.cluster())));
         call.runCallbacksOn(callbacks, () -> later(connection, () -> connection.caughtUp(call)));
         connection.loop().execute(() -> connection.open(call));
         return new Stream() {
@@ -210,7 +239,7 @@ public final class Client implements AutoCloseable {
     /** Returns an open connection, after logging in if necessary. */
     private Connection ready(Rpc<?> rpc, Deadline deadline) throws RpcException, InterruptedException {
         if (pinned != null && !pinned.isOpen()) {
-            throw new RpcException(GrpcStatus.UNAVAILABLE, "the connection is closed", "");
+            throw new RpcException(GrpcStatus.UNAVAILABLE, "the connection is closed", "").from(settings.cluster());
         }
         int pause = PAUSE_MILLIS;
         while (true) {
@@ -220,11 +249,14 @@ public final class Client implements AutoCloseable {
                 boolean mustAuthenticate = !settings.user().isEmpty() && token.isEmpty();
                 if (mustAuthenticate && !rpc.path().equals(AuthCalls.AUTHENTICATE.path())) {
                     authenticate(deadline);
+                    // The login may have moved on to another endpoint.
+                    Connection current = pinned == null ? dialer.connection(deadline) : pinned;
+                    return current == null ? connection : current;
                 }
                 return connection;
             }
             if (dialsOnce || deadline.isOver()) {
-                throw RpcException.timedOut(dialer.tried());
+                throw RpcException.timedOut(dialer.tried()).from(settings.cluster());
             }
             if (reported.isEmpty()) {
                 reportUnreachable();
@@ -234,18 +266,28 @@ public final class Client implements AutoCloseable {
     }
 
     private void authenticate(Deadline deadline) throws RpcException, InterruptedException {
-        AuthenticateRequest request = AuthenticateRequest.newBuilder()
-                .setName(settings.user())
-                .setPassword(settings.password())
-                .build();
-        try {
-            token = call(AuthCalls.AUTHENTICATE, request, deadline).getToken();
-        } catch (RpcException e) {
-            // Like etcd's client, ignore the credentials if authentication is disabled.
-            if (!e.text().equals(AUTH_IS_OFF)) {
-                throw e.inLogin();
+        for (Iterator<String> passwords = settings.login().passwordsToTry().iterator(); ; ) {
+            AuthenticateRequest request = AuthenticateRequest.newBuilder()
+                    .setName(settings.user())
+                    .setPassword(passwords.next())
+                    .build();
+            try {
+                token = call(AuthCalls.AUTHENTICATE, request, deadline).getToken();
+                return;
+            } catch (RpcException e) {
+                if (e.text().equals(AUTH_IS_OFF)) {
+                    return; // like etcd's client, ignore the credentials
+                }
+                if (!e.text().equals(WRONG_PASSWORD) || !passwords.hasNext()) {
+                    throw e.inLogin().from(settings.cluster());
+                }
             }
         }
+    }
+
+    /** That of the last login, or the given one; may be empty. */
+    public String token() {
+        return token;
     }
 
     private List<String> tokenMetadata() {

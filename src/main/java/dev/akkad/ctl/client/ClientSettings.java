@@ -1,31 +1,39 @@
 package dev.akkad.ctl.client;
 
+import dev.akkad.tls.ClientTls;
 import java.time.Duration;
 import java.util.List;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Endpoints, credentials and timeouts of a {@link Client}.
  *
  * @param tls null if TLS is not configured
- * @param user empty for no login
- * @param token sent with each call instead of logging in; may be empty
  * @param dialTimeout for one connection attempt
  * @param keepAliveTime interval between pings while a call is open
  * @param keepAliveTimeout how long the server has to respond to a ping
+ * @param cluster its name in errors, for a command that talks to two; otherwise empty
  */
 public record ClientSettings(
         List<Address> addresses,
-        @Nullable SSLContext tls,
-        String user,
-        String password,
-        String token,
+        @Nullable ClientTls tls,
+        Login login,
         Duration dialTimeout,
         Duration keepAliveTime,
-        Duration keepAliveTimeout) {
+        Duration keepAliveTimeout,
+        String cluster) {
     public ClientSettings {
         addresses = List.copyOf(addresses);
+    }
+
+    public ClientSettings(
+            List<Address> addresses,
+            @Nullable ClientTls tls,
+            Login login,
+            Duration dialTimeout,
+            Duration keepAliveTime,
+            Duration keepAliveTimeout) {
+        this(addresses, tls, login, dialTimeout, keepAliveTime, keepAliveTimeout, "");
     }
 
     public boolean usesTls(Address address) {
@@ -33,13 +41,23 @@ public record ClientSettings(
                 || address.security() == Address.Security.IF_CONFIGURED && tls != null;
     }
 
+    /** Empty for no login. */
+    public String user() {
+        return login.user();
+    }
+
     /** Returns a copy that sends this token instead of logging in. */
-    public ClientSettings withToken(String other) {
-        return new ClientSettings(addresses, tls, "", "", other, dialTimeout, keepAliveTime, keepAliveTimeout);
+    public ClientSettings withToken(Secret token) {
+        return new ClientSettings(
+                addresses, tls, Login.ofToken(token), dialTimeout, keepAliveTime, keepAliveTimeout, cluster);
     }
 
     /** Returns a copy with other endpoints. */
     public ClientSettings at(List<Address> others) {
-        return new ClientSettings(others, tls, user, password, token, dialTimeout, keepAliveTime, keepAliveTimeout);
+        return new ClientSettings(others, tls, login, dialTimeout, keepAliveTime, keepAliveTimeout, cluster);
+    }
+
+    public ClientSettings named(String name) {
+        return new ClientSettings(addresses, tls, login, dialTimeout, keepAliveTime, keepAliveTimeout, name);
     }
 }

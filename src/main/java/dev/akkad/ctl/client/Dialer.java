@@ -122,7 +122,7 @@ final class Dialer {
         if (settings.tls() == null) {
             throw new IllegalStateException("no TLS for " + address.text());
         }
-        SSLEngine engine = settings.tls().createSSLEngine(address.host(), address.port());
+        SSLEngine engine = settings.tls().current().createSSLEngine(address.host(), address.port());
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {"h2"});
@@ -148,6 +148,12 @@ final class Dialer {
                 .append(address)
                 .append(": ")
                 .append(reason));
+        if (!text.isEmpty() && settings.tls() != null) {
+            settings.tls()
+                    .flaw()
+                    .ifPresent(flaw ->
+                            text.append("; the renewed files cannot be used: ").append(flaw));
+        }
         return text.toString();
     }
 

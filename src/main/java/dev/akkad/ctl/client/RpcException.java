@@ -31,6 +31,7 @@ public final class RpcException extends Exception {
     private final String tried;
     private boolean inLogin;
     private boolean isRefused;
+    private String cluster = "";
 
     RpcException(int code, String text, String tried) {
         super(text, null, false, false);
@@ -69,6 +70,11 @@ public final class RpcException extends Exception {
                 || text.equals(ETCD + "too many requests");
     }
 
+    /** A voter would have answered. */
+    boolean isFromLearner() {
+        return text.equals(ETCD + "rpc not supported for learner");
+    }
+
     /** Whether the requested revision has been compacted. */
     public boolean isCompacted() {
         return text.equals(ETCD + "mvcc: required revision has been compacted");
@@ -96,6 +102,16 @@ public final class RpcException extends Exception {
         RpcException same = new RpcException(code, text, tried);
         same.inLogin = true;
         return same;
+    }
+
+    RpcException from(String name) {
+        cluster = name;
+        return this;
+    }
+
+    /** See {@link ClientSettings#cluster}. */
+    public String cluster() {
+        return cluster;
     }
 
     /** Whether the login failed rather than the call itself. */

@@ -16,6 +16,8 @@ final class AdviceCommands {
             "insecure-transport",
             "insecure-skip-tls-verify",
             "user",
+            "password-file",
+            "auth-jwt-token-file",
             "dial-timeout",
             "command-timeout");
 

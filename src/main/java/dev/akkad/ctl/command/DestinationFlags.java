@@ -5,11 +5,11 @@ import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.ClientSettings;
+import dev.akkad.ctl.client.Login;
 import dev.akkad.tls.ClientTls;
 import dev.akkad.tls.TlsException;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 
 /** How {@code make-mirror} and {@code follow} reach their second cluster. */
 public final class DestinationFlags {
@@ -19,7 +19,8 @@ public final class DestinationFlags {
             Flag.text("dest-cacert", "", "verify certificates of TLS enabled secure servers with this CA"),
             Flag.on("dest-insecure-transport", "disable transport security for client connections"),
             Flag.text("dest-user", "", "destination username[:password] for authentication"),
-            Flag.text("dest-password", "", "destination password for authentication"));
+            Flag.text("dest-password", "", "destination password for authentication"),
+            Flag.text("dest-password-file", "", "file whose first line is the destination password"));
 
     private DestinationFlags() {}
 
@@ -30,13 +31,12 @@ public final class DestinationFlags {
         ClientSettings given = settings(session, List.of(session.word(0).split(",", -1)));
         boolean hasTls = Stream.of("dest-cert", "dest-key", "dest-cacert", "dest-insecure-transport")
                 .anyMatch(flags::isGiven);
-        ClientSettings login = flags.isGiven("dest-user") ? given : source;
+        // Until the follower has copied a new password the target has the old one, and afterwards the source's.
+        Login login = flags.isGiven("dest-user") ? given.login().or(source.login()) : source.login();
         return new ClientSettings(
                 given.addresses(),
                 hasTls || source.tls() == null ? given.tls() : source.tls(),
-                login.user(),
-                login.password(),
-                login.token(),
+                login,
                 source.dialTimeout(),
                 source.keepAliveTime(),
                 source.keepAliveTimeout());
@@ -45,37 +45,21 @@ public final class DestinationFlags {
     static ClientSettings settings(Session session, List<String> endpoints) throws Failure {
         Values flags = session.flags();
         ClientSettings source = session.client().settings();
-        String user = flags.text("dest-user");
-        String password = flags.text("dest-password");
-        int colon = user.indexOf(':');
-        if (!user.isEmpty() && !flags.isGiven("dest-password")) {
-            password =
-                    colon < 0 ? new Passwords(session.io()).ask("Destination Password: ") : user.substring(colon + 1);
-            user = colon < 0 ? user : user.substring(0, colon);
-        }
-        Passwords.requireText(user);
-        password = Passwords.forLogin(password);
+        Login login = Logins.destination(flags, new Passwords(session.io()));
         try {
             List<Address> addresses = endpoints.stream().map(Address::parse).toList();
             boolean isSecure = addresses.stream().anyMatch(address -> address.security() == Address.Security.ALWAYS)
                     || !flags.isSet("dest-insecure-transport")
                     || !(flags.text("dest-cert") + flags.text("dest-cacert")).isEmpty();
-            SSLContext tls = isSecure
-                    ? ClientTls.context(
+            ClientTls tls = isSecure
+                    ? new ClientTls(
                             GlobalFlags.path(flags.text("dest-cacert")),
                             GlobalFlags.path(flags.text("dest-cert")),
                             GlobalFlags.path(flags.text("dest-key")),
                             flags.isSet("insecure-skip-tls-verify"))
                     : null;
             return new ClientSettings(
-                    addresses,
-                    tls,
-                    user,
-                    password,
-                    "",
-                    source.dialTimeout(),
-                    source.keepAliveTime(),
-                    source.keepAliveTimeout());
+                    addresses, tls, login, source.dialTimeout(), source.keepAliveTime(), source.keepAliveTimeout());
         } catch (IllegalArgumentException e) {
             throw Failure.arguments(String.valueOf(e.getMessage()));
         } catch (TlsException e) {

@@ -5,12 +5,12 @@ import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.ClientSettings;
+import dev.akkad.ctl.client.Login;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.tls.ClientTls;
 import dev.akkad.tls.TlsException;
 import java.nio.file.Path;
 import java.util.List;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /** akkadctl's global flags, and the client settings derived from them. */
@@ -38,7 +38,9 @@ public final class GlobalFlags {
             Flag.text("cacert", "", "verify certificates of TLS-enabled secure servers using this CA bundle"),
             Flag.text("user", "", "username[:password] for authentication (prompt if password is not supplied)"),
             Flag.text("password", "", "password for authentication (then --user holds the name alone)"),
+            Flag.text("password-file", "", "file whose first line is the password; read again for each login"),
             Flag.text("auth-jwt-token", "", "JWT token for authentication (excludes --user and --password)"),
+            Flag.text("auth-jwt-token-file", "", "file with the JWT token; read again when that has expired"),
             Flag.text("discovery-srv", "", "domain name to query for SRV records describing cluster endpoints")
                     .or('d'),
             Flag.text("discovery-srv-name", "", "service name to query when using DNS discovery"));
@@ -46,29 +48,15 @@ public final class GlobalFlags {
     private GlobalFlags() {}
 
     static ClientSettings settings(Values values, Passwords passwords) throws Failure {
-        SSLContext tls = tls(values);
+        ClientTls tls = tls(values);
         List<Address> addresses = addresses(values, tls != null);
-        String user = values.text("user");
-        String password = values.text("password");
-        String token = values.text("auth-jwt-token");
-        if (!token.isEmpty() && !user.isEmpty()) {
-            throw Failure.arguments("--user and --auth-jwt-token cannot be set at the same time, choose one");
-        }
-        if (!user.isEmpty() && !values.isGiven("password")) {
-            int colon = user.indexOf(':');
-            password = colon < 0 ? passwords.ask("Password: ") : user.substring(colon + 1);
-            user = colon < 0 ? user : user.substring(0, colon);
-        }
-        Passwords.requireText(user);
-        password = Passwords.forLogin(password);
+        Login login = Logins.global(values, passwords);
         return new ClientSettings(
                 addresses,
                 tls != null || addresses.stream().noneMatch(GlobalFlags::needsTls)
                         ? tls
                         : tls(null, null, null, values),
-                user,
-                password,
-                token,
+                login,
                 values.duration("dial-timeout"),
                 values.duration("keepalive-time"),
                 values.duration("keepalive-timeout"));
@@ -96,7 +84,7 @@ public final class GlobalFlags {
         }
     }
 
-    private static @Nullable SSLContext tls(Values values) throws Failure {
+    private static @Nullable ClientTls tls(Values values) throws Failure {
         String authority = values.text("cacert");
         String certificate = values.text("cert");
         String key = values.text("key");
@@ -110,11 +98,10 @@ public final class GlobalFlags {
         return tls(path(authority), path(certificate), path(key), values);
     }
 
-    private static SSLContext tls(
+    private static ClientTls tls(
             @Nullable Path authority, @Nullable Path certificate, @Nullable Path key, Values values) throws Failure {
         try {
-            SSLContext context =
-                    ClientTls.context(authority, certificate, key, values.isSet("insecure-skip-tls-verify"));
+            ClientTls context = new ClientTls(authority, certificate, key, values.isSet("insecure-skip-tls-verify"));
             Preload.forTls();
             return context;
         } catch (TlsException e) {

@@ -24,7 +24,7 @@ final class MetricsPage {
         URLConnection connection =
                 URI.create(scheme + address.authority() + "/metrics").toURL().openConnection();
         if (connection instanceof HttpsURLConnection secure && settings.tls() != null) {
-            secure.setSSLSocketFactory(settings.tls().getSocketFactory());
+            secure.setSSLSocketFactory(settings.tls().current().getSocketFactory());
         }
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);

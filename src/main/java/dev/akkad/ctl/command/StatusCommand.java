@@ -78,8 +78,8 @@ final class StatusCommand {
 
     private Future<VerdictResponse> askInBackground(Address address) throws Failure {
         ClientSettings settings = session.client().settings().at(List.of(address));
-        Client withoutLogin =
-                session.newClient(new Client(settings.withToken(settings.token()), session.loops()).dialingOnce());
+        Client withoutLogin = session.newClient(
+                new Client(settings.withToken(settings.login().token()), session.loops()).dialingOnce());
         Client withLogin = session.at(address);
         Deadline deadline = session.deadline();
         FutureTask<VerdictResponse> answer = new FutureTask<>(() -> ask(withoutLogin, withLogin, deadline));
@@ -93,7 +93,7 @@ final class StatusCommand {
             throws RpcException, InterruptedException {
         VerdictRequest request = VerdictRequest.newBuilder()
                 .setName(withLogin.settings().user())
-                .setPassword(withLogin.settings().password())
+                .setPassword(withLogin.settings().login().password())
                 .build();
         try {
             return withoutLogin.call(VerdictCalls.GET, request, deadline);

@@ -160,12 +160,19 @@ public final class Source {
     }
 
     public ChangeFeed feed(long firstRevision) throws RpcException, InterruptedException {
-        return new ChangeFeed(client, firstRevision, false, deadline());
+        return feed(firstRevision, false);
     }
 
     /** Up to 100 ms later than {@link #feed}, and cheaper for the member. */
     public ChangeFeed batchedFeed(long firstRevision) throws RpcException, InterruptedException {
-        return new ChangeFeed(client, firstRevision, true, deadline());
+        return feed(firstRevision, true);
+    }
+
+    private ChangeFeed feed(long firstRevision, boolean isBatched) throws RpcException, InterruptedException {
+        if (!client.token().isEmpty()) {
+            range(PROBE.toBuilder(), 0); // renews an expired token
+        }
+        return new ChangeFeed(client, firstRevision, isBatched, deadline());
     }
 
     /** The granted TTLs; 0 for a lease that has ended. */
@@ -199,20 +206,43 @@ public final class Source {
             throws RpcException, InterruptedException {
         List<A> responses = new ArrayList<>();
         for (int from = 0; from < leases.size(); from += CALLS_IN_FLIGHT) {
-            Calls calls = new Calls();
-            for (long lease : leases.subList(from, Math.min(leases.size(), from + CALLS_IN_FLIGHT))) {
-                calls.open(rpc, request.apply(lease).build(), responses::add);
-            }
-            calls.await(isBusy() ? SLOW_CALL_TIMEOUT : timeout);
+            List<Long> some = leases.subList(from, Math.min(leases.size(), from + CALLS_IN_FLIGHT));
+            int before = responses.size();
+            stream(isBusy() ? SLOW_CALL_TIMEOUT : timeout, calls -> {
+                responses.subList(before, responses.size()).clear();
+                for (long lease : some) {
+                    calls.open(rpc, request.apply(lease).build(), responses::add);
+                }
+            });
         }
         return responses;
     }
 
     /** Passes the pieces of a snapshot on, on this thread. */
     public void snapshot(Consumer<SnapshotResponse> pieces) throws RpcException, InterruptedException {
-        Calls calls = new Calls();
-        calls.open(MaintenanceCalls.SNAPSHOT, SnapshotRequest.getDefaultInstance(), pieces);
-        calls.await(SLOW_CALL_TIMEOUT);
+        stream(
+                SLOW_CALL_TIMEOUT,
+                calls -> calls.open(MaintenanceCalls.SNAPSHOT, SnapshotRequest.getDefaultInstance(), pieces));
+    }
+
+    private interface Opening {
+        void open(Calls calls) throws RpcException, InterruptedException;
+    }
+
+    /** Opens the calls and waits for their end; once more if the token has expired, which a call's start checks. */
+    private void stream(Duration silenceMax, Opening opening) throws RpcException, InterruptedException {
+        for (boolean isFirst = true; ; isFirst = false) {
+            Calls calls = new Calls();
+            opening.open(calls);
+            try {
+                calls.await(silenceMax);
+                return;
+            } catch (RpcException e) {
+                if (!isFirst || !client.renewsToken(e)) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Concurrent calls whose callbacks run on the waiting thread. */

@@ -64,9 +64,11 @@ public final class Task {
 
     /** @throws Failure if that was the last attempt, or the cluster has refused the user from the start */
     public void failed(Exception e) throws Failure {
-        String text = FileText.of(e) + (e instanceof RpcException call ? detail(call) : "");
+        String text = e instanceof RpcException call ? describe(call) : FileText.of(e);
         if (!hasSucceeded && e instanceof RpcException && REFUSAL.matcher(text).find()) {
-            throw new Failure(Failure.ERROR, text).withHint("akkadctl: this command needs the root role");
+            throw new Failure(Failure.ERROR, text)
+                    .withHint("akkadctl: this command needs the root role")
+                    .withCause(e);
         }
         if (failures.incrementAndGet() >= attemptsMax) {
             throw new Failure(Failure.ERROR, name + " failed: " + text);
@@ -78,6 +80,10 @@ public final class Task {
         }
         retry = Deadline.after(FIRST_PAUSE.multipliedBy(1L << Math.min(failuresInARow++, 20)))
                 .within(pauseMax);
+    }
+
+    public static String describe(RpcException e) {
+        return (e.cluster().isEmpty() ? "" : "the " + e.cluster() + ": ") + FileText.of(e) + detail(e);
     }
 
     private static String detail(RpcException e) {

@@ -9,6 +9,7 @@ import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.AuthCalls;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
+import dev.akkad.ctl.client.Secret;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
@@ -39,7 +40,8 @@ final class Preconditions {
             return;
         }
         try (Client probe = new Client(
-                target.settings().withToken(FUTURE_TOKEN), context.session().loops())) {
+                target.settings().withToken(Secret.of(FUTURE_TOKEN)),
+                context.session().loops())) {
             RangeRequest request = RangeRequest.newBuilder()
                     .setKey(Prefixes.ALL)
                     .setSerializable(true)

@@ -9,6 +9,7 @@ import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.ClientSettings;
 import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.client.Login;
 import dev.akkad.ctl.client.Loops;
 import dev.akkad.ctl.client.Rpc;
 import dev.akkad.ctl.client.RpcException;
@@ -52,7 +53,7 @@ public final class Subject implements AutoCloseable {
         this.cluster = cluster;
         List<Address> addresses =
                 Stream.of(cluster.endpoints().split(",")).map(Address::parse).toList();
-        this.client = new Client(new ClientSettings(addresses, null, "", "", "", LIMIT, LIMIT, LIMIT), loops);
+        this.client = new Client(new ClientSettings(addresses, null, Login.NONE, LIMIT, LIMIT, LIMIT), loops);
     }
 
     public TestCluster cluster() {

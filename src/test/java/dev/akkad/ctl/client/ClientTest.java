@@ -114,7 +114,7 @@ final class ClientTest {
         List<Address> addresses = Stream.of(servers)
                 .map(server -> Address.parse("127.0.0.1:" + server.getLocalPort()))
                 .toList();
-        return new Client(new ClientSettings(addresses, null, "", "", "", dialTimeout, LIMIT, LIMIT), loops);
+        return new Client(new ClientSettings(addresses, null, Login.NONE, dialTimeout, LIMIT, LIMIT), loops);
     }
 
     private static void assertPutReachesAServer(Client client) {

@@ -63,7 +63,7 @@ final class DialerTest {
     private void keepAlive(Duration time, Duration timeout) {
         channel.freezeTime();
         channel.releaseOutbound(); // the preface
-        ClientSettings settings = new ClientSettings(List.of(), null, "", "", "", Duration.ZERO, time, timeout);
+        ClientSettings settings = new ClientSettings(List.of(), null, Login.NONE, Duration.ZERO, time, timeout);
         new Dialer(settings, null).schedulePing(connection);
     }
 

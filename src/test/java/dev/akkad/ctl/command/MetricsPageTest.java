@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.ClientSettings;
+import dev.akkad.ctl.client.Login;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -28,7 +29,7 @@ final class MetricsPageTest {
             Address address =
                     Address.parse("[::ffff:127.0.0.1]:" + server.getAddress().getPort());
             Duration unused = Duration.ZERO;
-            ClientSettings settings = new ClientSettings(List.of(address), null, "", "", "", unused, unused, unused);
+            ClientSettings settings = new ClientSettings(List.of(address), null, Login.NONE, unused, unused, unused);
 
             assertThat(MetricsPage.of(address, settings).value("a")).isEqualTo(5);
         } finally {
