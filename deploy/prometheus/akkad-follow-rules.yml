@@ -17,7 +17,9 @@ groups:
         annotations:
           summary: "a follower is down: once the source compacts past it, its target must be restored again"
       - alert: FollowerUnverified
-        expr: time() - akkad_follow_hashes_equal_timestamp_seconds{job="akkad-follow"} > 1800
+        expr: >-
+          time() - akkad_follow_hashes_equal_timestamp_seconds{job="akkad-follow"}
+          > 1500 + (akkad_follow_compare_interval_seconds{job="akkad-follow"} > 0)
         for: 15m
         labels:
           severity: warning

@@ -87,6 +87,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Follow {}
 
+    @Tag("cut-over")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface CutOver {}
+
     @Tag("simulation")
     @Tag("faults")
     @Target({ElementType.TYPE, ElementType.METHOD})

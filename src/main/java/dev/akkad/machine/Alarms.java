@@ -90,7 +90,7 @@ final class Alarms {
                 .toBytes();
     }
 
-    private static AlarmMember decode(Bytes encoded) {
+    static AlarmMember decode(Bytes encoded) {
         long memberId = 0;
         AlarmType type = AlarmType.NONE;
         ProtoReader reader = new ProtoReader(encoded);

@@ -98,7 +98,7 @@ final class StandbyLayer implements Applier {
             compact(keyspace.revision());
         }
         leases.dropCheckpoints();
-        members.raiseProtocol(Protocol.SIXTH); // an older release would ignore the record, and serve
+        members.raiseProtocol(transition.protocol()); // an older release would ignore the record, and serve
         state = state.after(transition);
         store.put(MachineStore.Bucket.META, StandbyState.RECORD, state.encode());
         return status();

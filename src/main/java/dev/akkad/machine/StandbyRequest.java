@@ -22,6 +22,11 @@ public sealed interface StandbyRequest extends Request.Standby {
     record Transition(long stateId, StandbyState.Mode mode, long nextStateId, long peer, long bump) implements Change {
         /** Leaves room for thousands of promotions. */
         public static final long BUMP_MAX = 1_000_000_000_000_000L;
+
+        /** The first whose members can apply it. */
+        public Protocol protocol() {
+            return mode == StandbyState.Mode.ABORTING ? Protocol.NINTH : Protocol.SIXTH;
+        }
     }
 
     /**

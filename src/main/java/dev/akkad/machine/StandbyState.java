@@ -21,14 +21,18 @@ public record StandbyState(Mode mode, long id, long peer, long handovers) {
         /** The target of a cut-over in progress: only that cut-over writes. */
         HELD,
         /** The source of a cut-over in progress: nobody writes. */
-        FENCED;
+        FENCED,
+        /** The target of a cut-over that can no longer succeed. Its clients wait until the source's fence is lifted. */
+        ABORTING;
 
         /** A cut-over ends by being completed or aborted. */
         boolean mayBecome(Mode next) {
             return switch (this) {
                 case SERVING -> next == FENCED;
                 case STANDBY -> next == HELD;
-                case HELD, FENCED -> next == SERVING || next == STANDBY;
+                case HELD -> next == SERVING || next == STANDBY || next == ABORTING;
+                case FENCED -> next == SERVING || next == STANDBY;
+                case ABORTING -> next == STANDBY;
             };
         }
 
@@ -37,7 +41,7 @@ public record StandbyState(Mode mode, long id, long peer, long handovers) {
             return switch (this) {
                 case SERVING -> null;
                 case STANDBY -> EtcdError.STANDBY;
-                case HELD, FENCED -> EtcdError.CUTTING_OVER;
+                case HELD, FENCED, ABORTING -> EtcdError.CUTTING_OVER;
             };
         }
     }
@@ -58,6 +62,16 @@ public record StandbyState(Mode mode, long id, long peer, long handovers) {
 
     public boolean isServing() {
         return mode == Mode.SERVING;
+    }
+
+    /**
+     * The mode by which the fronts act. A cluster without any transition may be a standby that was wiped or restored
+     * again, beside a source that still takes writes, so its fronts relay.
+     *
+     * @param areToldToServe {@code --front-serves}
+     */
+    public Mode modeOfFronts(boolean areToldToServe) {
+        return mode == Mode.SERVING && id == 0 && !areToldToServe ? Mode.STANDBY : mode;
     }
 
     StandbyState after(StandbyRequest.Transition transition) {

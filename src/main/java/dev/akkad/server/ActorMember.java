@@ -6,6 +6,7 @@ import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.http2.Front;
 import dev.akkad.api.metrics.Metrics;
+import dev.akkad.machine.StandbyState;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.node.MemberNode;
@@ -145,7 +146,11 @@ public final class ActorMember implements RunningMember {
                 clients.started(member.node());
                 metrics.bindCluster(member::cluster);
                 metrics.bindMailboxes(member::mailboxes);
-                Vertx vertx = ClientPort.vertx(api.eventLoops(), fronts(api, member.node()));
+                FrontMode frontMode = new FrontMode(
+                        member.node()::standby,
+                        settings.client().frontsServe(),
+                        reason -> fail(termination, ExitCode.STARTUP, reason));
+                Vertx vertx = ClientPort.vertx(api.eventLoops(), fronts(api, member.node(), frontMode, metrics));
                 PageHook.Page page =
                         PageHook.start(settings, member.inspection(), certificates.client(), lab, clients.oversight());
                 Runnable closeExtras =
@@ -166,12 +171,18 @@ public final class ActorMember implements RunningMember {
         }
     }
 
-    private static List<Front> fronts(ApiSettings api, MemberNode node) {
+    private static List<Front> fronts(ApiSettings api, MemberNode node, FrontMode mode, Metrics metrics) {
         List<Front> fronts = api.listen().stream()
                 .filter(ListenAddress::isFront)
-                .map(address -> new Front(address, node::mode))
+                .map(address -> new Front(address, mode))
                 .toList();
         node.onModeChange(() -> fronts.forEach(Front::refresh));
+        if (!fronts.isEmpty()) {
+            metrics.bindFronts(
+                    () -> mode.get() == StandbyState.Mode.STANDBY,
+                    () -> fronts.stream().mapToLong(Front::openConnections).sum(),
+                    () -> fronts.stream().mapToLong(Front::acceptedConnections).sum());
+        }
         return fronts;
     }
 

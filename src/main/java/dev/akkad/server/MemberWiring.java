@@ -59,6 +59,7 @@ public final class MemberWiring {
         settings.gates()
                 .forEach((gate, isOn) ->
                         metrics.feature(gate.text(), gate.stage().name(), isOn));
+        metrics.autoCompaction(settings.autoCompaction().retention() > 0);
         return metrics;
     }
 

@@ -353,6 +353,15 @@ public enum Scenario {
             Script.IDLE_STANDBY.setting()
                     + " seconds=400 tick-millis=1000 progress-millis=600000 kept-millis=60000 checkpoint-millis=1000",
             EnumSet.noneOf(Defect.class)),
+    /** A standby has lost its disks and founds an empty cluster, while its fronts have clients and etcd serves. */
+    WIPED_STANDBY(Script.WIPED_STANDBY.setting() + " crash=20", EnumSet.of(Defect.FRONT_SERVES_UNPROVEN)),
+    /** Cut-overs from etcd are abandoned, and somebody disarms their fence before or after the decision. */
+    DISARMED_FENCE(
+            Script.DISARMED_FENCE.setting() + " crash=10 isolate-leader=4 hand-over=10 kill-keyspace=10",
+            EnumSet.of(Defect.FENCE_UNCHECKED, Defect.FENCE_RAISED_ONCE, Defect.RELEASES_ONTO_FENCE)),
+    /** etcd is lost, its standby is promoted and takes writes, and etcd returns. */
+    RETURNING_SOURCE(
+            Script.RETURNING_SOURCE.setting() + " crash=10 hand-over=10", EnumSet.of(Defect.PROMOTION_MISTAKEN)),
     /** Under autopilot, history fills the quota and the leader changes; then live data fill it. */
     FILLED_QUOTA(
             Script.FILLED_QUOTA.setting() + " quota-bytes=20000 tick-millis=100",

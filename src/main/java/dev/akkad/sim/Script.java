@@ -68,7 +68,10 @@ enum Script {
     FILLED_QUOTA(SpaceScripts::fillTheQuota),
     FILLED_DISK(SpaceScripts::fillADisk),
     PREFERRED_LEADER(PriorityScripts::moveAndHandOver),
-    FLAPPING_LEADER(PriorityScripts::crashWheneverLeading);
+    FLAPPING_LEADER(PriorityScripts::crashWheneverLeading),
+    WIPED_STANDBY(Takeovers::startWiped),
+    DISARMED_FENCE(Takeovers::disarm),
+    RETURNING_SOURCE(Takeovers::promoteAndReturn);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);

@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
+import dev.akkad.machine.Fences;
 import dev.akkad.machine.MachineStore.Bucket;
 import dev.akkad.machine.MemberRecord;
 import dev.akkad.machine.Protocol;
@@ -54,7 +55,11 @@ final class SnapshotImport {
             }
             revision += bump;
             for (Bucket bucket : KEPT) {
-                database.scan(bucket.etcdName(), (key, value) -> addToBucket(bucket, key, value));
+                database.scan(bucket.etcdName(), (key, value) -> {
+                    if (keeps(bucket, Bytes.wrap(key))) {
+                        addToBucket(bucket, key, value);
+                    }
+                });
             }
             database.scan(Bucket.META.etcdName(), (key, value) -> {
                 boolean replaced = bump > 0 && SCHEDULED.equals(Bytes.wrap(key));
@@ -82,7 +87,11 @@ final class SnapshotImport {
         progress.at(ReadProgress.Phase.COPYING, database.bytes(), database.bytes());
     }
 
+    /** The fence of a cut-over belongs to the cluster that it was raised in, not to the data. */
     static boolean keeps(Bucket bucket, Bytes key) {
+        if (bucket == Bucket.ALARM) {
+            return !Fences.isStoredFence(key);
+        }
         return KEPT.contains(bucket) || bucket == Bucket.META && META_KEPT.contains(key);
     }
 

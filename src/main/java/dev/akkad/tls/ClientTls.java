@@ -1,5 +1,8 @@
 package dev.akkad.tls;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -9,11 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** TLS for the command-line client. Like etcd's client, each handshake uses the files as they are then. Thread-safe. */
 public final class ClientTls {
+    private static final int HANDSHAKE_MILLIS_MAX = 5_000;
+
     private final @Nullable Path authority;
     private final @Nullable Path certificate;
     private final @Nullable Path key;
@@ -22,6 +29,7 @@ public final class ClientTls {
     private @Nullable OwnKey own;
     private TrustManager trust;
     private SSLContext context;
+    private @Nullable SSLSocketFactory sockets;
     private String flaw = "";
 
     /**
@@ -62,13 +70,40 @@ public final class ClientTls {
                 renew(() -> trust = readTrust());
             }
             renew(() -> context = Material.context(own, trust));
+            sockets = null;
         }
         return context;
+    }
+
+    /** The same object until the files change, because the JDK reuses only connections of one factory. */
+    public synchronized SSLSocketFactory sockets() {
+        SSLContext current = current();
+        if (sockets == null) {
+            sockets = current.getSocketFactory();
+        }
+        return sockets;
     }
 
     /** Why the files on disk are not in use. */
     public synchronized Optional<String> flaw() {
         return Optional.of(flaw).filter(text -> !text.isEmpty());
+    }
+
+    /**
+     * Connects to a server, and returns why a client that reaches it at another host would refuse its certificate. A name
+     * in the certificate that resolves to that host will do.
+     */
+    public Optional<String> mismatch(String serverHost, int serverPort, String otherHost) throws IOException {
+        try (Socket plain = new Socket()) {
+            plain.connect(new InetSocketAddress(serverHost, serverPort), HANDSHAKE_MILLIS_MAX);
+            plain.setSoTimeout(HANDSHAKE_MILLIS_MAX);
+            SSLSocket secure = (SSLSocket) sockets().createSocket(plain, serverHost, serverPort, false);
+            secure.startHandshake();
+            X509Certificate served = (X509Certificate) secure.getSession().getPeerCertificates()[0];
+            return HostNames.matches(served, otherHost) || HostNames.resolvesTo(served, otherHost)
+                    ? Optional.empty()
+                    : Optional.of(HostNames.mismatch(served, otherHost));
+        }
     }
 
     private interface Renewal {

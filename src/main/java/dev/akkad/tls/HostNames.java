@@ -1,5 +1,7 @@
 package dev.akkad.tls;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -26,6 +28,22 @@ final class HostNames {
         return Addresses.isLiteral(wanted)
                 ? alternatives(certificate, IP_ADDRESS).stream().anyMatch(name -> sameAddress(name, wanted))
                 : alternatives(certificate, DNS_NAME).stream().anyMatch(name -> covers(name, wanted));
+    }
+
+    /** Whether one of the certificate's names has the host's address. */
+    static boolean resolvesTo(X509Certificate certificate, String host) {
+        List<InetAddress> wanted = lookUp(host);
+        return alternatives(certificate, DNS_NAME).stream()
+                .flatMap(name -> lookUp(name).stream())
+                .anyMatch(wanted::contains);
+    }
+
+    private static List<InetAddress> lookUp(String name) {
+        try {
+            return List.of(InetAddress.getAllByName(name));
+        } catch (UnknownHostException e) {
+            return List.of();
+        }
     }
 
     /** The legacy rule from before subject alternative names. */

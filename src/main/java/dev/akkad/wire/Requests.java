@@ -251,7 +251,7 @@ public final class Requests {
         };
     }
 
-    private static Request.AlarmType alarmType(AlarmType type) {
+    public static Request.AlarmType alarmType(AlarmType type) {
         return switch (type) {
             case NOSPACE -> Request.AlarmType.NOSPACE;
             case CORRUPT -> Request.AlarmType.CORRUPT;

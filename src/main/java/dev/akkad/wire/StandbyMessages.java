@@ -162,6 +162,13 @@ public final class StandbyMessages {
         return records.build();
     }
 
+    /** Without the number of handovers, which only members need. */
+    public static Response.Standby of(StandbyStatus status) {
+        StandbyState.Mode mode = StandbyState.Mode.valueOf(status.getMode().name());
+        return new Response.Standby(
+                status.getHeader().getRevision(), new StandbyState(mode, status.getStateId(), status.getPeer(), 0));
+    }
+
     public static StandbyStatus status(ResponseHeader header, Response.Standby response) {
         return StandbyStatus.newBuilder()
                 .setHeader(header)

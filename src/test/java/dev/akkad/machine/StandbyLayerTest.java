@@ -44,7 +44,7 @@ final class StandbyLayerTest {
 
     @Test
     void clientsOnlyReadSerializablyUnlessTheClusterServes() {
-        for (Mode mode : List.of(Mode.FENCED, Mode.STANDBY, Mode.HELD)) {
+        for (Mode mode : List.of(Mode.FENCED, Mode.STANDBY, Mode.HELD, Mode.ABORTING)) {
             moveTo(mode);
             for (Request write : List.of(
                     put("k", "v"),
@@ -109,6 +109,21 @@ final class StandbyLayerTest {
         assertThat(kit.machine.refusal(new Principal("u", 9), accounts(false, 10, "")))
                 .isEqualTo(EtcdError.PERMISSION_DENIED);
         assertThat(kit.refused(replay(2, put("k", "v")))).isEqualTo(EtcdError.USER_EMPTY);
+    }
+
+    @Test
+    void abortDefeatsTheAttemptAndEndsOnlyAsAStandby() {
+        moveTo(Mode.FENCED, Mode.STANDBY, Mode.HELD);
+        StandbyRequest decision = new StandbyRequest.Transition(id(), Mode.SERVING, 77, 99, 0);
+        moveTo(Mode.ABORTING);
+        kit.restart();
+
+        for (StandbyRequest refused : List.of(
+                decision, replay(2, put("k", "v")), new StandbyRequest.Transition(id(), Mode.SERVING, 78, 99, 0))) {
+            assertThat(kit.refused(refused)).isEqualTo(EtcdError.STANDBY_CHANGED);
+        }
+        assertThat(kit.machine.protocol()).isEqualTo(Protocol.NINTH);
+        moveTo(Mode.STANDBY);
     }
 
     private StandbyRequest accounts(boolean enabled, long revision, String hash) {

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +42,7 @@ public final class Front extends ChannelInboundHandlerAdapter {
     private final ListenAddress address;
     private final Supplier<@Nullable Mode> currentMode;
     private final Set<ChannelHandlerContext> connections = ConcurrentHashMap.newKeySet();
+    private final LongAdder accepted = new LongAdder();
     private final PerSecond warnings = new PerSecond(1, () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime()));
     private CompletableFuture<List<SocketAddress>> lookup = CompletableFuture.completedFuture(List.of());
     /** Accepted at the moment of a transition. If they were cut, gRPC would back off for a second. */
@@ -57,6 +59,14 @@ public final class Front extends ChannelInboundHandlerAdapter {
 
     boolean isAt(String host, int port) {
         return address.host().equals(host) && address.port() == port;
+    }
+
+    public int openConnections() {
+        return connections.size();
+    }
+
+    public long acceptedConnections() {
+        return accepted.sum();
     }
 
     /** Call from any thread when the mode may have changed. */
@@ -93,8 +103,9 @@ public final class Front extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext context, Object accepted) {
-        waiting.add((Channel) accepted);
+    public void channelRead(ChannelHandlerContext context, Object client) {
+        accepted.increment();
+        waiting.add((Channel) client);
         adoptMode(context);
     }
 

@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -105,6 +106,25 @@ public final class Metrics {
                     "Whether the rules in force are those of the file.",
                     isCurrent.getAsBoolean() ? 1 : 0);
         });
+    }
+
+    /** Adds the fronts, for a member that has some; call once. */
+    public void bindFronts(BooleanSupplier relay, LongSupplier open, LongSupplier accepted) {
+        sections.add(families -> {
+            families.gauge(
+                    "akkad_front_relaying",
+                    "Whether the fronts relay to their upstreams.",
+                    relay.getAsBoolean() ? 1 : 0);
+            families.gauge("akkad_front_connections", "Open connections of the fronts.", open.getAsLong());
+            families.counter(
+                    "akkad_front_accepted_total", "Connections that the fronts accepted.", accepted.getAsLong());
+        });
+    }
+
+    /** Adds a setting that a cut-over compares; call once. */
+    public void autoCompaction(boolean isOn) {
+        sections.add(families -> families.gauge(
+                "akkad_auto_compaction_enabled", "Whether --auto-compaction-retention is set.", isOn ? 1 : 0));
     }
 
     /** Adds the audit log; call once. */

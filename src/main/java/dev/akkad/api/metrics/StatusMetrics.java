@@ -33,7 +33,7 @@ final class StatusMetrics {
         families.gauge("etcd_server_is_learner", "Whether this member is a learner.", status.learner() ? 1 : 0);
         families.gauge(
                 "akkad_standby_mode",
-                "0 serving, 1 standby, 2 held, 3 fenced.",
+                "0 serving, 1 standby, 2 held, 3 fenced, 4 aborting.",
                 status.mode().ordinal());
         families.gauge("etcd_server_proposals_committed_total", "Entries committed.", raft.committed());
         families.gauge("etcd_server_proposals_applied_total", "Entries applied.", raft.applied());

@@ -1,8 +1,11 @@
 package dev.akkad.ctl.client;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.Locale;
 
 /**
@@ -62,6 +65,28 @@ public record Address(String text, Security security, String host, int port, Str
 
     SocketAddress socketAddress() {
         return path.isEmpty() ? new InetSocketAddress(host, port) : UnixDomainSocketAddress.of(path);
+    }
+
+    /** Whether anything listens there. */
+    public boolean takesConnections(Duration timeout) {
+        try (SocketChannel channel = path.isEmpty() ? SocketChannel.open() : SocketChannel.open(socketAddress())) {
+            if (path.isEmpty()) {
+                channel.socket().connect(socketAddress(), (int) timeout.toMillis());
+            }
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    public boolean isLoopback() {
+        return host.matches("localhost|127(\\.\\d+){3}|::1");
+    }
+
+    /** The same scheme and port on another host. */
+    public Address onHost(String other) {
+        Address moved = new Address(text, security, other, port, "");
+        return new Address(text.replaceFirst("(?<=://).*|^(?!.*://).*", moved.authority()), security, other, port, "");
     }
 
     /** Host and port as a URL or the {@code :authority} header has them. */

@@ -1,10 +1,12 @@
 package dev.akkad.ctl.client;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.ctl.client.Rpcs.HealthCalls;
 import dev.akkad.ctl.client.Rpcs.WatchCalls;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.wire.pb.health.HealthCheckRequest;
 import dev.akkad.wire.pb.mvccpb.Event;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It asks for fragments only after a response that was too large for its heap. etcd's time to cut them grows with
  * the square of the events, to minutes for one large delete.
+ *
+ * <p>Beside its watch it keeps a stream of gRPC's health service open. A member's metrics count both, and so a cut-over
+ * can tell followers and backups from the clients that it must not leave behind.
  */
 public final class ChangeFeed implements AutoCloseable {
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
@@ -53,6 +58,7 @@ public final class ChangeFeed implements AutoCloseable {
     private final RevisionJoiner joiner;
     private final Client client;
     private final List<String> metadata;
+    private final Client.Stream badge;
     private Client.Stream stream;
     private boolean isFragmented;
     private @Nullable WatchResponse response;
@@ -69,6 +75,15 @@ public final class ChangeFeed implements AutoCloseable {
         this.client = client.pinned(deadline);
         this.metadata = isBatched ? BATCHED : WatchStream.METADATA;
         this.joiner = new RevisionJoiner(firstRevision);
+        this.badge = this.client.open(
+                HealthCalls.WATCH,
+                HealthCheckRequest.getDefaultInstance(),
+                true,
+                List.of(),
+                Runnable::run,
+                status -> {},
+                failure -> {},
+                deadline);
         this.stream = open(WatchCalls.WATCH.limitedTo(wholeBytesMax), deadline);
     }
 
@@ -126,5 +141,6 @@ public final class ChangeFeed implements AutoCloseable {
     @Override
     public void close() {
         stream.cancel();
+        badge.cancel();
     }
 }

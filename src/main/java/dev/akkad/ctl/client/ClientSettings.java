@@ -1,8 +1,13 @@
 package dev.akkad.ctl.client;
 
 import dev.akkad.tls.ClientTls;
+import java.io.IOException;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
 import java.time.Duration;
 import java.util.List;
+import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +44,19 @@ public record ClientSettings(
     public boolean usesTls(Address address) {
         return address.security() == Address.Security.ALWAYS
                 || address.security() == Address.Security.IF_CONFIGURED && tls != null;
+    }
+
+    /** A plain HTTP request to a member, with the TLS of its calls and like them without a proxy. */
+    public URLConnection http(Address address, String path, Duration timeout) throws IOException {
+        String scheme = usesTls(address) ? "https://" : "http://";
+        URLConnection connection =
+                URI.create(scheme + address.authority() + path).toURL().openConnection(Proxy.NO_PROXY);
+        if (connection instanceof HttpsURLConnection secure && tls != null) {
+            secure.setSSLSocketFactory(tls.sockets());
+        }
+        connection.setConnectTimeout((int) Math.max(1, timeout.toMillis()));
+        connection.setReadTimeout(connection.getConnectTimeout());
+        return connection;
     }
 
     /** Empty for no login. */

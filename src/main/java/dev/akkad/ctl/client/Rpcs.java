@@ -44,6 +44,7 @@ import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import dev.akkad.wire.pb.health.HealthCheckResponse;
 import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import dev.akkad.wire.pb.verdictpb.BackupReportResponse;
 import dev.akkad.wire.pb.verdictpb.VerdictResponse;
@@ -75,6 +76,17 @@ public final class Rpcs {
         public static final Rpc<WatchResponse> WATCH = Rpc.read("/etcdserverpb.Watch/Watch", WatchResponse.parser());
 
         private WatchCalls() {}
+    }
+
+    /** {@code grpc.health.v1.Health}. */
+    public static final class HealthCalls {
+        public static final Rpc<HealthCheckResponse> WATCH =
+                Rpc.read("/grpc.health.v1.Health/Watch", HealthCheckResponse.parser());
+
+        public static final Rpc<HealthCheckResponse> CHECK =
+                Rpc.read("/grpc.health.v1.Health/Check", HealthCheckResponse.parser());
+
+        private HealthCalls() {}
     }
 
     /** {@code etcdserverpb.Lease}. */

@@ -2,54 +2,83 @@ package dev.akkad.ctl.command;
 
 import dev.akkad.base.Shell;
 import dev.akkad.ctl.cli.Environment;
-import dev.akkad.ctl.client.Address;
-import dev.akkad.wire.pb.verdictpb.VerdictResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Completes the commands of a verdict with this call's endpoint and credentials, but never with a secret. */
-final class AdviceCommands {
-    private static final List<String> FLAGS = List.of(
-            "cacert",
-            "cert",
-            "key",
-            "insecure-transport",
-            "insecure-skip-tls-verify",
-            "user",
-            "password-file",
-            "auth-jwt-token-file",
-            "dial-timeout",
-            "command-timeout");
+/**
+ * Writes advice as whole commands, quoted for a shell, with this call's credentials but never with a secret. The
+ * endpoints go into their variable, since the flag is refused where that is exported.
+ */
+public final class AdviceCommands {
+    private static final List<String> TLS = List.of("cacert", "cert", "key", "insecure-transport");
+    private static final List<String> LOGIN = List.of("user", "password-file");
+    private static final List<String> OTHERS =
+            List.of("auth-jwt-token-file", "insecure-skip-tls-verify", "dial-timeout", "command-timeout");
 
     private final Session session;
-    private final Address judge;
 
-    AdviceCommands(Session session, Address judge) {
+    public AdviceCommands(Session session) {
         this.session = session;
-        this.judge = judge;
     }
 
-    /** Quoted for a shell. The endpoints go into their variable, since the flag is refused where that is exported. */
-    List<String> words(VerdictResponse.Command command) {
-        String endpoints =
-                command.getEndpointsCount() == 0 ? judge.text() : String.join(",", command.getEndpointsList());
-        List<String> words = new ArrayList<>(List.of("ETCDCTL_ENDPOINTS=" + Shell.quote(endpoints), "akkadctl"));
-        command.getArgumentsList().stream().map(Shell::quote).forEach(words::add);
-        FLAGS.stream()
+    public List<String> words(List<String> endpoints, List<String> arguments) {
+        return words(List.of(), endpoints, arguments, List.of(TLS, LOGIN, OTHERS));
+    }
+
+    /** For a command that has the flags of a destination, as this one. */
+    public List<String> withDestination(List<String> endpoints, List<String> arguments) {
+        List<String> words = words(endpoints, arguments);
+        Stream.concat(TLS.stream(), LOGIN.stream())
+                .map(flag -> "dest-" + flag)
+                .filter(session.flags()::isGiven)
+                .forEach(flag -> words.add(flag(flag)));
+        return words;
+    }
+
+    /** For a command against this one's destination. Its own flags go into variables, which replace exported ones. */
+    public List<String> atDestination(List<String> endpoints, List<String> arguments) {
+        List<String> variables = new ArrayList<>();
+        List<List<String>> shared = new ArrayList<>(List.of(OTHERS));
+        for (List<String> group : List.of(TLS, LOGIN)) {
+            if (group.stream().anyMatch(flag -> session.flags().isGiven("dest-" + flag))) {
+                group.forEach(flag -> variables.add(variable(flag) + "=" + Shell.quote(value("dest-" + flag))));
+            } else {
+                shared.add(group);
+            }
+        }
+        return words(variables, endpoints, arguments, shared);
+    }
+
+    private List<String> words(
+            List<String> variables, List<String> endpoints, List<String> arguments, List<List<String>> flags) {
+        List<String> words = new ArrayList<>(variables);
+        words.add(variable("endpoints") + "=" + Shell.quote(String.join(",", endpoints)));
+        words.add("akkadctl");
+        arguments.stream().map(Shell::quote).forEach(words::add);
+        flags.stream()
+                .flatMap(List::stream)
                 .filter(this::isOnCommandLine)
-                .forEach(flag -> words.add("--" + flag + "=" + Shell.quote(value(flag))));
+                .map(this::flag)
+                .forEach(words::add);
         return words;
     }
 
     private boolean isOnCommandLine(String flag) {
         return session.flags().isGiven(flag)
-                && session.environment()
-                        .getOrDefault(Environment.variable(GlobalFlags.VARIABLES, flag), "")
-                        .isEmpty();
+                && session.environment().getOrDefault(variable(flag), "").isEmpty();
+    }
+
+    private static String variable(String flag) {
+        return Environment.variable(GlobalFlags.VARIABLES, flag);
+    }
+
+    private String flag(String name) {
+        return "--" + name + "=" + Shell.quote(value(name));
     }
 
     private String value(String flag) {
         String value = session.flags().text(flag);
-        return flag.equals("user") ? value.split(":", 2)[0] : value;
+        return flag.endsWith("user") ? value.split(":", 2)[0] : value;
     }
 }

@@ -19,19 +19,31 @@ public final class StandbyCommands {
                     "<target endpoints>",
                     "Keeps a restored cluster equal to the one at --endpoints, and moves the clients there",
                     BackupCommand::withoutLauncher,
-                    Flag.bool("cut-over", "catch up, compare, fence the source, and let the target serve"),
+                    Flag.bool(
+                            "check",
+                            "print what would go wrong in a cut-over, and change nothing; exits 7 if anything would"),
+                    Flag.bool("cut-over", "check, catch up, compare, fence the source, and let the target serve"),
+                    Flag.list("ignore-check", "", "checks whose failure is accepted, by the names that --check prints"),
                     Flag.bool("abort", "end an unfinished cut-over; the source serves again"),
+                    Flag.bool("fence", "stop the writes of a source whose target has taken over"),
+                    Flag.bool("unfence", "let a fenced etcd take writes again, because its target is lost"),
+                    Flag.bool("force", "with --fence or --unfence: vouch for what the command cannot verify"),
                     Flag.bool("no-wait", "exit after the cut-over, without waiting for etcd to be stopped"),
-                    Flag.bool("insecure-fence", "accept that etcd before 3.5.36 checks no permissions while fenced"),
+                    Flag.bool("insecure-fence", "the same as --ignore-check=fence"),
                     Flag.duration("max-lag", "100ms", "a cut-over begins only below this lag"),
                     Flag.duration("hold-timeout", "5s", "a cut-over is aborted when clients have waited this long"),
-                    Flag.duration("compare-interval", "5m", "time between comparisons of HashKV"),
+                    Flag.duration(
+                            "compare-interval",
+                            "5m",
+                            "time between comparisons of HashKV, which pause a member of etcd; 0 = never"),
                     Flag.text("listen-metrics-url", "", "while following, serve /metrics at http://HOST:PORT"),
                     BackupFlags.WORK_DIR)
             .with(DestinationFlags.ALL)
             .examples(
                     "follow 10.0.0.4:2379,10.0.0.5:2379",
                     "without --dest-* flags, with the source's certificates and user",
+                    "follow 10.0.0.4:2379,10.0.0.5:2379 --check",
+                    "at any time",
                     "follow 10.0.0.4:2379,10.0.0.5:2379 --cut-over",
                     "beside the running follower");
 
@@ -42,9 +54,9 @@ public final class StandbyCommands {
                     Command.<Session>of(
                                     "status",
                                     "",
-                                    "Prints the mode (SERVING, STANDBY, HELD or FENCED) and the revision",
+                                    "Prints the mode (SERVING, STANDBY, HELD, FENCED or ABORTING) and the revision",
                                     StandbyCommands::status)
-                            .examples("standby status", "HELD and FENCED mean an unfinished cut-over"),
+                            .examples("standby status", "the last three mean an unfinished cut-over"),
                     Command.<Session>of(
                                     "promote",
                                     "--force",

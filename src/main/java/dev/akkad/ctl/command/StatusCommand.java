@@ -105,6 +105,11 @@ final class StatusCommand {
         }
     }
 
+    private List<String> words(VerdictResponse.Command command, Address judge) {
+        List<String> endpoints = command.getEndpointsCount() == 0 ? List.of(judge.text()) : command.getEndpointsList();
+        return new AdviceCommands(session).words(endpoints, command.getArgumentsList());
+    }
+
     private void print(boolean isJson) throws Failure {
         var best = Collections.max(answers.entrySet(), Map.Entry.comparingByValue(BY_KNOWLEDGE));
         VerdictResponse verdict = withOwnFindings(
@@ -115,9 +120,8 @@ final class StatusCommand {
                                         .filter(answer -> answer.getJudge().isEmpty())
                                         .toList())
                         : best.getValue());
-        String text = isJson
-                ? GoJson.of(verdict)
-                : new StatusText(new AdviceCommands(session, best.getKey())::words).of(verdict);
+        String text =
+                isJson ? GoJson.of(verdict) : new StatusText(command -> words(command, best.getKey())).of(verdict);
         text.lines().forEach(line -> session.io().out().println(isJson ? line : Visible.text(session.io(), line)));
         session.flush();
         String severity = verdict.getFindings(0).getSeverity();

@@ -4,15 +4,20 @@ import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.command.StandbyCommands;
+import dev.akkad.ctl.daemon.Task;
+import dev.akkad.handover.Handover;
+import dev.akkad.handover.Refusal;
 import dev.akkad.input.FileText;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** {@code follow --cut-over} and {@code --abort}. Everything slow is done before clients wait, or after. */
+/** {@code follow --cut-over}. Everything slow is done before clients wait, or after. */
 final class CutOver {
     static final String STOP_SOURCE =
             "Stop the source now: it still answers reads and keep-alives. Never disarm its alarm.";
@@ -35,68 +40,66 @@ final class CutOver {
         this.target = context.target();
     }
 
-    void abort() throws RpcException, Failure, InterruptedException {
-        context.print(
-                switch (context.resolve()) {
-                    case NONE -> "No cut-over is in progress: the source serves.";
-                    case ABORTED -> "Aborted the cut-over: the source serves.";
-                    case COMPLETED -> throw new Failure(Failure.ERROR, "too late to abort: the target serves");
-                });
-    }
-
-    void run() throws RpcException, IOException, Failure, InterruptedException {
+    void run() throws RpcException, IOException, Refusal, Failure, InterruptedException {
+        Optional<Follower.Drained> drained = Optional.empty();
         if (context.resolve() == Handover.Result.COMPLETED) {
             context.print("The cut-over is complete: the target serves.");
         } else {
-            context.handover().requireNoAlarms();
-            try (Follower follower = context.follower(OptionalLong.of(attempt))) {
-                prepare(follower);
-                handOver(follower);
-            }
+            var unused = context.handover().attempt(attempt); // refuses before the slower checks
+            drained = cutOver();
         }
         if (source.hasStandbyState()) {
             verify();
             return;
         }
 
-        try (Stragglers stragglers = new Stragglers(context)) {
+        FenceKeeper keeper = drained.isPresent()
+                ? new FenceKeeper(drained.get(), context.workspace())
+                : FenceKeeper.afterEarlierCommand(context);
+        keeper.check(source, target);
+        try (Stragglers stragglers = new Stragglers(context, keeper)) {
             verify();
             if (context.flags().isSet("no-wait")) {
+                keeper.check(source, target);
                 context.print(STOP_SOURCE);
             } else {
                 stragglers.awaitStopOfSource();
             }
         }
+        keeper.requireNothingMissed();
     }
 
-    private void prepare(Follower follower) throws RpcException, IOException, Failure, InterruptedException {
-        Preconditions.requireSafeFence(context);
-        List<Cluster> voters = target.connectToMembers();
-        if (source.hasStandbyState()) {
-            source.connectToMembers();
-        }
-        Preconditions.requireFronts(context);
-        for (Deadline deadline = Deadline.after(PREPARE_TIMEOUT);
-                !isPrepared(follower, voters);
-                Deadline.after(PAUSE).await()) {
-            if (deadline.isOver()) {
-                throw new Failure(
-                        Failure.ERROR, "cannot replay: a cluster fails, or another cut-over holds the target");
+    /** @return empty if the response to the decision was lost */
+    private Optional<Follower.Drained> cutOver()
+            throws RpcException, IOException, Refusal, Failure, InterruptedException {
+        try (Checks checks = new Checks(context);
+                Follower follower = context.follower(OptionalLong.of(attempt))) {
+            checks.require(EnumSet.complementOf(EnumSet.of(Check.STATE, Check.DATA, Check.TOKENS)));
+            for (Deadline deadline = Deadline.after(PREPARE_TIMEOUT);
+                    !isPrepared(follower, checks);
+                    Deadline.after(PAUSE).await()) {
+                if (deadline.isOver()) {
+                    throw new Failure(
+                            Failure.ERROR, "cannot replay: a cluster fails, or another cut-over holds the target");
+                }
             }
+            return handOver(follower, checks);
         }
     }
 
     /** @return false if the replay has not begun, or was interrupted */
-    private boolean isPrepared(Follower follower, List<Cluster> voters)
+    private boolean isPrepared(Follower follower, Checks checks)
             throws RpcException, IOException, Failure, InterruptedException {
         if (!follower.isReplaying()) {
             return false;
         }
         try {
+            follower.copyUsers();
             follower.catchUp();
-            follower.copyAccounts();
-            Preconditions.requireUsableTokens(context);
-            compareHashes(follower, voters);
+            checks.require(EnumSet.of(Check.TOKENS)); // needs the users
+            compareHashes(
+                    follower,
+                    checks.target().voters().stream().map(Roster.Node::client).toList());
             follower.copyLeases(true);
             follower.copyCompaction();
             awaitLowLag(follower);
@@ -131,34 +134,62 @@ final class CutOver {
                 .withHint("akkadctl: cut over when there are fewer writes, or raise --max-lag");
     }
 
-    private void handOver(Follower follower) throws Failure, InterruptedException {
+    private Optional<Follower.Drained> handOver(Follower follower, Checks checks)
+            throws Refusal, Failure, InterruptedException {
         long began = System.nanoTime();
+        Optional<Follower.Drained> drained = Optional.empty();
         try {
             follower.limitTo(Deadline.after(context.flags().duration("hold-timeout")));
-            context.handover().run(attempt, follower::drain);
+            drained = Optional.of(takeSteps(follower, checks));
             follower.limitTo(Deadline.NEVER);
-        } catch (RpcException | IOException | Failure | InterruptedException e) {
+        } catch (RpcException | IOException | Refusal | Failure | InterruptedException e) {
             follower.limitTo(Deadline.NEVER);
             requireCompleted(e);
         }
         context.print("Cut over in %d ms: the target serves."
                 .formatted(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began)));
+        return drained;
     }
 
-    private void requireCompleted(Exception cause) throws Failure, InterruptedException {
-        String reason = cause instanceof InterruptedException ? "interrupted" : FileText.of(cause);
+    private Follower.Drained takeSteps(Follower follower, Checks checks)
+            throws RpcException, IOException, Refusal, Failure, InterruptedException {
+        Handover<RpcException>.Attempt steps = new Handover<>(
+                        new ClusterParty(source, checks.source().nodes()),
+                        new ClusterParty(target, checks.target().nodes()),
+                        StandbyCommands::newStateId)
+                .attempt(attempt);
+        steps.hold();
+        // Whoever is connected to the source once all fronts are closed would be left behind.
+        if (source.hasStandbyState()) {
+            steps.fence();
+            checks.requireNoClients();
+        } else {
+            checks.requireNoClients();
+            steps.fence();
+        }
+        Follower.Drained drained = follower.drain();
+        steps.decide();
+        return drained;
+    }
+
+    private void requireCompleted(Exception cause) throws Refusal, Failure, InterruptedException {
+        String reason = cause instanceof InterruptedException
+                ? "interrupted"
+                : cause instanceof RpcException call ? Task.describe(call) : FileText.of(cause);
         try {
             if (context.resolve() != Handover.Result.COMPLETED) {
                 if (cause instanceof RpcException && !source.hasStandbyState()) {
                     liftLateFence();
                 }
-                throw new Failure(Failure.ERROR, "aborted the cut-over, and the source serves: " + reason);
+                throw new Failure(Failure.ERROR, "aborted the cut-over, and the source serves: " + reason)
+                        .withHint(cause instanceof Failure failure ? failure.hint() : "");
             }
         } catch (RpcException e) {
             throw new Failure(
                             Failure.ERROR,
-                            "the cut-over failed (" + reason + "), and so did its abort: " + e.getMessage())
-                    .withHint("akkadctl: clients may be waiting; run this command again, with --cut-over or --abort");
+                            "the cut-over failed (" + reason + "), and so did its abort: " + Task.describe(e))
+                    .withHint("akkadctl: clients may be waiting; run this command again, or abort it:"
+                            + context.advice().follow("--abort"));
         }
     }
 
@@ -172,10 +203,17 @@ final class CutOver {
 
     /** Covers the revisions since the comparison before the cut-over. */
     private void verify() throws Failure, InterruptedException {
-        try {
+        try (Roster roster = Roster.of(target)) {
             HashKVResponse last = source.currentMember().hash(0);
+            if (last.getHashRevision() > target.revision()) {
+                throw Target.diverged("the source has taken writes up to revision " + last.getHashRevision());
+            }
+            boolean isCompared = !roster.voters().isEmpty();
+            for (Roster.Node voter : roster.voters()) {
+                isCompared &= Hashes.compare(last, voter.client());
+            }
             context.print(
-                    Hashes.compare(last, target)
+                    isCompared
                             ? "The hashes are equal at the source's last revision, " + last.getHashRevision() + "."
                             : "The source's last revision is compacted, so its hashes cannot be compared.");
         } catch (RpcException e) {
@@ -183,8 +221,6 @@ final class CutOver {
                             Failure.ERROR,
                             "the target serves, but the last hashes were not compared: " + e.getMessage())
                     .withHint("akkadctl: run this command again");
-        } catch (Failure e) {
-            throw e.withHint("akkadctl: the target already serves; keep the source's data to find the difference");
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.akkad.ctl.follow;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.client.Client;
+import dev.akkad.ctl.client.ClientSettings;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.command.DestinationFlags;
@@ -13,8 +14,8 @@ import dev.akkad.ctl.daemon.CommandWorkspace;
 import dev.akkad.ctl.daemon.MetricsPort;
 import dev.akkad.ctl.daemon.Task;
 import dev.akkad.ctl.daemon.Workspace;
-import dev.akkad.wire.pb.standbypb.StandbyMode;
-import dev.akkad.wire.pb.standbypb.StandbyStatus;
+import dev.akkad.handover.Handover;
+import dev.akkad.handover.Refusal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,78 +24,137 @@ import java.util.List;
 public final class FollowCommand {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
+    /** Each is a flag. Without one, the command follows. */
+    private static final List<String> ACTIONS = List.of("check", "cut-over", "abort", "fence", "unfence");
+
     private final Session session;
     private final Values flags;
     private final Workspace workspace;
-    private final boolean endsByItself;
+    private final String action;
+    private final Client sourceClient;
+    private final Client targetClient;
+    private final Advice advice;
 
-    private FollowCommand(Session session, Workspace workspace) {
+    private FollowCommand(Session session, Workspace workspace, String action) throws Failure {
+        ClientSettings source = session.client().settings().named("source");
+        ClientSettings target = DestinationFlags.orThoseOfSource(session).named("target");
         this.session = session;
         this.flags = session.flags();
         this.workspace = workspace;
-        this.endsByItself = flags.isSet("cut-over") || flags.isSet("abort");
+        this.action = action;
+        this.sourceClient = session.newClient(new Client(source, session.loops()));
+        this.targetClient = session.newClient(new Client(target, session.loops()));
+        this.advice = new Advice(session, source, target);
     }
 
+    @SuppressWarnings("try") // the signal handler only has to be open
     public static void run(Session session) throws Failure, IOException {
         session.requireWords(1, "follow expects one argument: the target's endpoints, separated by commas");
-        check(session.flags());
+        String action = action(session.flags());
         try (CommandWorkspace workspace = CommandWorkspace.withTimes(session.io(), session.flags())) {
-            new FollowCommand(session, workspace).run();
+            FollowCommand command = new FollowCommand(session, workspace, action);
+            try (Interrupts signals = new Interrupts()) {
+                command.run();
+            }
+        } catch (RpcException e) {
+            Failure failure = Session.failure(Failure.ERROR, e);
+            throw new Failure(failure.exitCode(), Task.describe(e));
+        } catch (Failure e) {
+            throw e.getCause() instanceof RpcException cause ? Advice.ofLogin(e, cause) : e;
+        } catch (InterruptedException e) {
+            if (!action.isEmpty()) {
+                throw new Failure(Failure.INTERRUPTED, "interrupted");
+            }
         }
     }
 
-    private static void check(Values flags) throws Failure {
-        if (flags.isSet("cut-over") && flags.isSet("abort")) {
-            throw Failure.arguments("--cut-over and --abort cannot be set at the same time, choose one");
+    /** Checks the flags; empty if the command is to follow. */
+    private static String action(Values flags) throws Failure {
+        List<String> actions = ACTIONS.stream().filter(flags::isSet).toList();
+        if (actions.size() > 1) {
+            throw Failure.arguments("--%s and --%s cannot be set at the same time, choose one"
+                    .formatted(actions.get(0), actions.get(1)));
         }
         for (String name : List.of("compare-interval", "max-lag", "hold-timeout")) {
-            if (flags.duration(name).toMillis() <= 0) {
+            boolean isOff =
+                    name.equals("compare-interval") && flags.duration(name).isZero();
+            if (flags.duration(name).toMillis() <= 0 && !isOff) {
                 throw Failure.arguments("--" + name + " must be at least 1ms");
             }
         }
         if (flags.duration("hold-timeout").compareTo(Following.ABANDONED) > 0) {
             throw Failure.arguments("--hold-timeout must be at most " + Following.ABANDONED.toSeconds() + "s");
         }
+        var unused = Check.ignoredBy(flags);
+        return actions.isEmpty() ? "" : actions.get(0);
     }
 
-    @SuppressWarnings("try") // the port and the signal handler only have to be open
-    private void run() throws Failure, IOException {
-        Client sourceClient = session.newClient(session.client().copy());
-        Client targetClient = session.newClient(new Client(DestinationFlags.orThoseOfSource(session), session.loops()));
-        FollowMetrics metrics = new FollowMetrics();
+    @SuppressWarnings("try") // the port only has to be open
+    private void run() throws Failure, IOException, RpcException, InterruptedException {
+        FollowMetrics metrics = new FollowMetrics(flags.duration("compare-interval"));
         String url = flags.text("listen-metrics-url");
-        try (Interrupts signals = new Interrupts();
-                MetricsPort port = url.isEmpty() || endsByItself ? null : new MetricsPort(url, metrics::text);
-                Cluster source = connectToSource(sourceClient, targetClient);
-                Cluster target = connect("target", targetClient)) {
-            requirePair(source, target);
-            Context context = new Context(session, source, target, workspace, metrics);
-            if (flags.isSet("abort")) {
-                new CutOver(context).abort();
-            } else if (flags.isSet("cut-over")) {
-                new CutOver(context).run();
-            } else {
-                Following.run(context);
+        try (MetricsPort port = url.isEmpty() || !action.isEmpty() ? null : new MetricsPort(url, metrics::text);
+                Cluster source = connectToSource()) {
+            if (action.equals("unfence")) {
+                new Unfencing(session, source, targetClient.settings(), advice).run();
+                return;
             }
-        } catch (RpcException e) {
-            throw Session.failure(Failure.ERROR, e);
-        } catch (InterruptedException e) {
-            if (endsByItself) {
-                throw new Failure(Failure.INTERRUPTED, "interrupted");
+            try (Cluster target = connectToTarget(source)) {
+                requirePair(source, target);
+                act(new Context(session, source, target, workspace, metrics, advice));
             }
+        } catch (Refusal e) {
+            throw Context.failure(e);
         }
     }
 
-    private Cluster connectToSource(Client sourceClient, Client targetClient)
-            throws RpcException, Failure, InterruptedException {
+    private void act(Context context) throws Failure, IOException, RpcException, InterruptedException {
         try {
-            return connect("source", sourceClient);
+            switch (action) {
+                case "check" -> Checks.report(context);
+                case "cut-over" -> new CutOver(context).run();
+                case "abort" -> abort(context);
+                case "fence" -> fence(context);
+                default -> Following.run(context);
+            }
+        } catch (Refusal e) {
+            throw advice.complete(Context.failure(e), context);
         } catch (Failure e) {
-            if (flags.isSet("abort")) { // the fronts may still reach the source
-                Cluster target = connect("target", targetClient);
-                StandbyStatus status = target.status();
-                if (status.getMode() == StandbyMode.HELD) {
-                    target.transition(status, StandbyMode.STANDBY, StandbyCommands.newStateId(), status.getPeer());
+            throw advice.complete(e, context);
+        }
+    }
+
+    private static void abort(Context context) throws RpcException, Refusal, Failure, InterruptedException {
+        Handover.Result result = context.resolve();
+        if (result == Handover.Result.COMPLETED) {
+            context.handover().requireFence();
+            throw new Failure(Failure.ERROR, "too late to abort: the target serves");
+        }
+        context.print(
+                result == Handover.Result.NONE
+                        ? "No cut-over is in progress: the source serves."
+                        : "Aborted the cut-over: the source serves.");
+    }
+
+    private static void fence(Context context) throws RpcException, Refusal, Failure, InterruptedException {
+        context.target().requireOneCluster();
+        boolean isNew = context.handover().fence(context.flags().isSet("force"));
+        context.print("%s, at revision %d."
+                .formatted(
+                        isNew ? "Fenced the source" : "The source was fenced already",
+                        new ClusterParty(context.source()).status().revision()));
+        if (!context.source().hasStandbyState()) {
+            context.print(CutOver.STOP_SOURCE);
+        }
+    }
+
+    private Cluster connectToSource() throws RpcException, Failure, Refusal, InterruptedException {
+        try {
+            return connect(sourceClient);
+        } catch (Failure e) {
+            if (action.equals("abort")) { // the fronts may still reach the source
+                ClusterParty target = new ClusterParty(connect(targetClient));
+                if (Handover.release(target, StandbyCommands.newStateId())) {
                     workspace.log("the target relays its clients again, but the source may still be fenced");
                 }
             }
@@ -102,14 +162,21 @@ public final class FollowCommand {
         }
     }
 
+    private Cluster connectToTarget(Cluster source) throws RpcException, Failure, Refusal, InterruptedException {
+        try {
+            return connect(targetClient);
+        } catch (Failure e) {
+            boolean isRefused = e.getCause() instanceof RpcException;
+            throw isRefused || new ClusterParty(source).takesWrites() ? e : e.withHint(advice.ifTargetIsLost(source));
+        }
+    }
+
     /** A follower waits, so that it can be started before an etcd whose leases would expire without it. */
-    private Cluster connect(String role, Client client) throws Failure, InterruptedException {
-        Task task = new Task(
-                "connecting to the " + role, Duration.ofMillis(250), endsByItself ? 1 : Long.MAX_VALUE, workspace);
+    private Cluster connect(Client client) throws Failure, InterruptedException {
+        Task task = new Task("connecting", Duration.ofMillis(250), action.isEmpty() ? Long.MAX_VALUE : 1, workspace);
         while (true) {
             try {
                 return Cluster.connect(
-                        role,
                         client,
                         Deadline.after(CONNECT_TIMEOUT.plus(client.settings().dialTimeout())));
             } catch (RpcException e) {

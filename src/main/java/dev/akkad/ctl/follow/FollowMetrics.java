@@ -2,6 +2,7 @@ package dev.akkad.ctl.follow;
 
 import dev.akkad.ctl.daemon.MetricsText;
 import dev.akkad.ctl.daemon.Task;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -11,8 +12,13 @@ import java.util.List;
 final class FollowMetrics {
     private final Lag lag = new Lag(System::nanoTime);
     private final List<Task> tasks = new ArrayList<>();
+    private final Duration compareInterval;
     private Instant equalAt = Instant.EPOCH;
     private long equalRevision;
+
+    FollowMetrics(Duration compareInterval) {
+        this.compareInterval = compareInterval;
+    }
 
     Lag lag() {
         return lag;
@@ -28,26 +34,36 @@ final class FollowMetrics {
     }
 
     synchronized String line() {
-        return "revision %d, lag %d revisions and at most %d ms; hashes %s"
+        long millis = lag.time().toMillis();
+        return "revision %d, %s; hashes %s"
                 .formatted(
                         lag.targetRevision(),
-                        lag.revisions(),
-                        lag.time().toMillis(),
+                        lag.isKnown()
+                                ? "lag %d revisions and at most %d ms".formatted(lag.revisions(), millis)
+                                : "lag unknown for %d ms, because the source is fenced or a standby".formatted(millis),
                         equalRevision == 0
                                 ? "not compared yet"
                                 : "equal at " + equalAt + ", revision " + equalRevision);
     }
 
     synchronized String text() {
+        Number revisions = lag.isKnown() ? (Number) lag.revisions() : (Number) Double.NaN;
         return new MetricsText("akkad_follow_")
                 .gauge("revision", "The target's revision.", lag.targetRevision())
-                .gauge("lag_revisions", "Revisions that the target lacks.", lag.revisions())
+                .gauge(
+                        "lag_revisions",
+                        "Revisions that the target lacks; NaN while the source takes no writes.",
+                        revisions)
                 .gauge(
                         "lag_seconds",
                         "The target has every write that is older.",
                         lag.time().toMillis() / 1e3)
                 .gauge("hashes_equal_timestamp_seconds", "When HashKV was last equal.", equalAt.getEpochSecond())
                 .gauge("hashes_equal_revision", "At which revision HashKV was last equal.", equalRevision)
+                .gauge(
+                        "compare_interval_seconds",
+                        "How often HashKV is compared; 0 = never.",
+                        compareInterval.toMillis() / 1e3)
                 .failures(tasks)
                 .toString();
     }

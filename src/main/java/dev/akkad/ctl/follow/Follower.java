@@ -1,15 +1,14 @@
 package dev.akkad.ctl.follow;
 
-import dev.akkad.auth.Accounts;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
-import dev.akkad.ctl.client.Rpcs.AuthCalls;
 import dev.akkad.ctl.daemon.Task;
 import dev.akkad.ctl.daemon.Workspace;
-import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
+import dev.akkad.wire.pb.standbypb.StandbyMode;
+import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -20,13 +19,20 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Keeps the target equal to the source. Its threads replay revisions and measure the lag. The caller's thread copies
- * what no watch reports (leases, compactions, users) and compares hashes, so none of these delays the replay.
+ * Keeps the target equal to the source. Its threads replay revisions, copy users and measure the lag. The caller's
+ * thread copies leases and compactions and compares hashes, so none of these delays the replay.
  */
 final class Follower implements AutoCloseable {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(100);
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
+
+    /** etcd answers for its alarms and users through its log, so they are asked for less often than its revision. */
+    private static final Duration LOGGED_INTERVAL = Duration.ofSeconds(1);
+
+    /** Each attempt to copy users downloads a snapshot. */
+    private static final Duration USERS_PAUSE_MAX = Duration.ofSeconds(30);
+
     private static final Duration STALL_MAX = Duration.ofMinutes(1);
     private static final int LEASES_PER_CALL = 10_000;
 
@@ -42,9 +48,12 @@ final class Follower implements AutoCloseable {
     private final Cluster sampled;
     private final Target target;
     private final Replayer replayer;
+    private final Users users;
     private final List<Worker> workers;
     private Deadline limit = Deadline.NEVER;
     private long compacted;
+    private Deadline nextFenceCheck = Deadline.after(Duration.ZERO);
+    private boolean isFenced;
 
     /** @param attempt the state id of this command's cut-over, if it makes one */
     Follower(Cluster source, Cluster targetReader, OptionalLong attempt, Workspace workspace, FollowMetrics metrics) {
@@ -61,17 +70,42 @@ final class Follower implements AutoCloseable {
                         new EtcdLeases(targetReader, lag, attempt.isPresent(), task("renew", SAMPLE_INTERVAL)),
                         workspace);
         Task replay = task("replay", PAUSE_MAX);
-        this.replayer = new Replayer(source, targetReader, target, ttls, lag, replay);
+        this.users = new Users(source, target, lag, attempt.isPresent() ? Duration.ZERO : SAMPLE_INTERVAL, workspace);
+        this.replayer = new Replayer(source, targetReader, target, ttls, users, lag, replay);
         this.workers = List.of(
-                new Worker(
-                        task("sample", PAUSE_MAX),
-                        SAMPLE_INTERVAL,
-                        () -> lag.sampled(System.nanoTime(), sampled.status())),
+                new Worker(task("sample", PAUSE_MAX), SAMPLE_INTERVAL, this::sample),
+                new Worker(task("users", USERS_PAUSE_MAX), Duration.ZERO, this::copyUsersSoon),
                 new Worker(replay, SAMPLE_INTERVAL, replayer::run),
                 new Worker(new Task("report", PAUSE_MAX, 1, workspace), Duration.ZERO, () -> {
                     Deadline.after(REPORT_INTERVAL).await();
                     workspace.log(metrics.line());
                 }));
+    }
+
+    private void sample() throws RpcException, Failure, InterruptedException {
+        long askedAtNanos = System.nanoTime();
+        StandbyStatus status = sampled.status();
+        if (!sampled.hasStandbyState() && nextFenceCheck.isOver()) {
+            isFenced = new ClusterParty(sampled).hasFence();
+            nextFenceCheck = Deadline.after(LOGGED_INTERVAL);
+        }
+        lag.sampled(
+                askedAtNanos,
+                isFenced ? status.toBuilder().setMode(StandbyMode.FENCED).build() : status);
+    }
+
+    /** Only while the replay runs, because a source of another history must not spoil the target. */
+    private void copyUsersSoon() throws RpcException, IOException, Failure, InterruptedException {
+        if (!replayer.isConnected()) {
+            Deadline.after(SAMPLE_INTERVAL).await();
+            return;
+        }
+        try {
+            users.copy();
+        } catch (Target.BusyException e) {
+            // The next round tries again.
+        }
+        Deadline.after(LOGGED_INTERVAL).await();
     }
 
     Task task(String name, Duration pauseMax) {
@@ -166,23 +200,8 @@ final class Follower implements AutoCloseable {
         }
     }
 
-    void copyAccounts() throws RpcException, IOException, Failure, InterruptedException {
-        AuthStatusResponse status = auth();
-        if (!target.hasAccounts(status)) {
-            target.claim();
-            Accounts accounts = SnapshotAccounts.of(source.currentMember(), workspace);
-            target.copyAccounts(accounts);
-            if (!target.hasAccounts(status) && status.equals(auth())) {
-                throw Target.diverged("its users and roles are newer");
-            }
-            workspace.log("copied users and roles of auth revision " + accounts.revision());
-        }
-    }
-
-    private AuthStatusResponse auth() throws RpcException, InterruptedException {
-        return source.call(AuthCalls.STATUS, AuthStatusRequest.newBuilder()).toBuilder()
-                .clearHeader()
-                .build();
+    void copyUsers() throws RpcException, IOException, Failure, InterruptedException {
+        users.copy();
     }
 
     /**
@@ -204,8 +223,11 @@ final class Follower implements AutoCloseable {
         return true;
     }
 
+    /** What the two clusters had in common at the end of a drain. */
+    record Drained(long revision, AuthStatusResponse auth) {}
+
     /** Makes the target equal to a source that no longer changes, and checks all but the hash. */
-    void drain() throws RpcException, IOException, Failure, InterruptedException {
+    Drained drain() throws RpcException, IOException, Failure, InterruptedException {
         long revision = catchUp();
         Set<Long> leases = copyLeases(ttls.size() <= TTLS_IN_DRAIN_MAX);
         copyCompaction();
@@ -213,12 +235,14 @@ final class Follower implements AutoCloseable {
         if (!leases(targetReader).equals(leases)) {
             throw new Failure(Failure.ERROR, "the leases of the target differ from the source's");
         }
-        if (!target.hasAccounts(auth())) {
+        AuthStatusResponse auth = source.auth();
+        if (!target.hasAccounts(auth)) {
             throw new Failure(Failure.ERROR, "users or roles have just changed at the source");
         }
         if (targetReader.revision() != revision || source.revision() != revision) {
             throw new Failure(Failure.ERROR, "the source or the target has changed after revision " + revision);
         }
+        return new Drained(revision, auth);
     }
 
     @Override
@@ -226,6 +250,7 @@ final class Follower implements AutoCloseable {
         workers.forEach(Worker::close);
         target.close();
         replayer.close();
+        users.close();
         sampled.close();
     }
 }

@@ -3,8 +3,10 @@ package dev.akkad.ctl.follow;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
-import dev.akkad.ctl.command.StandbyCommands;
 import dev.akkad.ctl.daemon.Task;
+import dev.akkad.handover.Handover;
+import dev.akkad.handover.Refusal;
+import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -14,46 +16,64 @@ import java.util.OptionalLong;
 /** {@code follow} without a cut-over of its own: runs until another command has made one. */
 final class Following {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** A lease's id can be granted again with another TTL, which no watch reports. */
+    private static final Duration TTL_INTERVAL = Duration.ofMinutes(5);
+
     /** A cut-over that is in progress for so long has lost its command, and clients wait. */
     static final Duration ABANDONED = Duration.ofSeconds(15);
 
     private final Context context;
     private final Follower follower;
-    private Deadline nextComparison = Deadline.after(Duration.ZERO);
+    private Deadline nextTtls = Deadline.after(Duration.ZERO);
+    private Deadline nextComparison;
     private long inProgress;
     private Deadline abandoned = Deadline.NEVER;
 
     private Following(Context context, Follower follower) {
         this.context = context;
         this.follower = follower;
+        this.nextComparison =
+                context.flags().duration("compare-interval").isZero() ? Deadline.NEVER : Deadline.after(Duration.ZERO);
     }
 
-    static void run(Context context) throws RpcException, Failure, InterruptedException {
+    static void run(Context context) throws RpcException, Refusal, Failure, InterruptedException {
+        context.source().requireOneCluster();
+        context.target().requireOneCluster();
         if (!context.handover().isOver()) {
-            // The etcd that an earlier cut-over has fenced is no target.
-            Handover.requireNoAlarm(
-                    "target",
-                    context.target().hasStandbyState()
-                            ? List.of()
-                            : context.target().alarms());
-            Preconditions.requireUsableTokens(context);
+            if (!context.target().hasStandbyState()) { // the etcd that an earlier cut-over has fenced is no target
+                Handover.requireNoAlarm("target", new ClusterParty(context.target()).alarms());
+            }
+            SessionChecks.requireNoSimpleTokens(context);
             try (Follower follower = context.follower(OptionalLong.empty())) {
                 new Following(context, follower).untilOver();
             }
         }
-        context.resolve();
+        resolveOnceReachable(context);
         context.print("The cut-over is complete: the target serves.");
         if (!context.source().hasStandbyState()) {
             context.print(CutOver.STOP_SOURCE);
         }
     }
 
+    /** After a promotion the source is down. If it returns, two clusters take writes, and somebody must say so. */
+    private static void resolveOnceReachable(Context context)
+            throws RpcException, Refusal, Failure, InterruptedException {
+        StandbyStatus target = context.target().status();
+        if (target.getStateId() != 0 && target.getPeer() == 0) {
+            context.workspace().log("the target was promoted; this command waits to see whether the source returns");
+            new Task("status", ABANDONED, Long.MAX_VALUE, context.workspace()).complete(context.source()::status);
+        }
+        context.resolve();
+        context.handover().requireFence();
+    }
+
     /** Copying may take minutes, so another thread does it while this one watches for a cut-over. */
-    private void untilOver() throws Failure, InterruptedException {
+    private void untilOver() throws Refusal, Failure, InterruptedException {
         try (Cluster source = context.source().copy();
                 Cluster target = context.target().copy();
                 Worker copier = new Worker(follower.task("copy", Duration.ofSeconds(30)), INTERVAL, this::copy)) {
-            Handover handover = new Handover(source, target, StandbyCommands::newStateId);
+            Handover<RpcException> handover = Context.handover(source, target);
             Task watch = follower.task("status", INTERVAL);
             while (true) {
                 // Read first: after a cut-over the clusters do differ.
@@ -62,7 +82,7 @@ final class Following {
                     if (handover.isOver()) {
                         return;
                     }
-                    resolveIfAbandoned(handover);
+                    resolveIfAbandoned(source, target);
                     watch.succeeded();
                 } catch (RpcException e) {
                     watch.failed(e);
@@ -75,12 +95,12 @@ final class Following {
         }
     }
 
-    private void resolveIfAbandoned(Handover handover) throws RpcException, Failure, InterruptedException {
-        long seen = handover.inProgress();
+    private void resolveIfAbandoned(Cluster source, Cluster target) throws RpcException, Refusal, InterruptedException {
+        long seen = Context.handover(source, target).inProgress();
         if (seen != inProgress) {
             inProgress = seen;
             abandoned = seen == 0 ? Deadline.NEVER : Deadline.after(ABANDONED);
-        } else if (abandoned.isOver() && handover.resolve() == Handover.Result.ABORTED) {
+        } else if (abandoned.isOver() && Context.resolve(source, target) == Handover.Result.ABORTED) {
             context.workspace().log("aborted an abandoned cut-over; the source serves");
         }
     }
@@ -93,8 +113,9 @@ final class Following {
             boolean compares = nextComparison.isOver();
             // First, because it frees space that the others may need.
             follower.copyCompaction();
-            follower.copyAccounts();
-            follower.copyLeases(compares);
+            boolean withTtls = compares || nextTtls.isOver();
+            follower.copyLeases(withTtls);
+            nextTtls = withTtls ? Deadline.after(TTL_INTERVAL) : nextTtls;
             if (compares) {
                 compare();
             }

@@ -24,6 +24,7 @@ final class Lag {
     private long servedAtNanos;
     private long sampledAtNanos;
     private StandbyMode mode = StandbyMode.SERVING;
+    private boolean usersDiffer;
 
     Lag(LongSupplier nanos) {
         this.nanos = nanos;
@@ -37,9 +38,10 @@ final class Lag {
         sourceRevision = source.getHeader().getRevision();
         sampledAtNanos = askedAtNanos;
         mode = source.getMode();
-        if (mode == StandbyMode.SERVING) {
-            servedAtNanos = askedAtNanos;
+        if (mode != StandbyMode.SERVING) {
+            return; // the newest writes may be in another cluster
         }
+        servedAtNanos = askedAtNanos;
         if (ahead.size() == SAMPLES_MAX) {
             ahead.removeLast();
         }
@@ -49,10 +51,20 @@ final class Lag {
 
     synchronized void replayed(long revision) {
         replayed = revision;
-        while (!ahead.isEmpty() && ahead.getFirst().revision() <= revision) {
+        while (!usersDiffer && !ahead.isEmpty() && ahead.getFirst().revision() <= revision) {
             currentAtNanos = ahead.removeFirst().nanos();
         }
         notifyAll();
+    }
+
+    synchronized void usersCompared(boolean areEqual) {
+        usersDiffer = !areEqual;
+        replayed(replayed);
+    }
+
+    /** False while the source takes no writes. */
+    synchronized boolean isKnown() {
+        return mode == StandbyMode.SERVING;
     }
 
     /** @return whether the target has the revision */
@@ -71,8 +83,9 @@ final class Lag {
         return Math.max(sourceRevision, replayed);
     }
 
+    /** Users and roles that the target lacks count as one. */
     synchronized long revisions() {
-        return sourceRevision() - replayed;
+        return sourceRevision() - replayed + (usersDiffer ? 1 : 0);
     }
 
     /** Since the target was last known to have all of the source's writes, or since the start. */

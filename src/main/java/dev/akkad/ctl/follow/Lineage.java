@@ -32,8 +32,7 @@ final class Lineage {
         Source source = sourceCluster.currentMember();
         Source target = targetCluster.currentMember();
         if (source.isCompacted(revision) && targetCluster.revision() == revision) {
-            throw new Failure(Failure.ERROR, "the source has compacted past the target's revision " + revision)
-                    .withHint("akkadctl: restore the target from a new snapshot, and let the source keep more history");
+            throw Target.stranded("the source has compacted past the target's revision " + revision);
         }
         if (keys(source, revision) != keys(target, revision)) {
             throw Target.diverged("at revision " + revision + " they have different numbers of keys");

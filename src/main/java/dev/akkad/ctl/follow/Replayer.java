@@ -31,17 +31,19 @@ final class Replayer implements AutoCloseable {
     private final Cluster targetReader;
     private final Target target;
     private final LeaseTtls ttls;
+    private final Users users;
     private final Lag lag;
     private final Task task;
     private final List<Target.Step> batch = new ArrayList<>();
     private long batchBytes;
     private volatile boolean isConnected;
 
-    Replayer(Cluster source, Cluster targetReader, Target target, LeaseTtls ttls, Lag lag, Task task) {
+    Replayer(Cluster source, Cluster targetReader, Target target, LeaseTtls ttls, Users users, Lag lag, Task task) {
         this.source = source.copy();
         this.targetReader = targetReader.copy();
         this.target = target;
         this.ttls = ttls;
+        this.users = users;
         this.lag = lag;
         this.task = task;
     }
@@ -75,7 +77,11 @@ final class Replayer implements AutoCloseable {
         try (StaggeredFeed feed = new StaggeredFeed(member, lag.targetRevision() + 1)) {
             while (true) {
                 long backlogEnd = source.hasStandbyState() ? 0 : lag.sourceRevision();
-                for (ChangeFeed.Revision revision : feed.poll(POLL, backlogEnd)) {
+                List<ChangeFeed.Revision> revisions = feed.poll(POLL, backlogEnd);
+                if (!revisions.isEmpty()) {
+                    users.awaitCopied(source);
+                }
+                for (ChangeFeed.Revision revision : revisions) {
                     if (revision.number() > lag.targetRevision()) {
                         add(revision.number(), revision.events());
                     }

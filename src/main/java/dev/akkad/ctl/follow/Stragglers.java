@@ -15,12 +15,14 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Protects clients that bypass the fronts after a cut-over. The fenced etcd still confirms their keep-alives, so they
- * believe that they hold their locks. Until etcd is stopped, this renews at the target what is renewed there.
+ * believe that they hold their locks. Until etcd is stopped, this renews at the target what is renewed there, and
+ * keeps the fence.
  */
 final class Stragglers implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(400);
 
     private final Context context;
+    private final FenceKeeper keeper;
     private final Cluster given;
     private final Cluster target;
     private final long beganNanos = System.nanoTime();
@@ -28,10 +30,10 @@ final class Stragglers implements AutoCloseable {
     private final Worker worker;
     private volatile Cluster source;
     private long term;
-    private long revision;
 
-    Stragglers(Context context) {
+    Stragglers(Context context, FenceKeeper keeper) {
         this.context = context;
+        this.keeper = keeper;
         this.given = context.source().copy();
         this.source = given;
         this.target = context.target().copy();
@@ -41,12 +43,7 @@ final class Stragglers implements AutoCloseable {
 
     private void renew() throws RpcException, Failure, InterruptedException {
         long elapsedNanos = System.nanoTime() - beganNanos;
-        long seen = source.revision();
-        if (revision != 0 && seen != revision) {
-            // Somebody disarmed the alarm. In etcd 3.5, a NOSPACE alarm displaces it too.
-            throw new Failure(Failure.ERROR, "the source has changed after revision " + revision + ": stop it at once");
-        }
-        revision = seen;
+        keeper.check(source, target);
         Source member = source.currentMember();
         List<Long> renewed = new ArrayList<>();
         for (LeaseTimeToLiveResponse lease : member.describe(member.leases())) {
@@ -68,7 +65,8 @@ final class Stragglers implements AutoCloseable {
 
     /** Returns when none of the source's members takes a connection, or after a signal. */
     void awaitStopOfSource() throws Failure, RpcException {
-        try (Cluster all = context.source().withAllMembers()) {
+        try (Roster roster = Roster.of(context.source());
+                Cluster all = roster.throughAll()) {
             source = all.copy();
             context.print(CutOver.STOP_SOURCE);
             while (all.isListening()) {

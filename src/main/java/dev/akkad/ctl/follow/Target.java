@@ -56,8 +56,16 @@ interface Target extends AutoCloseable {
     @Override
     void close();
 
+    /** Marks a failure after which the target cannot follow. What to do depends on which cluster has the newest writes. */
+    final class Stranded extends Exception {
+        private static final long serialVersionUID = 1L;
+    }
+
+    static Failure stranded(String reason) {
+        return new Failure(Failure.ERROR, reason).withCause(new Stranded());
+    }
+
     static Failure diverged(String evidence) {
-        return new Failure(Failure.ERROR, "the target differs from the source: " + evidence)
-                .withHint("akkadctl: restore the target again, from a new snapshot");
+        return stranded("the target differs from the source: " + evidence);
     }
 }

@@ -48,7 +48,8 @@ final class EntryCheck {
     /** @param agreed the protocol that the log records */
     Optional<EtcdError> refusal(Request request, Bytes entry, Supplier<List<MemberRecord>> members, Protocol agreed) {
         if (request instanceof StandbyRequest) {
-            return agreed.includes(Protocol.SIXTH) || allHaveReported(members.get(), Protocol.SIXTH)
+            Protocol needed = request instanceof StandbyRequest.Transition move ? move.protocol() : Protocol.SIXTH;
+            return agreed.includes(needed) || allHaveReported(members.get(), needed)
                     ? refusalOfSize(entry.length(), requestBytesMax + REPLAY_OVERHEAD_BYTES, members)
                     : Optional.of(EtcdError.STANDBY_UNSUPPORTED);
         }

@@ -12,7 +12,7 @@ import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Principal;
 import dev.akkad.machine.Privilege;
 import dev.akkad.machine.Request;
-import dev.akkad.machine.StandbyState;
+import dev.akkad.machine.Response;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.BriefStatus;
 import dev.akkad.member.Diagnosis;
@@ -179,12 +179,12 @@ public final class MemberNode implements Member {
     }
 
     /** Null until the state is whole. */
-    public StandbyState.@Nullable Mode mode() {
+    public Response.@Nullable Standby standby() {
         Machine machine = machine();
-        return machine == null ? null : machine.standby().mode();
+        return machine == null ? null : new Response.Standby(machine.revision(), machine.standby());
     }
 
-    /** Sets the one listener for possible changes of {@link #mode}. It must not block. */
+    /** Sets the one listener for possible changes of {@link #standby}. It must not block. */
     public void onModeChange(Runnable listener) {
         machineState.onStandbyChange(listener);
         member.opening().hold(listener);

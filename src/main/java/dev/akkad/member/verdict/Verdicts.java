@@ -73,7 +73,7 @@ public final class Verdicts {
     }
 
     private static Optional<Finding> cuttingOver(Situation seen) {
-        if (seen.mode() != StandbyState.Mode.HELD && seen.mode() != StandbyState.Mode.FENCED) {
+        if (seen.mode() == StandbyState.Mode.SERVING || seen.mode() == StandbyState.Mode.STANDBY) {
             return Optional.empty();
         }
         return Optional.of(new Finding(

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param listenUrls gRPC and HTTP; gRPC alone when there are httpUrls
  * @param httpUrls HTTP alone; usually none
  * @param fronts client URLs that relay to another cluster while this one is a standby; usually none
+ * @param frontsServe whether they serve although the cluster has won no cut-over or promotion
  * @param advertiseUrls what MemberList shows
  * @param metricsUrls /metrics and /health alone; usually none
  * @param maxConcurrentStreams per connection, 1..4294967295
@@ -25,6 +26,7 @@ public record ClientSettings(
         List<EtcdUrl> listenUrls,
         List<EtcdUrl> httpUrls,
         List<FrontUrl> fronts,
+        boolean frontsServe,
         List<EtcdUrl> advertiseUrls,
         List<EtcdUrl> metricsUrls,
         @Nullable EtcdUrl pageUrl,

@@ -92,6 +92,7 @@ final class Flags {
                 honoured("listen-peer-urls", URLS, "http://localhost:2380", "Where to listen for other members."),
                 honoured("listen-client-urls", URLS, CLIENT_URL_DEFAULT, "Where to listen for clients."),
                 honoured("front", TEXT, "", "URL=HOST:PORT,...: client URLs that relay there on a standby."),
+                honoured("front-serves", BOOL, "false", "The fronts serve although this cluster has won no cut-over."),
                 honoured(
                         "listen-client-http-urls",
                         URLS,

@@ -253,6 +253,7 @@ public final class SettingsReader {
                 listenUrls,
                 bindable("listen-client-http-urls"),
                 FrontUrl.of(values),
+                values.bool("front-serves"),
                 advertiseUrls,
                 bindable("listen-metrics-urls"),
                 pageUrl(),

@@ -1,5 +1,7 @@
 package dev.akkad.ctl.follow;
 
+import static dev.akkad.ctl.follow.Move.ROOT;
+import static dev.akkad.ctl.follow.Move.asRoot;
 import static dev.akkad.it.cluster.Program.AKKAD;
 import static dev.akkad.it.cluster.Program.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,7 +35,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @SharesTheMachine
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class FollowIT {
-    private static final String ROOT = "--user=root:secret";
 
     @ParameterizedTest
     @CsvSource({"ETCD,AKKAD", "AKKAD,AKKAD", "AKKAD,ETCD"})
@@ -220,12 +221,6 @@ final class FollowIT {
 
         assertFails(move.seeded(ROOT).cutOver(ROOT), "the target uses simple tokens");
         asRoot(move.source, "put still serves");
-    }
-
-    private static void asRoot(Subject subject, String... commands) {
-        for (String command : commands) {
-            subject.akkadctl((Object[]) (command + " " + ROOT).split(" ")).ok();
-        }
     }
 
     static void assertFails(Shell.Result result, String reason) {

@@ -38,6 +38,22 @@ final class LagTest {
         assertThat(lag.wasRecentlyInCharge()).isFalse();
     }
 
+    @Test
+    void sourceThatTakesNoWritesAndUsersThatDifferAreNoLagOfZero() {
+        sample(1, 10, StandbyMode.SERVING);
+        lag.replayed(10);
+        lag.usersCompared(false);
+        sample(4, 10, StandbyMode.SERVING);
+        assertThat(lag.revisions()).isOne();
+        assertThat(lag.time()).hasSeconds(3);
+        lag.usersCompared(true);
+        assertThat(lag.time()).isZero();
+
+        sample(9, 10, StandbyMode.FENCED);
+        assertThat(lag.isKnown()).isFalse();
+        assertThat(lag.time()).hasSeconds(5);
+    }
+
     private void sample(long at, long revision, StandbyMode mode) {
         seconds = at;
         lag.sampled(

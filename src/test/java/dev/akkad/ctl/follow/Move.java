@@ -1,20 +1,32 @@
 package dev.akkad.ctl.follow;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.Tools;
+import dev.akkad.ctl.client.Rpcs;
 import dev.akkad.it.cluster.ClusterExtension;
 import dev.akkad.it.cluster.ClusterMember;
+import dev.akkad.it.cluster.Etcdctl;
+import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
+import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
+import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
+import dev.akkad.wire.pb.standbypb.StandbyMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** A running source, and a target that is restored from its snapshot. An akkad side has fronts to the other. */
 final class Move {
+    static final String ROOT = "--user=root:secret";
+
     final Subject source;
     final Subject target;
     private final List<String> fronts = new ArrayList<>();
@@ -22,12 +34,16 @@ final class Move {
 
     /** Starts the source only. @param flags of all members */
     Move(Program from, Program to, int size, String... flags) {
-        TestCluster sourceCluster = TestCluster.create(from, size, flags);
-        TestCluster targetCluster = TestCluster.create(to, size, flags);
+        this(TestCluster.create(from, size, flags), to, TestCluster.create(to, size, flags));
+    }
+
+    /** Neither cluster has been started. */
+    Move(TestCluster sourceCluster, Program to, TestCluster targetCluster) {
         if (to == Program.AKKAD) {
             addFronts(targetCluster, sourceCluster);
         } else {
             addFronts(sourceCluster, targetCluster);
+            sourceCluster.members().forEach(member -> member.flags("--front-serves"));
         }
         this.targetProgram = to;
         this.source = new Subject(sourceCluster.started());
@@ -60,7 +76,15 @@ final class Move {
     }
 
     Move seededFrom(Path snapshot) {
+        restore(snapshot, "--standby");
+        target.cluster().startAll();
+        return this;
+    }
+
+    /** Replaces the data of the target, which it stops. @param flags for akkadutl */
+    void restore(Path snapshot, String... flags) {
         TestCluster cluster = target.cluster();
+        wipe(target);
         for (ClusterMember member : cluster.members()) {
             List<Object> restore =
                     new ArrayList<>(List.of("snapshot", "restore", snapshot, "--data-dir=" + member.dataDirectory()));
@@ -70,11 +94,16 @@ final class Move {
             if (targetProgram == Program.ETCD) {
                 Subject.etcdutl(restore.toArray());
             } else {
-                Tools.akkadutl(line(restore, "--standby")).ok();
+                Tools.akkadutl(line(restore, flags)).ok();
             }
         }
-        cluster.startAll();
-        return this;
+    }
+
+    static void wipe(Subject subject) {
+        for (ClusterMember member : subject.cluster().members()) {
+            member.close();
+            FileTree.delete(member.dataDirectory());
+        }
     }
 
     /** Where clients connect throughout, separated by commas. */
@@ -105,6 +134,59 @@ final class Move {
         return new RunningCommand(
                 source.cluster().endpoints(),
                 line(List.of("follow", target.cluster().endpoints(), "--compare-interval=1s"), flags));
+    }
+
+    /** Runs bin/akkadctl, and ends it with {@code kill -9} before it learns that the clusters have reached a state. */
+    void killAt(String state, BooleanSupplier isReached, String action) {
+        try (Tripwire tripwire = new Tripwire(isReached)) {
+            Etcdctl akkadctl = new Etcdctl(tripwire.before(source.cluster())).akkadctl();
+            String endpoints = tripwire.before(target.cluster());
+            try (Etcdctl.Running command =
+                    akkadctl.start("follow", endpoints, action, "--max-lag=5s", "--hold-timeout=15s")) {
+                Eventually.holds(
+                        state, Subject.LIMIT.multipliedBy(2), () -> tripwire.hasTripped() || !command.isAlive());
+                assertThat(tripwire.hasTripped())
+                        .as("%s, but: %s", state, command.output())
+                        .isTrue();
+                Shell.signal("KILL", command.process().pid());
+                assertThat(Shell.ends(command.process(), Subject.LIMIT)).isTrue();
+            }
+        }
+    }
+
+    /** Linearizable. */
+    static StandbyMode mode(Subject akkad) {
+        return akkad.call(Rpcs.StandbyCalls.STATUS, StatusRequest.newBuilder()).getMode();
+    }
+
+    static boolean hasAlarm(Subject subject) {
+        return subject.call(Rpcs.MaintenanceCalls.ALARM, AlarmRequest.newBuilder())
+                        .getAlarmsCount()
+                > 0;
+    }
+
+    /** By a delete that makes no revision. */
+    static boolean takesWrites(Subject subject, String... login) {
+        Shell.Result result = subject.akkadctl(line(List.of("del", "absent", "--command-timeout=60s"), login));
+        assertThat(result.stderr().strip()).matches("|.*(corrupt cluster|is a standby.*|cut-over is in progress)");
+        return result.exit() == 0;
+    }
+
+    static void asRoot(Subject subject, String... commands) {
+        for (String command : commands) {
+            subject.akkadctl((Object[]) (command + " " + ROOT).split(" ")).ok();
+        }
+    }
+
+    /** Also adds the user "leaver", with the password "pw" and the root role. */
+    static void enableAuthentication(Subject subject) {
+        asRoot(
+                subject,
+                "user add root:secret",
+                "user grant-role root root",
+                "user add leaver:pw",
+                "user grant-role leaver root",
+                "auth enable");
     }
 
     /** Waits until the follower has proved that the target has the source's current revision. */

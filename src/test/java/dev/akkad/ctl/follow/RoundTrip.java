@@ -12,6 +12,7 @@ import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -67,7 +68,7 @@ public final class RoundTrip {
 
     /** The metrics of a follower that has just started. */
     public static String firstScrape() {
-        return new FollowMetrics().text();
+        return new FollowMetrics(Duration.ofMinutes(5)).text();
     }
 
     private static List<String> freeUrls() {

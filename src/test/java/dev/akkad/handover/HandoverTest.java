@@ -1,14 +1,14 @@
-package dev.akkad.ctl.follow;
+package dev.akkad.handover;
 
-import static dev.akkad.wire.pb.standbypb.StandbyMode.SERVING;
-import static dev.akkad.wire.pb.standbypb.StandbyMode.STANDBY;
+import static dev.akkad.machine.StandbyState.Mode.SERVING;
+import static dev.akkad.machine.StandbyState.Mode.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.client.RpcException;
-import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
-import dev.akkad.wire.pb.standbypb.StandbyMode;
-import dev.akkad.wire.pb.standbypb.StandbyStatus;
+import dev.akkad.machine.Response.AlarmMember;
+import dev.akkad.machine.Response.Standby;
+import dev.akkad.machine.StandbyState;
+import dev.akkad.machine.StandbyState.Mode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -62,16 +62,44 @@ final class HandoverTest {
                 deliverDelayed();
             }
 
-            Handover handover =
-                    new Handover(source.party(Supplier::get), target.party(Supplier::get), random::nextLong);
+            Handover<IOException> handover =
+                    new Handover<>(source.party(Supplier::get), target.party(Supplier::get), random::nextLong);
             Handover.Result result = handover.resolve();
             results.add(result);
             assertThat(target.serves())
                     .isEqualTo(result == Handover.Result.COMPLETED)
                     .isEqualTo(!source.serves());
-            assertThat(List.of(source.state.getMode(), target.state.getMode())).isSubsetOf(SERVING, STANDBY);
+            assertThat(List.of(source.state.mode(), target.state.mode())).isSubsetOf(SERVING, STANDBY);
         }
         assertThat(results).containsExactlyInAnyOrder(Handover.Result.values());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyTheClusterThatWasTakenOverFromIsFenced(boolean isSourceAkkad) throws Exception {
+        Model source = new Model(1, isSourceAkkad, SERVING);
+        Model target = new Model(2, true, STANDBY);
+        source.writes = 5;
+        Handover<IOException> handover = between(source, target);
+        assertThatThrownBy(() -> handover.fence(true)).hasMessageContaining("has not taken over");
+
+        target.state = StandbyState.INITIAL;
+        target.writes = 1000;
+        assertThatThrownBy(() -> handover.fence(false))
+                .as("restored with a bump")
+                .hasMessageContaining("has not taken over");
+        target.state = new StandbyState(SERVING, 7, 0, 0);
+        assertThatThrownBy(() -> between(target, source).fence(false)).hasMessageContaining("has not taken over");
+        assertThatThrownBy(handover::resolve).hasMessageContaining("both clusters take writes");
+        assertThatThrownBy(() -> Handover.requireLost(target.party(Supplier::get)))
+                .hasMessageContaining("not lost");
+
+        assertThat(List.of(handover.fence(false), handover.fence(false))).containsExactly(true, false);
+        assertThat(List.of(source.serves(), target.serves())).containsExactly(false, true);
+    }
+
+    private static Handover<IOException> between(Model source, Model target) {
+        return new Handover<>(source.party(Supplier::get), target.party(Supplier::get), new Random(1)::nextLong);
     }
 
     private void run(int seed, List<Model> clusters, Supplier<Command> newCommand) {
@@ -126,6 +154,7 @@ final class HandoverTest {
         private final Model target;
         private final long attempt = random.nextLong();
         private final boolean cutsOver = random.nextBoolean();
+        private final boolean fences = random.nextInt(4) == 0;
         private final List<Object> answers = new ArrayList<>();
         private int calls;
         private int callsMax;
@@ -138,22 +167,28 @@ final class HandoverTest {
         void makeNextCall() {
             calls = 0;
             callsMax++;
-            Handover handover = new Handover(source.party(this), target.party(this), random::nextLong);
+            Handover<IOException> handover = new Handover<>(source.party(this), target.party(this), random::nextLong);
             try {
                 if (cutsOver) {
-                    handover.run(attempt, this::drain);
+                    Handover<IOException>.Attempt steps = handover.attempt(attempt);
+                    steps.hold();
+                    steps.fence();
+                    drain();
+                    steps.decide();
+                } else if (fences) {
+                    handover.fence(false);
                 } else {
                     handover.resolve();
                 }
                 commands.remove(this);
-            } catch (RpcException | Failure | IOException | InterruptedException e) {
+            } catch (Refusal | IOException | InterruptedException e) {
                 commands.remove(this);
             } catch (Paused e) {
                 // Until its next turn.
             }
         }
 
-        private void drain() throws RpcException {
+        private void drain() throws IOException {
             long writes = call(this, () -> source.writes);
             call(this, () -> target.writes = Math.max(target.writes, writes));
         }
@@ -174,33 +209,33 @@ final class HandoverTest {
     }
 
     @SuppressWarnings("unchecked")
-    private static <T> T call(Network network, Supplier<T> effect) throws RpcException {
-        return (T) Optional.ofNullable(network.send(effect)).orElseThrow(RpcException::lost);
+    private static <T> T call(Network network, Supplier<T> effect) throws IOException {
+        return (T) Optional.ofNullable(network.send(effect)).orElseThrow(IOException::new);
     }
 
     private static final class Model {
         private final long id;
         private final boolean isAkkad;
         private final Set<AlarmMember> alarms = new LinkedHashSet<>();
-        private StandbyStatus state;
+        private StandbyState state;
         private long writes;
         /** For etcd as a target: the cluster whose fronts bring its clients. */
         private Model reachedThrough;
 
-        Model(long id, boolean isAkkad, StandbyMode mode) {
+        Model(long id, boolean isAkkad, Mode mode) {
             this.id = id;
             this.isAkkad = isAkkad;
-            this.state = StandbyStatus.newBuilder().setMode(mode).build();
+            this.state = new StandbyState(mode, 0, 0, 0);
         }
 
         boolean serves() {
             return reachedThrough == null
-                    ? state.getMode() == SERVING && alarms.isEmpty()
-                    : reachedThrough.state.getMode() == STANDBY;
+                    ? state.mode() == SERVING && alarms.isEmpty()
+                    : reachedThrough.state.mode() == STANDBY;
         }
 
-        Party party(Network network) {
-            return new Party() {
+        Party<IOException> party(Network network) {
+            return new Party<>() {
                 @Override
                 public long id() {
                     return id;
@@ -212,22 +247,17 @@ final class HandoverTest {
                 }
 
                 @Override
-                public StandbyStatus status() throws RpcException {
-                    return call(network, () -> state);
+                public Standby status() throws IOException {
+                    return call(network, () -> new Standby(writes, state));
                 }
 
                 @Override
-                public StandbyStatus transition(StandbyStatus from, StandbyMode to, long stateId, long peer)
-                        throws RpcException {
+                public Standby transition(Standby from, Mode to, long stateId, long peer) throws IOException {
                     return call(network, () -> {
-                        if (state.getStateId() == from.getStateId()) {
-                            state = StandbyStatus.newBuilder()
-                                    .setMode(to)
-                                    .setStateId(stateId)
-                                    .setPeer(peer)
-                                    .build();
+                        if (state.id() == from.state().id()) {
+                            state = new StandbyState(to, stateId, peer, 0);
                         }
-                        return state.getStateId() == stateId ? state : null;
+                        return state.id() == stateId ? new Standby(writes, state) : null;
                     });
                 }
 
@@ -235,12 +265,12 @@ final class HandoverTest {
                 public void awaitMembers() {}
 
                 @Override
-                public List<AlarmMember> alarms() throws RpcException {
+                public List<AlarmMember> alarms() throws IOException {
                     return call(network, () -> List.copyOf(alarms));
                 }
 
                 @Override
-                public void setAlarm(AlarmMember alarm, boolean isActive) throws RpcException {
+                public void setAlarm(AlarmMember alarm, boolean isActive) throws IOException {
                     call(network, () -> isActive ? alarms.add(alarm) : alarms.remove(alarm));
                 }
             };
