@@ -43,6 +43,8 @@
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <jagged.version>1.0.0</jagged.version>
+    <conscrypt.version>2.9.0</conscrypt.version>
     <aws.version>2.59.7</aws.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <asm.version>9.9.1</asm.version>
@@ -441,6 +443,20 @@
       <scope>provided</scope>
     </dependency>
 
+    <!-- encrypted backups; in target/s3 too. Java 17's own ChaCha20 takes ten times as long as Conscrypt's -->
+    <dependency>
+      <groupId>com.exceptionfactory.jagged</groupId>
+      <artifactId>jagged-x25519</artifactId>
+      <version>${jagged.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.conscrypt</groupId>
+      <artifactId>conscrypt-openjdk-uber</artifactId>
+      <version>${conscrypt.version}</version>
+      <scope>provided</scope>
+    </dependency>
+
     <!-- in target/tracing, which only a member with tracing loads -->
     <dependency>
       <groupId>io.opentelemetry</groupId>
@@ -728,7 +744,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeGroupIds>software.amazon</includeGroupIds>
+              <includeGroupIds>software.amazon,com.exceptionfactory,org.conscrypt</includeGroupIds>
               <outputDirectory>${project.build.directory}/s3</outputDirectory>
               <!-- The class path names the whole directory, so a new version must replace the old one. -->
               <stripVersion>true</stripVersion>

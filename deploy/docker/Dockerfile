@@ -14,7 +14,7 @@ RUN --mount=type=cache,target=/root/.m2 AKKAD_VERSION="$VERSION" ./mvnw --quiet 
 FROM debian:12-slim AS base
 RUN --mount=type=bind,from=build,source=/akkad,target=/mnt \
     /mnt/deploy/docker/install /mnt/target/dist/akkad-*-linux-*.tar.gz
-ENV AKKAD_CACHE_DIR=/var/cache/akkad AKKAD_FIT_HEAP=1
+ENV AKKAD_CACHE_DIR=/var/cache/akkad AKKAD_FIT_HEAP=1 TMPDIR=/tmp
 EXPOSE 2379 2380
 STOPSIGNAL SIGTERM
 

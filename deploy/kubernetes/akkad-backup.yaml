@@ -2,7 +2,7 @@
 #   kubectl create secret generic akkad-backup --from-env-file backup.env
 #   kubectl apply -f deploy/kubernetes/akkad-backup.yaml
 # backup.env sets BACKUP_TARGET=s3://BUCKET/PREFIX, AWS_REGION and, unless the service account has a role,
-# AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+# AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. To encrypt, it also sets BACKUP_RECIPIENT for the flag below.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -36,6 +36,7 @@ spec:
             - --endpoints=akkad-0.akkad:2379,akkad-1.akkad:2379,akkad-2.akkad:2379
             - --listen-metrics-url=http://0.0.0.0:2383
             - --work-dir=/tmp
+            # - --encrypt-to=$(BACKUP_RECIPIENT)
             # - --s3-endpoint=https://s3.example.com
           envFrom:
             - secretRef: {name: akkad-backup}
@@ -48,7 +49,7 @@ spec:
             requests: {cpu: 250m, memory: 512Mi, ephemeral-storage: 7Gi}
             limits: {memory: 1536Mi}
           readinessProbe:
-            httpGet: {path: /metrics, port: metrics}
+            httpGet: {path: /health, port: metrics}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

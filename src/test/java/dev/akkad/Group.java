@@ -81,6 +81,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Backup {}
 
+    @Tag("s3")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface S3 {}
+
     @Tag("follow")
     @Tag("faults")
     @Target({ElementType.TYPE, ElementType.METHOD})

@@ -106,6 +106,21 @@ public final class Judges {
         return find("AKKAD_WEED", "weed");
     }
 
+    /** The directory with MinIO, another S3 server, and its client {@code mc}. */
+    public static Path minio() {
+        String given = System.getenv().getOrDefault("AKKAD_MINIO", "");
+        Path directory = given.isEmpty() ? FETCHED.resolveSibling("minio/bin") : Path.of(given);
+        assertThat(directory)
+                .as("MinIO: install micromamba and run 'bin/check --long s3', or set AKKAD_MINIO")
+                .isDirectory();
+        return directory;
+    }
+
+    /** The reference implementation of the encryption of backups. */
+    public static Path age() {
+        return findAnywhere("AKKAD_AGE", "age");
+    }
+
     /** An HTTP client. */
     public static Path curl() {
         return findAnywhere("AKKAD_CURL", "curl");

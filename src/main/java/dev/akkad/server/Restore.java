@@ -24,8 +24,17 @@ import java.util.List;
 public record Restore(Path file, boolean skipHashCheck, RestoreArea.Options options) {
     /** @return the revision at which the member will start */
     public long into(Path directory, RestoredMember member, ReadProgress progress) throws IOException {
-        try (SnapshotFile snapshot =
-                        skipHashCheck ? SnapshotFile.open(file) : SnapshotFile.openVerified(file, progress);
+        return into(
+                skipHashCheck ? SnapshotFile.open(file) : SnapshotFile.openVerified(file, progress),
+                directory,
+                member,
+                progress);
+    }
+
+    /** For a snapshot that is open already, and that {@link #file} only names. Closes it. */
+    public long into(SnapshotFile snapshot, Path directory, RestoredMember member, ReadProgress progress)
+            throws IOException {
+        try (snapshot;
                 RestoreArea area = new RestoreArea(directory, member.identity(), DataDir.Settings.standard())) {
             snapshot.check();
             long newest = area.fill(file, snapshot, member.members(), options, firstRecord(member), progress);

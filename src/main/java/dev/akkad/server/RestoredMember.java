@@ -5,6 +5,8 @@ import dev.akkad.machine.MemberRecord;
 import dev.akkad.server.config.ClusterIds;
 import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.InitialCluster;
+import dev.akkad.server.config.PeerSettings;
+import dev.akkad.server.config.ServerSettings;
 import dev.akkad.store.Identity;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,16 @@ import java.util.List;
 public record RestoredMember(Identity identity, List<MemberRecord> members) {
     public RestoredMember {
         members = List.copyOf(members);
+    }
+
+    /** The member that these settings start. */
+    public static RestoredMember of(ServerSettings settings) {
+        PeerSettings peer = settings.peer();
+        return of(
+                settings.name(),
+                peer.initialCluster().text(),
+                peer.token(),
+                String.join(",", EtcdUrl.texts(peer.advertiseUrls())));
     }
 
     /**

@@ -46,9 +46,7 @@ public final class RestoreArea implements Closeable {
         this.staging = new DataDirLayout(layout.restoring());
         this.isTargetNew = !Files.exists(target);
         this.tables = settings.store();
-        if (!isTargetNew && !layout.isEmptyButForRestore()) {
-            throw new IOException("data-dir \"" + target + "\" not empty or could not be read");
-        }
+        requireEmpty(target);
         Directories.createPrivate(target);
         if (Files.isDirectory(staging.member())) {
             // Throws if another restore is still running.
@@ -68,6 +66,12 @@ public final class RestoreArea implements Closeable {
         } catch (IOException e) {
             remove();
             throw e;
+        }
+    }
+
+    public static void requireEmpty(Path target) throws IOException {
+        if (Files.exists(target) && !new DataDirLayout(target).isEmptyButForRestore()) {
+            throw new IOException("data-dir \"" + target + "\" not empty or could not be read");
         }
     }
 

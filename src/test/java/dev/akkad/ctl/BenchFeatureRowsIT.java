@@ -57,6 +57,7 @@ final class BenchFeatureRowsIT {
 
         for (String figure : List.of(
                 "restore on a heap of 160 MiB, s",
+                "the same from an encrypted backup, s",
                 "copying the file with dd, s",
                 "SHA-256 of as many bytes, s",
                 "processor time of the member for the snapshot, s")) {

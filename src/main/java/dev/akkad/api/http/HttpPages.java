@@ -7,12 +7,15 @@ import dev.akkad.api.metrics.HealthCheckNames;
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.EtcdVersion;
 import dev.akkad.tls.TlsContext;
+import io.netty.handler.codec.DateFormatter;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Date;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -181,6 +184,8 @@ public final class HttpPages implements Handler<HttpServerRequest> {
     private void version(HttpServerRequest request) {
         ServerVersion version = loop.settings().version();
         String cluster = loop.member().status().version().cluster();
+        // As Go's server does. A backup compares its clock with this one.
+        request.response().putHeader("Date", DateFormatter.format(Date.from(Instant.now())));
         json(request, OK, EtcdVersion.json(version.server(), cluster));
     }
 

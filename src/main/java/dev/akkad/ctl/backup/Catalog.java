@@ -12,6 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The objects of a backup at one moment, from their names alone. Immutable. */
 public final class Catalog {
@@ -60,6 +62,31 @@ public final class Catalog {
         NavigableSet<Name> changes = all(Kind.CHANGES, snapshot.generation());
         Name first = Objects.requireNonNullElse(changes.floor(next), next);
         return List.copyOf(changes.subSet(first, true, Name.changes(snapshot.generation(), last), true));
+    }
+
+    /** Only the objects from this one on, and the changes that reach beyond it. */
+    public Catalog from(Name snapshot) {
+        return only(Stream.concat(
+                        changesAfter(snapshot, snapshot.revision() + 1).stream(), all().tailSet(snapshot).stream())
+                .toList());
+    }
+
+    public Catalog only(Collection<Name> names) {
+        return new Catalog(names.stream()
+                .distinct()
+                .filter(lengths::containsKey)
+                .collect(Collectors.toMap(Name::toString, name -> bytes(List.of(name)))));
+    }
+
+    /** What a pin keeps. */
+    public List<Name> pinnedBy(Name pin) {
+        Name snapshot = pin.snapshot();
+        return Stream.concat(Stream.of(pin, snapshot, snapshot.index()), changesAfter(snapshot, pin.pinned()).stream())
+                .toList();
+    }
+
+    boolean isMarkedPruned(Name horizon) {
+        return all(Kind.PRUNED).higher(horizon) != null;
     }
 
     /** Whether retention may have deleted this object, or the changes after it. */

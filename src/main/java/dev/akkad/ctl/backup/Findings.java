@@ -1,5 +1,6 @@
 package dev.akkad.ctl.backup;
 
+import dev.akkad.ctl.backup.storage.ArchivedException;
 import dev.akkad.input.FileText;
 import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
@@ -15,13 +16,28 @@ final class Findings {
     }
 
     private final Map<String, Name> subjects = new LinkedHashMap<>();
+    private final Map<String, Name> archived = new LinkedHashMap<>();
 
     void check(Name subject, Check check) throws IOException {
         try {
             check.run();
         } catch (DamagedException e) {
-            subjects.put(FileText.of(e), subject);
+            (e instanceof ArchivedException ? archived : subjects).put(FileText.of(e), subject);
         }
+    }
+
+    /** Makes damage of the archived objects that retention still needs. Daily snapshots may be archived on purpose. */
+    void requireRecentOnline(Catalog catalog) {
+        archived.forEach((text, name) -> {
+            if (!catalog.isPruned(name)) {
+                subjects.put(text, name);
+            }
+        });
+        archived.keySet().removeAll(subjects.keySet());
+    }
+
+    List<String> archived() {
+        return List.copyOf(archived.keySet());
     }
 
     /** Without what a running program's retention has deleted since {@code listed}. */

@@ -20,9 +20,11 @@ import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
@@ -52,6 +54,7 @@ public final class History implements Closeable {
     private long snapshotCompaction;
     private long finishedCompaction;
     private long compaction;
+    private Optional<Instant> arrival = Optional.empty();
 
     private History(Base snapshot, Workspace workspace) throws IOException {
         this.snapshot = snapshot;
@@ -98,6 +101,7 @@ public final class History implements Closeable {
     /** Appends the next revision. */
     void append(Change change) throws IOException {
         revision = change.getRevision();
+        arrival = Optional.of(Instant.ofEpochMilli(change.getTime()));
         int sub = 0;
         for (Event event : change.getEventsList()) {
             boolean isDelete = event.getType() == Event.EventType.DELETE;
@@ -124,6 +128,20 @@ public final class History implements Closeable {
         return revision;
     }
 
+    /** Of the last change; empty if this is the snapshot alone. */
+    public Optional<Instant> arrival() {
+        return arrival;
+    }
+
+    /** How many keys exist at {@link #revision}. */
+    public long keys() throws IOException {
+        BitSet superseded = supersededAt(revision);
+        long[] keys = {0};
+        heads.scan((number, head) -> keys[0] +=
+                superseded.get(number) || head.isTombstone() || head.key().isEmpty() ? 0 : 1);
+        return keys[0];
+    }
+
     /** The oldest revision whose keys the records still hold. */
     public long oldestRevision() {
         return Math.max(Keyspace.EMPTY_REVISION, snapshotCompaction);
@@ -134,12 +152,11 @@ public final class History implements Closeable {
         return compaction;
     }
 
-    /** Visits the records that a reader of this prefix sees at this revision. */
-    public void scanVisible(Bytes prefix, long at, BoltFile.Visitor visitor) throws IOException {
+    /** Visits the records that a reader sees at this revision, oldest first. */
+    public void scanVisible(long at, BoltFile.Visitor visitor) throws IOException {
         BitSet omitted = supersededAt(at);
         heads.scan((number, head) -> {
-            boolean isWanted = !head.key().isEmpty() && head.key().startsWith(prefix);
-            if (!isWanted || head.isTombstone() || head.revision().main() > at) {
+            if (head.key().isEmpty() || head.isTombstone() || head.revision().main() > at) {
                 omitted.set(number);
             }
         });
@@ -179,7 +196,7 @@ public final class History implements Closeable {
     }
 
     /** Whether the records that this hash covers are all here. */
-    boolean covers(HashKVResponse hash) {
+    public boolean covers(HashKVResponse hash) {
         return hash.getHashRevision() <= revision && Math.max(0, hash.getCompactRevision()) >= snapshotCompaction;
     }
 
@@ -187,7 +204,7 @@ public final class History implements Closeable {
      * Of the compacted records, HashKV counts the visible ones; but all that were kept, if no key is left. Of the
      * keyless records that bump the revision it counts the newest; akkad up to c37a5dea counted all.
      */
-    boolean matches(HashKVResponse hash) throws IOException {
+    public boolean matches(HashKVResponse hash) throws IOException {
         BitSet olderBumps = new BitSet();
         heads.scan((number, head) -> olderBumps.set(number, head.key().isEmpty()));
         olderBumps.clear(Math.max(0, olderBumps.length() - 1));

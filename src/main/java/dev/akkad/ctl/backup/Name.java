@@ -17,40 +17,43 @@ import java.util.regex.Pattern;
  * @param revision of a snapshot, or the first of some changes
  * @param time of a snapshot
  * @param marked when a marker was set; the other fields are those of its snapshot
+ * @param pinned the revision that a pin keeps restorable; 0 for other kinds
  */
-public record Name(Kind kind, long generation, long revision, Instant time, Instant marked)
+public record Name(Kind kind, long generation, long revision, Instant time, Instant marked, long pinned)
         implements Comparable<Name> {
-    /** The last two are markers. */
+    /** The last three are markers. */
     public enum Kind {
         START,
         CHANGES,
         SNAPSHOT,
         INDEX,
         VERIFIED,
-        PRUNED
+        PRUNED,
+        PINNED
     }
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final Pattern FORM = Pattern.compile("(?<generation>\\d+)/(start\\.gz|changes-(?<first>\\d+)\\.gz"
             + "|full-(?<revision>\\d+)-(?<time>[^Z]+Z)\\.db\\.gz"
-            + "((?<index>\\.index)|\\.(?<marker>verified|pruned)-(?<marked>.+))?)");
+            + "((?<index>\\.index)|\\.(?<marker>verified|pruned)-(?<marked>.+)|\\.pinned-(?<pinned>\\d+))?)");
     private static final Comparator<Name> ORDER = Comparator.comparingLong(Name::generation)
             .thenComparingLong(Name::revision)
             .thenComparing(Name::time)
             .thenComparing(Name::marked)
-            .thenComparing(Name::kind);
+            .thenComparing(Name::kind)
+            .thenComparingLong(Name::pinned);
 
     public static Name start(long generation) {
-        return new Name(Kind.START, generation, 0, Instant.EPOCH, Instant.EPOCH);
+        return new Name(Kind.START, generation, 0, Instant.EPOCH, Instant.EPOCH, 0);
     }
 
     public static Name changes(long generation, long firstRevision) {
-        return new Name(Kind.CHANGES, generation, firstRevision, Instant.EPOCH, Instant.EPOCH);
+        return new Name(Kind.CHANGES, generation, firstRevision, Instant.EPOCH, Instant.EPOCH, 0);
     }
 
     public static Name snapshot(long generation, long revision, Instant time) {
-        return new Name(Kind.SNAPSHOT, generation, revision, time.truncatedTo(ChronoUnit.MILLIS), Instant.EPOCH);
+        return new Name(Kind.SNAPSHOT, generation, revision, time.truncatedTo(ChronoUnit.MILLIS), Instant.EPOCH, 0);
     }
 
     /** The snapshot of this marker or index. */
@@ -60,12 +63,17 @@ public record Name(Kind kind, long generation, long revision, Instant time, Inst
 
     /** The index of this snapshot. */
     public Name index() {
-        return new Name(Kind.INDEX, generation, revision, time, Instant.EPOCH);
+        return new Name(Kind.INDEX, generation, revision, time, Instant.EPOCH, 0);
     }
 
     /** A marker of this snapshot. */
     public Name marker(Kind marker, Instant at) {
-        return new Name(marker, generation, revision, time, at.truncatedTo(ChronoUnit.MILLIS));
+        return new Name(marker, generation, revision, time, at.truncatedTo(ChronoUnit.MILLIS), 0);
+    }
+
+    /** A pin of this snapshot, and of the changes up to a revision. */
+    public Name pin(long upTo) {
+        return new Name(Kind.PINNED, generation, revision, time, Instant.EPOCH, upTo);
     }
 
     /** Empty for any name that a backup does not write. */
@@ -93,6 +101,9 @@ public record Name(Kind kind, long generation, long revision, Instant time, Inst
         if (parts.group("index") != null) {
             return snapshot.index();
         }
+        if (parts.group("pinned") != null) {
+            return snapshot.pin(Long.parseLong(parts.group("pinned")));
+        }
         String marker = parts.group("marker");
         return marker == null
                 ? snapshot
@@ -116,6 +127,7 @@ public record Name(Kind kind, long generation, long revision, Instant time, Inst
             case INDEX -> snapshot() + ".index";
             case VERIFIED -> snapshot() + ".verified-" + TIME.format(marked);
             case PRUNED -> snapshot() + ".pruned-" + TIME.format(marked);
+            case PINNED -> snapshot() + ".pinned-" + pinned;
         };
     }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.ctl.backup;
 
 import dev.akkad.ctl.backup.Name.Kind;
+import dev.akkad.ctl.backup.storage.ArchivedException;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.backuppb.Header;
@@ -20,24 +21,123 @@ public final class Points {
     private final Repository repository;
     private final Catalog catalog;
     private final NavigableSet<Name> snapshots;
+    private final long generation;
 
     /** @param generation 0 = any */
     public Points(Repository repository, Catalog catalog, long generation) throws IOException {
         this.repository = repository;
         this.catalog = catalog;
+        this.generation = generation;
         this.snapshots = generation == 0 ? catalog.all(Kind.SNAPSHOT) : catalog.all(Kind.SNAPSHOT, generation);
         if (snapshots.isEmpty()) {
             throw new IOException("generation " + generation + " has no snapshot");
         }
     }
 
+    /** Of the chosen generation; or else of the newest, unless an earlier one may be the cluster's real history. */
     public Point newest() throws IOException {
-        Name snapshot = snapshots.last();
+        if (generation == 0) {
+            requireClearChoice();
+        }
+        return end(snapshots.last());
+    }
+
+    private void requireClearChoice() throws IOException {
+        long newest = catalog.newestGeneration();
+        if (catalog.newest(Kind.SNAPSHOT, newest).isEmpty()) {
+            throw new IOException(Losses.withoutSnapshot(newest) + "; the older " + describe(snapshots.last())
+                    + ", and needs --generation");
+        }
+        requireOneCluster();
+        long first = catalog.all(Kind.SNAPSHOT, newest).first().revision();
+        long last = knownEnd(snapshots.last());
+        for (Name earlier = snapshots.lower(Name.start(newest));
+                earlier != null;
+                earlier = snapshots.lower(Name.start(earlier.generation()))) {
+            long end = knownEnd(earlier);
+            // A cluster that came back empty overtakes a short history soon, but it began far behind.
+            if (last < end || first < end / 2) {
+                throw new IOException(
+                        "the newest generation %s behind an earlier one, as after a lost disk: %s, but %s; choose with --generation"
+                                .formatted(
+                                        last < end ? "is" : "began far",
+                                        describe(earlier),
+                                        describe(snapshots.last())));
+            }
+        }
+    }
+
+    /** A restored cluster has a new history. One that continues an earlier generation shares the target with another. */
+    private void requireOneCluster() throws IOException {
+        Name newest = snapshots.last();
+        Name previous = snapshots.lower(Name.start(newest.generation()));
+        Name before = previous == null ? null : snapshots.lower(Name.start(previous.generation()));
+        if (before != null && takesTurns(newest, previous, before)) {
+            throw new IOException(
+                    "two clusters may have taken turns on this target: %s, and %s; choose with --generation"
+                            .formatted(describe(previous), describe(newest)));
+        }
+    }
+
+    private boolean takesTurns(Name newest, Name previous, Name before) throws IOException {
+        try {
+            Origin origin = Origin.of(repository.header(newest));
+            return origin.differsFrom(Origin.of(repository.header(previous)))
+                            && origin.equals(Origin.of(repository.header(before)))
+                    || repository.header(Name.start(newest.generation())).getReturns();
+        } catch (DamagedException e) {
+            return false; // a verification reports it
+        }
+    }
+
+    private String describe(Name snapshot) throws IOException {
+        Instant time = snapshot.time();
+        Optional<Name> changes = catalog.newest(Kind.CHANGES, snapshot.generation());
+        if (changes.isPresent()
+                && end(snapshot).revision() == knownEnd(snapshot)
+                && knownEnd(snapshot) > snapshot.revision()) {
+            time = Instant.ofEpochMilli(repository.header(changes.get()).getTime());
+        }
+        return "generation %d ends with revision %d at %s".formatted(snapshot.generation(), knownEnd(snapshot), time);
+    }
+
+    /** The highest revision of all generations: clients may have seen it. */
+    public long highest() throws IOException {
+        long highest = 0;
+        NavigableSet<Name> all = catalog.all();
+        for (Name name = all.last(); name != null; name = all.lower(Name.start(name.generation()))) {
+            highest = Math.max(
+                    highest,
+                    knownEnd(catalog.newest(Kind.SNAPSHOT, name.generation()).orElse(name)));
+        }
+        return highest;
+    }
+
+    private long knownEnd(Name snapshot) throws IOException {
+        long end = end(snapshot).revision();
+        return end < Long.MAX_VALUE
+                ? end
+                : Math.max(
+                        snapshot.revision(),
+                        catalog.newest(Kind.CHANGES, snapshot.generation())
+                                .orElseThrow()
+                                .revision());
+    }
+
+    /** @param snapshot the newest of its generation */
+    private Point end(Name snapshot) throws IOException {
         Optional<Name> last = catalog.newest(Kind.CHANGES, snapshot.generation());
         try {
             long end = last.isEmpty() ? 0 : repository.header(last.get()).getRevision();
             return new Point(snapshot, Math.max(end, snapshot.revision()));
         } catch (DamagedException e) {
+            Name previous = snapshots.lower(snapshot);
+            boolean wasIdle = previous != null
+                    && previous.revision() == snapshot.revision()
+                    && last.orElseThrow().compareTo(previous) < 0;
+            if (e instanceof ArchivedException && wasIdle) {
+                return new Point(snapshot, snapshot.revision());
+            }
             // Nobody knows where that object ends. The replay will name it, and the last revision before it.
             return new Point(snapshot, Long.MAX_VALUE);
         }
@@ -67,25 +167,52 @@ public final class Points {
         return new Points(repository, catalog, generation).newest().revision() >= revision;
     }
 
-    /** The last revision that had arrived by then. */
+    /** The last revision that had arrived by then. Where a clock was wrong, it refuses; it never returns a later one. */
     public Point at(Instant time) throws IOException {
-        Name snapshot = snapshots.descendingSet().stream()
-                .filter(name -> !name.time().isAfter(time))
-                .findFirst()
-                .orElseThrow(() -> new IOException(
-                        "the backup begins at " + snapshots.first().time()));
-        NavigableSet<Name> later =
-                catalog.all(Kind.SNAPSHOT, snapshot.generation()).tailSet(snapshot, false);
+        if (generation == 0) {
+            requireOneCluster();
+        }
+        NavigableSet<Name> timed = Times.believable(snapshots, Instant.now());
+        Name snapshot = base(timed, time);
+        NavigableSet<Name> later = timed.subSet(snapshot, false, Name.start(snapshot.generation() + 1), false);
         Search search = new Search(snapshot, time.toEpochMilli());
-        search.through(catalog.changesAfter(
-                snapshot, later.isEmpty() ? Long.MAX_VALUE : later.first().revision()));
-        boolean wasIdle = !later.isEmpty() && later.first().revision() == search.revision;
-        if (search.currentUntil < time.toEpochMilli() && !wasIdle) {
-            throw new IOException(
-                    "the backup cannot tell the revision at " + time + ": " + search.doubt + " after revision "
-                            + search.revision + " at " + Instant.ofEpochMilli(search.currentUntil) + "; use --rev");
+        search.through(catalog.changesAfter(snapshot, Long.MAX_VALUE)); // a later snapshot's stamp may be ahead
+        boolean wasIdle = later.stream().anyMatch(name -> name.revision() == search.revision);
+        if (search.isClockWrong || search.currentUntil < time.toEpochMilli() && !wasIdle) {
+            throw new IOException("the backup cannot tell the revision at " + time + ": "
+                    + (search.isClockWrong ? "its clock was wrong" : search.doubt) + " after revision "
+                    + search.revision + " at " + Instant.ofEpochMilli(search.currentUntil) + "; use --rev");
         }
         return new Point(snapshot, search.revision);
+    }
+
+    /** The newest snapshot that had been taken by then, by its own stamp and by that of the changes before it. */
+    private Name base(NavigableSet<Name> timed, Instant time) throws IOException {
+        for (Name snapshot : timed.descendingSet()) {
+            if (!snapshot.time().isAfter(time) && !hasChangesAfter(snapshot, time)) {
+                return snapshot;
+            }
+        }
+        throw new IOException("the backup begins at " + snapshots.first().time());
+    }
+
+    private boolean hasChangesAfter(Name snapshot, Instant time) throws IOException {
+        NavigableSet<Name> changes = catalog.all(Kind.CHANGES, snapshot.generation());
+        Name before = changes.floor(Name.changes(snapshot.generation(), snapshot.revision()));
+        try {
+            List<Change> held = before == null || repository.header(before).getTime() <= time.toEpochMilli()
+                    ? List.of()
+                    : repository.changes(before);
+            long after = time.plus(Times.TOLERANCE).toEpochMilli();
+            return held.stream()
+                    .anyMatch(change -> change.getRevision() <= snapshot.revision() && earliest(change) > after);
+        } catch (DamagedException e) {
+            return false; // the snapshot does not need them
+        }
+    }
+
+    private static long earliest(Change change) {
+        return change.getLateSince() == 0 ? change.getTime() : change.getLateSince();
     }
 
     /** Follows the changes after a snapshot up to a time. */
@@ -97,6 +224,9 @@ public final class Points {
         private long currentUntil;
 
         private String doubt = "it has no changes";
+
+        /** Whether {@link #revision} is stamped before an earlier one, or the next is stamped in the future. */
+        private boolean isClockWrong;
 
         Search(Name snapshot, long time) {
             this.time = time;
@@ -127,7 +257,8 @@ public final class Points {
             for (Change change : changes) {
                 if (change.getRevision() > revision && change.getTime() > time) {
                     doubt = "it received the changes late";
-                    currentUntil = change.getLateSince() == 0 ? change.getTime() : change.getLateSince();
+                    currentUntil = earliest(change);
+                    isClockWrong |= Times.isInFuture(Instant.ofEpochMilli(change.getTime()), Instant.now());
                     return;
                 }
                 pass(change.getRevision(), change.getTime());
@@ -137,7 +268,8 @@ public final class Points {
         private void pass(long passed, long arrival) {
             if (passed > revision) {
                 revision = passed;
-                currentUntil = arrival;
+                isClockWrong = arrival < currentUntil - Times.TOLERANCE.toMillis();
+                currentUntil = Math.max(currentUntil, arrival);
             }
         }
     }

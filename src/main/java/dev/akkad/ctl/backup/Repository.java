@@ -3,8 +3,14 @@ package dev.akkad.ctl.backup;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.akkad.ctl.backup.age.Identities;
+import dev.akkad.ctl.backup.age.Label;
+import dev.akkad.ctl.backup.age.Recipients;
+import dev.akkad.ctl.backup.storage.ArchivedException;
 import dev.akkad.ctl.backup.storage.Storage;
+import dev.akkad.ctl.cli.Values;
 import dev.akkad.input.FileText;
+import dev.akkad.input.TypedPaths;
 import dev.akkad.store.SnapshotFile;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.wire.pb.backuppb.Change;
@@ -19,7 +25,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.NoSuchFileException;
+import java.security.DigestOutputStream;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
@@ -34,9 +45,31 @@ public final class Repository {
     }
 
     private final Storage storage;
+    private final Recipients recipients;
+    private final Identities identities;
+
+    /** @param recipients to whom new objects are encrypted; @param identities with which encrypted ones are read */
+    public Repository(Storage storage, Recipients recipients, Identities identities) {
+        this.storage = storage;
+        this.recipients = recipients;
+        this.identities = identities;
+    }
 
     public Repository(Storage storage) {
-        this.storage = storage;
+        this(storage, Recipients.NONE, Identities.NONE);
+    }
+
+    /** @param flags include {@code BackupFlags.IDENTITY} */
+    public static Repository forReading(Storage storage, Values flags) throws IOException {
+        return new Repository(
+                storage,
+                Recipients.NONE,
+                Identities.in(
+                        flags.list("identity").stream().map(TypedPaths::of).toList()));
+    }
+
+    public Recipients recipients() {
+        return recipients;
     }
 
     public Storage storage() {
@@ -60,6 +93,8 @@ public final class Repository {
         try {
             storage.head(name.toString(), 1);
             return true;
+        } catch (ArchivedException e) {
+            return true;
         } catch (NoSuchFileException e) {
             return false;
         }
@@ -68,32 +103,71 @@ public final class Repository {
     /** Returns false if the object exists. */
     public boolean create(Name name, Header header, Storage.Content content) throws IOException {
         Header stamped = header.toBuilder().setFormat(FORMAT).build();
-        return storage.create(name.toString(), out -> ObjectWriter.write(out, stamped, content));
+        return recipients.isEmpty()
+                ? storage.create(name.toString(), out -> ObjectWriter.write(out, stamped, content))
+                : createEncrypted(name, stamped, content);
     }
 
-    public boolean create(Name name, long clusterId, List<Change> changes) throws IOException {
+    /** No later verification by this program can read it, so it is read back at once. */
+    private boolean createEncrypted(Name name, Header header, Storage.Content content) throws IOException {
+        // A checksum of the content would confirm a guess of it.
+        Header open = header.toBuilder()
+                .clearContentSha256()
+                .clearHash()
+                .setRecipients(recipients.id())
+                .build();
+        MessageDigest sha = SnapshotFile.sha256();
+        boolean isNew = storage.create(name.toString(), out -> {
+            try (OutputStream sealed = recipients.encrypt(new DigestOutputStream(out, sha), GzipHeader.encode(open))) {
+                ObjectWriter.write(sealed, header, content);
+            }
+        });
+        if (isNew) {
+            byte[] written = sha.digest();
+            try (InputStream in = storage.open(name.toString())) {
+                in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), sha));
+            }
+            if (!Arrays.equals(written, sha.digest())) {
+                throw damaged(name, "the storage returns other bytes than were written");
+            }
+        }
+        return isNew;
+    }
+
+    /** @param header with the origin; returns false if the object exists */
+    public boolean create(Name name, Header.Builder header, List<Change> changes) throws IOException {
         byte[] content = Changes.newBuilder().addAllChanges(changes).build().toByteArray();
         Change last = changes.get(changes.size() - 1);
-        Header header = Header.newBuilder()
-                .setClusterId(clusterId)
-                .setRevision(last.getRevision())
+        header.setRevision(last.getRevision())
                 .setTime(last.getTime())
                 .setContentBytes(content.length)
-                .setContentSha256(sha256(content))
-                .build();
-        return create(name, header, out -> out.write(content));
+                .setContentSha256(sha256(content));
+        if (!recipients.isEmpty()) {
+            Comparison.fingerprinted(header, changes, recipients);
+        }
+        return create(name, header.build(), out -> out.write(content));
     }
 
-    /** Returns the changes of the stored object, which are another program's if that one came first. */
-    public List<Change> append(long generation, long clusterId, List<Change> changes) throws IOException {
+    /** Empty if it has stored them; otherwise another program's object came first. */
+    public Optional<Comparison> append(long generation, Origin origin, List<Change> changes) throws IOException {
         Name name = Name.changes(generation, changes.get(0).getRevision());
-        return create(name, clusterId, changes) ? changes : changes(name);
+        return create(name, origin.header(), changes) ? Optional.empty() : Optional.of(comparison(name));
+    }
+
+    /** With a start, or some changes. Needs no private key. */
+    public Comparison comparison(Name name) throws IOException {
+        Header header = header(name);
+        return header.getRecipients() == 0
+                ? Comparison.ofChanges(header, changes(name))
+                : Comparison.ofFingerprints(
+                        header, name.kind() == Name.Kind.START ? header.getRevision() : name.revision(), recipients);
     }
 
     public void mark(Name marker) throws IOException {
         storage.create(marker.toString(), out -> {});
     }
 
+    /** Needs no private key, and so lacks the hashes of an encrypted object. */
     public Header header(Name name) throws IOException {
         try {
             return header(name, storage.head(name.toString(), GzipHeader.BYTES_MAX));
@@ -103,11 +177,37 @@ public final class Repository {
     }
 
     private static Header header(Name name, byte[] start) throws IOException {
-        Header header = GzipHeader.decode(start);
+        Header header = GzipHeader.decode(
+                Label.isIn(start)
+                        ? Label.of(start).orElseThrow(() -> new ZipException("its age header is wrong"))
+                        : start);
         if (header.getFormat() > FORMAT) {
             throw new IOException(name + " has format " + header.getFormat() + ", which needs a newer release");
         }
         return header;
+    }
+
+    /** With the hashes. */
+    Header wholeHeader(Name name) throws IOException {
+        try (InputStream in = decrypted(name, new ByteArrayInputStream(storage.head(name.toString(), BUFFER_BYTES)))) {
+            return header(name, in.readNBytes(GzipHeader.BYTES_MAX));
+        } catch (NoSuchFileException | ZipException | EOFException e) {
+            throw damaged(name, e);
+        }
+    }
+
+    /** The gzip file of an object. */
+    private InputStream decrypted(Name name, InputStream stored) throws IOException {
+        byte[] start = stored.readNBytes(GzipHeader.BYTES_MAX);
+        InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start), stored);
+        try {
+            return Label.isIn(start) ? identities.decrypt(whole) : whole;
+        } catch (Identities.LockedException e) {
+            header(name, start); // damage there also keeps a key from fitting
+            throw new IOException(name + " is encrypted: " + e.getMessage(), e);
+        } catch (GeneralSecurityException e) {
+            throw new DamagedException(name + " is damaged: " + e.getMessage(), e);
+        }
     }
 
     /** Copies an object's content and checks its CRC. */
@@ -117,13 +217,15 @@ public final class Repository {
 
     /** Checks the CRC after the reader is done, which need not read to the end. */
     Header stream(Name name, ContentReader reader) throws IOException {
-        try (InputStream in = storage.open(name.toString())) {
+        try (InputStream stored = storage.open(name.toString());
+                InputStream in = decrypted(name, stored)) {
             byte[] start = in.readNBytes(GzipHeader.BYTES_MAX);
             Header header = header(name, start);
             try (InputStream inflated = new ObjectReader(
                     new SequenceInputStream(new ByteArrayInputStream(start), in), header.getContentBytes())) {
                 reader.read(header, new DataInputStream(new BufferedInputStream(inflated, BUFFER_BYTES)));
                 inflated.transferTo(OutputStream.nullOutputStream());
+                in.transferTo(OutputStream.nullOutputStream()); // age checks its end there
             }
             return header;
         } catch (NoSuchFileException | ZipException | EOFException e) {

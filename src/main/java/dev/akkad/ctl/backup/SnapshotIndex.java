@@ -24,14 +24,13 @@ public record SnapshotIndex(Repository repository, Name snapshot, Workspace work
      *
      * @param history of the snapshot alone
      */
-    public void create(History history, long clusterId) throws IOException {
+    public void create(History history, Origin origin) throws IOException {
         if (!history.heads().areInFileOrder()) {
             return;
         }
         try (ScratchFile file = new ScratchFile(workspace.directory())) {
             write(history, file.out());
-            Header header = Header.newBuilder()
-                    .setClusterId(clusterId)
+            Header header = origin.header()
                     .setRevision(snapshot.revision())
                     .setTime(snapshot.time().toEpochMilli())
                     .setContentBytes(file.channel().size())

@@ -16,9 +16,10 @@ import java.util.function.BiConsumer;
 /**
  * What can be restored, from the headers of all objects. Between two spans is a gap.
  *
- * @param damage the objects whose header is damaged
+ * @param damage the objects whose header is damaged, and the {@link Losses}
+ * @param archived the objects that the storage has moved out of reach
  */
-public record Spans(List<Span> spans, List<String> damage) {
+public record Spans(List<Span> spans, List<String> damage, List<String> archived) {
     /** Consecutive revisions, from a snapshot on. */
     public record Span(
             long generation,
@@ -50,18 +51,29 @@ public record Spans(List<Span> spans, List<String> damage) {
     }
 
     public static Spans of(Repository repository, Catalog catalog, Workspace workspace) throws IOException {
+        Findings damage = new Findings();
+        Losses.find(repository, catalog, catalog.all().first(), damage);
+        return of(repository, catalog, workspace, damage);
+    }
+
+    /** Of some of the objects, so that the others are not taken for lost. */
+    public static Spans ofPart(Repository repository, Catalog part, Workspace workspace) throws IOException {
+        return of(repository, part, workspace, new Findings());
+    }
+
+    private static Spans of(Repository repository, Catalog catalog, Workspace workspace, Findings damage)
+            throws IOException {
         List<Name> names = catalog.all().stream()
                 .filter(name -> name.kind() == Kind.SNAPSHOT || name.kind() == Kind.CHANGES)
                 .toList();
         NavigableMap<Name, Header> headers = new TreeMap<>();
-        Findings damage = new Findings();
         try (ReadAhead<Header> reader = ReadAhead.headers(repository, names)) {
             for (Name name : names) {
                 damage.check(name, () -> headers.put(name, reader.next()));
                 workspace.progress("listing", headers.size(), names.size());
             }
         }
-        return new Spans(join(catalog, headers), damage.confirmed(repository, catalog));
+        return new Spans(join(catalog, headers), damage.confirmed(repository, catalog), damage.archived());
     }
 
     private static List<Span> join(Catalog catalog, NavigableMap<Name, Header> headers) {

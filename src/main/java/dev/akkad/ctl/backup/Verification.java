@@ -14,8 +14,9 @@ public final class Verification {
     /**
      * @param hashes how many of the cluster's hashes matched
      * @param sound the snapshots that are intact, as are the changes up to the next one
+     * @param archived the old objects that the storage has moved out of reach
      */
-    public record Result(int objects, int hashes, Set<Name> sound, List<String> damage) {
+    public record Result(int objects, int hashes, Set<Name> sound, List<String> damage, List<String> archived) {
         public String summary() {
             return "intact objects: " + objects + ", matching hashes: " + hashes;
         }
@@ -55,7 +56,9 @@ public final class Verification {
                 findings.check(name, () -> read(name));
             }
         }
-        return new Result(intact.size(), hashes, sound, findings.confirmed(repository, catalog));
+        Losses.find(repository, catalog, first, findings);
+        findings.requireRecentOnline(catalog);
+        return new Result(intact.size(), hashes, sound, findings.confirmed(repository, catalog), findings.archived());
     }
 
     private void replay(Name snapshot) throws IOException {
@@ -64,6 +67,11 @@ public final class Verification {
             intact.add(snapshot);
             verifyIndex(history, snapshot);
             if (catalog.isPruned(snapshot)) {
+                for (Name pin : catalog.all(Kind.PINNED, snapshot.generation())) {
+                    if (pin.snapshot().equals(snapshot)) {
+                        replay.extend(history, snapshot, pin.pinned(), true, intact::add);
+                    }
+                }
                 return;
             }
             Name next = catalog.all(Kind.SNAPSHOT, snapshot.generation()).higher(snapshot);
@@ -91,7 +99,7 @@ public final class Verification {
 
     /** A compaction between a hash and its snapshot leaves nothing to compare. */
     private void compare(History history, Name snapshot, String complaint) throws IOException {
-        HashKVResponse hash = repository.header(snapshot).getHash();
+        HashKVResponse hash = repository.wholeHeader(snapshot).getHash();
         if (history.covers(hash)) {
             if (!history.matches(hash)) {
                 throw new DamagedException(
@@ -105,8 +113,8 @@ public final class Verification {
     private void read(Name name) throws IOException {
         switch (name.kind()) {
             case START, CHANGES -> repository.changes(name);
-            case SNAPSHOT, INDEX, VERIFIED, PRUNED -> {
-                if (!catalog.isPruned(name)) {
+            case SNAPSHOT, INDEX, VERIFIED, PRUNED, PINNED -> {
+                if (!catalog.isPruned(name) || name.kind() == Kind.PINNED) {
                     repository.header(name.snapshot());
                 }
                 return;

@@ -3,9 +3,11 @@ package dev.akkad.ctl.cli;
 import dev.akkad.base.Checks;
 import dev.akkad.input.GoDuration;
 import dev.akkad.input.GoParse;
+import dev.akkad.input.Moments;
 import dev.akkad.input.TypedPaths;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +66,15 @@ public final class Values {
 
     public Duration duration(String name) {
         return GoDuration.parse(text(name));
+    }
+
+    /** See {@link Moments}. */
+    public Instant moment(String name) throws Failure {
+        try {
+            return Moments.parse(text(name), Instant.now());
+        } catch (IllegalArgumentException e) {
+            throw Failure.arguments("--" + name + "=" + text(name) + ": " + e.getMessage());
+        }
     }
 
     /** The comma-separated elements, omitting empty ones. */

@@ -61,6 +61,7 @@ public final class ChangeFeed implements AutoCloseable {
     private final Client.Stream badge;
     private Client.Stream stream;
     private boolean isFragmented;
+    private long responses;
     private @Nullable WatchResponse response;
     private @Nullable RpcException end;
 
@@ -130,9 +131,15 @@ public final class ChangeFeed implements AutoCloseable {
         return revisions;
     }
 
+    /** How many have been polled. It also rises within a revision, whose fragments may take etcd many minutes. */
+    public long responses() {
+        return responses;
+    }
+
     private void run(Callback callback, List<Revision> revisions) {
         callback.task().run();
         if (response != null) {
+            responses++;
             joiner.add(response, callback.arrival(), revisions::add);
             response = null;
         }

@@ -23,14 +23,21 @@ final class BackupCommand {
                                             "changes-interval", "5s", "how long a change waits before its upload"),
                                     Flag.duration("full-interval", "1h", "longest time between snapshots"),
                                     Flag.duration("verify-interval", "24h", "time between verifications"),
-                                    Flag.duration("keep-changes", "48h", "how long every revision stays restorable"),
-                                    Flag.integer("keep-daily", 30, "number of days whose last snapshot is kept"),
+                                    Flag.bool(
+                                            "no-delete",
+                                            "never delete; akkadutl backup prune does that with other credentials"),
+                                    Flag.list(
+                                            "encrypt-to",
+                                            "",
+                                            "age recipients (age1...), each of whose private keys can restore"),
                                     Flag.duration(
                                             "stale-after",
                                             "15m",
-                                            "akkad warns at this age; 25h with --once, 0 = do not report"),
-                                    Flag.text("listen-metrics-url", "", "serve /metrics at http://HOST:PORT"),
+                                            "akkad warns and /health fails at this age; 25h with --once, 0 = never"),
+                                    Flag.text(
+                                            "listen-metrics-url", "", "serve /metrics and /health at http://HOST:PORT"),
                                     BackupFlags.WORK_DIR)
+                            .with(BackupFlags.RETENTION)
                             .with(BackupFlags.STORAGE)
                             .examples(
                                     "backup run s3://bucket/prod",
@@ -46,23 +53,34 @@ final class BackupCommand {
 
     static final Command<Session> UNDO = Command.<Session>of(
                     "undo",
-                    "<prefix> --to-rev <N> | --only-rev <M>",
+                    "<prefix> --to-rev <N> | --to-time <time> | --only-rev <M>",
                     "Reverts the keys under a prefix in a running cluster",
                     BackupCommand::withoutLauncher,
                     Flag.integer("to-rev", 0, "make the prefix what it was at this revision"),
-                    Flag.integer("until-rev", 0, "with --to-rev: spare keys written after this one (default: current)"),
+                    Flag.text("to-time", "", "the same for a time such as '10:41 UTC' or '15m ago'; needs --from"),
+                    Flag.integer("until-rev", 0, "spare keys written after this revision (default: current)"),
                     Flag.integer("only-rev", 0, "revert this one revision, and spare keys written after it"),
+                    Flag.text(
+                            "namespace",
+                            "",
+                            "only this Kubernetes namespace and its objects; the prefix defaults to /registry/"),
+                    Flag.bool("exact", "only the key that is given, and none that merely begins with it"),
+                    Flag.bool("with-leases", "also revert keys that have or had a lease, such as locks"),
                     Flag.text("match", "", "only keys that contain a match of this regular expression"),
                     Flag.text("from", "", "a backup or snapshot file, for compacted revisions"),
                     Flag.bool("yes", "write; without it the changes are only shown"),
+                    Flag.bool("other-history", "accept that --from is of another cluster or history"),
                     BackupFlags.GENERATION,
+                    BackupFlags.IDENTITY,
                     BackupFlags.WORK_DIR)
             .with(BackupFlags.STORAGE)
             .examples(
                     "undo app/ --to-rev 100",
                     "shows what would change",
                     "undo app/ --only-rev 101 --from s3://bucket/prod --yes",
-                    "reverts one delete");
+                    "reverts one delete",
+                    "undo --namespace shop --to-time '15m ago' --from s3://bucket/prod",
+                    "shows what a deleted namespace lost");
 
     private BackupCommand() {}
 

@@ -61,7 +61,7 @@ public final class Session implements AutoCloseable {
         return line.values();
     }
 
-    List<String> words() {
+    public List<String> words() {
         return line.words();
     }
 
@@ -124,7 +124,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** A deadline {@code --command-timeout} from now. */
-    Deadline deadline() throws Failure {
+    public Deadline deadline() throws Failure {
         readEnvironment();
         Duration limit = flags().duration("command-timeout");
         return limit.isZero() ? Deadline.NEVER : Deadline.after(limit);

@@ -4,14 +4,17 @@ import com.google.protobuf.MessageLite;
 import dev.akkad.ctl.client.ChangeFeed;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
+import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.Rpc;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.AuthCalls;
+import dev.akkad.ctl.client.Rpcs.AutopilotCalls;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.ctl.client.Rpcs.VerdictCalls;
 import dev.akkad.ctl.print.Prefixes;
+import dev.akkad.wire.pb.autopilotpb.AutopilotStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;
@@ -90,6 +93,28 @@ public final class Source {
         Instant time = Instant.now();
         ResponseHeader header = client.call(KvCalls.RANGE, PROBE, deadline()).getHeader();
         return new Position(header.getClusterId(), header.getRevision(), time);
+    }
+
+    /** akkad's history id; 0 for etcd, for older releases, behind a proxy, and just after a founding. */
+    public long history() throws RpcException, InterruptedException {
+        return history(client, deadline());
+    }
+
+    public static long history(Client client, Deadline deadline) throws RpcException, InterruptedException {
+        try {
+            return client.call(AutopilotCalls.STATUS, AutopilotStatusRequest.getDefaultInstance(), deadline)
+                    .getHistory();
+        } catch (RpcException e) {
+            if (e.code() != GrpcStatus.UNIMPLEMENTED) {
+                throw e;
+            }
+            return 0;
+        }
+    }
+
+    /** A linearizable read, which no proxy answers from its cache. */
+    public RangeResponse read(RangeRequest.Builder request) throws RpcException, InterruptedException {
+        return client.call(KvCalls.RANGE, request.build(), Deadline.after(isBusy() ? SLOW_CALL_TIMEOUT : timeout));
     }
 
     /** A serializable read. */

@@ -14,7 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class RepositoryTest {
+    private static final Origin ORIGIN = new Origin(7, 0);
+
     @TempDir
     private Path root;
 
@@ -41,7 +45,7 @@ final class RepositoryTest {
     void noFlippedBitAndNoTruncationYieldsOtherChanges() throws IOException {
         Name name = Name.changes(1, 2);
         List<Change> changes = List.of(change(2, 10, 0), change(3, 20, 0));
-        repository.append(1, 7, changes);
+        repository.append(1, ORIGIN, changes);
         Path file = root.resolve(name.toString());
         byte[] intact = Files.readAllBytes(file);
         int harmless = 0;
@@ -93,10 +97,15 @@ final class RepositoryTest {
 
     @Test
     void whoeverLosesANameGetsTheWinnersChanges() throws IOException {
-        repository.append(1, 7, List.of(change(2, 10, 0)));
+        repository.append(1, ORIGIN, List.of(change(2, 10, 0)));
 
-        assertThat(repository.append(1, 7, List.of(change(2, 11, 0), change(3, 12, 0))))
-                .containsExactly(change(2, 10, 0));
+        Header winner = repository
+                .append(1, ORIGIN, List.of(change(2, 11, 0), change(3, 12, 0)))
+                .orElseThrow()
+                .header();
+
+        assertThat(List.of(winner.getRevision(), winner.getTime())).containsExactly(2L, 10L);
+        assertThat(repository.changes(Name.changes(1, 2))).containsExactly(change(2, 10, 0));
     }
 
     @Test
@@ -153,7 +162,103 @@ final class RepositoryTest {
                 .isEqualTo(2);
         assertThat(points.at(5).snapshot().generation()).isEqualTo(1);
         assertThatThrownBy(() -> points.at(10)).hasMessageContaining("not in the backup");
-        assertThat(points.newest().revision()).isEqualTo(4);
+        assertThatThrownBy(points::newest)
+                .hasMessageContainingAll(
+                        "generation 1 ends with revision 9", "generation 2 ends with revision 4", "--generation");
+        assertThat(new Points(repository, catalog, 2).newest().revision()).isEqualTo(4);
+        assertThat(points.highest()).isEqualTo(9);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, began far behind", "1000, ''"})
+    void aGenerationThatOvertookAnEarlierOneIsTheDefaultUnlessItBeganEmpty(long first, String question)
+            throws IOException {
+        snapshot(1, 1000, 100);
+        snapshot(2, first, 200);
+        snapshot(2, 2000, 300);
+        Points points = new Points(repository, repository.catalog(), 0);
+
+        if (question.isEmpty()) {
+            assertThat(points.newest().revision()).isEqualTo(2000);
+        } else {
+            assertThatThrownBy(points::newest).hasMessageContaining(question);
+        }
+    }
+
+    /** One stamp is days off. Revision r was written at minute r, so every answer above that is a later state. */
+    @ParameterizedTest
+    @CsvSource({"snapshot, -3", "snapshot, 3", "changes, -3", "changes, 3"})
+    void aWrongStampNeverYieldsALaterRevision(String wrong, long days) throws IOException {
+        long begin = Instant.now().minus(Duration.ofDays(1)).toEpochMilli();
+        long minute = Duration.ofMinutes(1).toMillis();
+        long error = Duration.ofDays(days).toMillis();
+        snapshot(1, 1, begin + minute);
+        for (int revision = 2; revision <= 9; revision++) {
+            repository.append(
+                    1,
+                    ORIGIN,
+                    List.of(change(
+                            revision,
+                            begin + revision * minute + (revision == 5 && wrong.equals("changes") ? error : 0),
+                            0)));
+        }
+        snapshot(1, 6, begin + 6 * minute + (wrong.equals("snapshot") ? error : 0));
+        Points points = new Points(repository, repository.catalog(), 0);
+
+        List<Long> answered = new ArrayList<>();
+        for (long revision = 1; revision < 9; revision++) {
+            try {
+                assertThat(points.at(Instant.ofEpochMilli(begin + revision * minute + 1))
+                                .revision())
+                        .isEqualTo(revision);
+                answered.add(revision);
+            } catch (IOException e) {
+                assertThat(e).hasMessageContaining("its clock was wrong");
+            }
+        }
+        assertThat(answered).contains(1L, 2L, 3L, 6L, 7L, 8L);
+    }
+
+    @Test
+    void aSnapshotThatWasStampedAheadHidesNoLaterChanges() throws IOException {
+        snapshot(1, 1, 10_000);
+        snapshot(1, 1, 900_000);
+        repository.append(1, ORIGIN, List.of(change(2, 20_000, 0), change(3, 30_000, 0)));
+
+        assertThat(new Points(repository, repository.catalog(), 0)
+                        .at(Instant.ofEpochMilli(25_000))
+                        .revision())
+                .isEqualTo(2);
+    }
+
+    @Test
+    void twoClustersThatTookTurnsNeedAChoice() throws IOException {
+        for (int generation = 1; generation <= 3; generation++) {
+            repository.create(
+                    Name.snapshot(generation, 100 + generation, Instant.ofEpochMilli(generation)),
+                    new Origin(7, 1 + generation % 2).header().build(),
+                    out -> {});
+        }
+        Points points = new Points(repository, repository.catalog(), 0);
+
+        assertThatThrownBy(points::newest).hasMessageContaining("taken turns");
+        assertThatThrownBy(() -> points.at(Instant.ofEpochMilli(3))).hasMessageContaining("taken turns");
+    }
+
+    @Test
+    void theChangesBeforeAnIdleSnapshotAreNoLoss() throws IOException {
+        snapshot(1, 1, 100);
+        repository.append(1, ORIGIN, List.of(change(2, 110, 0), change(3, 120, 0)));
+        snapshot(1, 3, Duration.ofHours(1).toMillis());
+        Catalog all = repository.catalog();
+        Catalog part = all.from(all.all(Kind.SNAPSHOT).last());
+
+        assertThat(Spans.ofPart(repository, part, new TestWorkspace(root)).damage())
+                .isEmpty();
+        assertThat(Spans.of(repository, part, new TestWorkspace(root)).damage())
+                .singleElement()
+                .asString()
+                .contains("no snapshot from which to restore revisions 2 to 2");
     }
 
     @Test
@@ -167,11 +272,11 @@ final class RepositoryTest {
 
     /** Revision 5 came late, 6 and 7 are lost, and then the cluster was restored. */
     private Catalog twoGenerations() throws IOException {
-        repository.append(1, 7, List.of(change(2, 90, 0), change(3, 110, 0)));
+        repository.append(1, ORIGIN, List.of(change(2, 90, 0), change(3, 110, 0)));
         snapshot(1, 2, 100);
-        repository.append(1, 7, List.of(change(4, 120, 0), change(5, 200, 150)));
+        repository.append(1, ORIGIN, List.of(change(4, 120, 0), change(5, 200, 150)));
         snapshot(1, 5, 300);
-        repository.append(1, 7, List.of(change(8, 400, 0), change(9, 410, 0)));
+        repository.append(1, ORIGIN, List.of(change(8, 400, 0), change(9, 410, 0)));
         snapshot(1, 9, 500);
         snapshot(2, 4, 600);
         return repository.catalog();

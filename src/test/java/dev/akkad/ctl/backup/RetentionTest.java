@@ -11,6 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ten days with a snapshot every twelve hours. A revision is an hour, and an object holds five. */
 final class RetentionTest {
@@ -61,19 +63,56 @@ final class RetentionTest {
 
     @Test
     void anOldGenerationKeepsOnlyItsDailySnapshots() {
-        Name restored = Name.snapshot(2, 7, at(250));
-        objects.addAll(List.of(Name.start(2), restored, restored.marker(Kind.VERIFIED, at(251))));
+        secondGeneration(7, 250);
 
-        assertThat(prunedAt(300).all().headSet(Name.start(2)))
-                .containsExactly(snapshot(156), snapshot(180), snapshot(204), snapshot(228));
+        assertThat(prunedAt(300).all().headSet(Name.start(2))).containsExactly(snapshot(204), snapshot(228));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2_000_000_000})
+    void theLastSnapshotBeforeAWipeOrARestoreOutlivesItsChanges(long revision) {
+        secondGeneration(revision, 239);
+
+        assertThat(prunedAt(300).all()).contains(snapshot(228)).doesNotContain(snapshot(216));
     }
 
     @Test
-    void theLastSnapshotBeforeAWipeOutlivesItsChanges() {
-        Name empty = Name.snapshot(2, 1, at(239));
-        objects.addAll(List.of(empty, empty.marker(Kind.VERIFIED, at(240))));
+    void aClockThatJumpsAheadExpiresNothingRecent() {
+        objects.add(snapshot(228).marker(Kind.VERIFIED, at(229)));
 
-        assertThat(prunedAt(300).all()).contains(snapshot(228)).doesNotContain(snapshot(216));
+        assertThat(prunedAt(1_000_000).all(Kind.CHANGES).first().revision()).isEqualTo(191);
+    }
+
+    @Test
+    void aSnapshotFromAClockThatIsBehindIsNoHorizon() {
+        Name misdated = Name.snapshot(1, 235, at(100));
+        objects.addAll(List.of(misdated, misdated.marker(Kind.VERIFIED, at(241))));
+
+        assertThat(prunedAt(241).all(Kind.CHANGES).first().revision()).isEqualTo(191);
+    }
+
+    @Test
+    void aPinKeepsItsSnapshotAndTheChangesUpToItsRevision() {
+        objects.addAll(List.of(
+                snapshot(228).marker(Kind.VERIFIED, at(229)), snapshot(24).pin(33)));
+
+        assertThat(prunedAt(241).all().headSet(snapshot(100)))
+                .containsExactlyInAnyOrder(
+                        Name.start(1),
+                        Name.changes(1, 21),
+                        snapshot(24),
+                        snapshot(24).pin(33),
+                        Name.changes(1, 26),
+                        Name.changes(1, 31));
+    }
+
+    /** Of an idle cluster, up to hour 300. */
+    private void secondGeneration(long revision, long firstHour) {
+        objects.add(Name.start(2));
+        for (long hour = firstHour; hour < 300; hour += 12) {
+            Name snapshot = Name.snapshot(2, revision, at(hour));
+            objects.addAll(List.of(snapshot, snapshot.marker(Kind.VERIFIED, at(hour))));
+        }
     }
 
     private Catalog prunedAt(long hour) {

@@ -110,6 +110,23 @@ public final class Subject implements AutoCloseable {
         cluster.start(0);
     }
 
+    /** The only member comes back empty, with the same cluster id. */
+    public void wipe() {
+        cluster.member(0).kill();
+        FileTree.delete(cluster.member(0).dataDirectory());
+        cluster.start(0);
+    }
+
+    /** Replaces a member's lost disk with one command, which gets the member's own flags. */
+    public Shell.Result recover(int index, Object... arguments) {
+        ClusterMember member = cluster.member(index);
+        FileTree.delete(member.dataDirectory());
+        Stream<String> flags = member.command(cluster.initialCluster()).stream().skip(1);
+        return Tools.akkadutl(Stream.of(Stream.of("backup", "restore"), Stream.of(arguments), Stream.of("--"), flags)
+                .flatMap(part -> part)
+                .toArray());
+    }
+
     public static String etcdutl(Object... arguments) {
         return Shell.run(
                         LIMIT,
@@ -217,10 +234,16 @@ public final class Subject implements AutoCloseable {
     }
 
     /** Asserts that the backup is intact and ends with the cluster's state; returns its spans and gaps. */
-    public List<String> assertRestorable() {
-        Tools.akkadutl("backup", "verify", target()).ok();
-        assertThat(Tools.akkadutl("hashkv", restore()).ok()).isEqualTo(hash());
-        return Tools.akkadutl("backup", "list", target()).lines();
+    public List<String> assertRestorable(Path... identities) {
+        String identity =
+                "--identity=" + Stream.of(identities).map(Path::toString).collect(Collectors.joining(","));
+        Tools.akkadutl("backup", "verify", target(), identity).ok();
+        List<String> spans = Tools.akkadutl("backup", "list", target()).lines();
+        String newest = spans.get(spans.size() - 1).split("[ :]", 3)[1];
+        assertThat(Tools.akkadutl("hashkv", restore(identity, "--generation=" + newest))
+                        .ok())
+                .isEqualTo(hash());
+        return spans;
     }
 
     @Override

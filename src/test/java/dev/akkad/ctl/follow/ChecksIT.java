@@ -13,6 +13,7 @@ import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.ctl.backup.Hints;
+import dev.akkad.ctl.backup.RunningCommand;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.Tools;
 import dev.akkad.ctl.cli.Failure;

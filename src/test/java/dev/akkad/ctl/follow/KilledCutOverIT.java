@@ -9,6 +9,7 @@ import static dev.akkad.it.cluster.Program.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
+import dev.akkad.ctl.backup.RunningCommand;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;

@@ -11,6 +11,7 @@ import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.ctl.backup.RunningCommand;
 import dev.akkad.ctl.client.Rpcs;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.TestCluster;

@@ -3,6 +3,7 @@ package dev.akkad.ctl.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Ports;
+import dev.akkad.ctl.backup.RunningCommand;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.Tools;
 import dev.akkad.it.cluster.ClusterExtension;

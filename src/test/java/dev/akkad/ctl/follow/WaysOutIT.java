@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.ctl.backup.Hints;
+import dev.akkad.ctl.backup.RunningCommand;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.Tools;
 import dev.akkad.it.cluster.ClusterMember;

@@ -46,19 +46,20 @@ final class ReleasedDataTest {
 
     /** The hashes are those that the cluster gave while it was backed up. */
     @ParameterizedTest
-    @ValueSource(strings = {"format-1", "format-1-indexed", "c37a5dea"})
+    @ValueSource(strings = {"format-1", "format-1-indexed", "c37a5dea", "encrypted"})
     void aReleasedBackupRestoresEveryRevision(String name) throws IOException {
         Path sample = BACKUPS.resolve(name);
         Path backup = sample.resolve("backup");
+        String identity = "--identity=" + BACKUPS.resolve("encrypted/sample.key");
         Path file = root.resolve("out.db");
 
         assertThat(Tools.akkadutl("backup", "list", backup).lines())
                 .isEqualTo(Files.readAllLines(sample.resolve("list.txt")));
-        Tools.akkadutl("backup", "verify", backup).ok();
+        Tools.akkadutl("backup", "verify", backup, identity).ok();
         assertThat(Files.readAllLines(sample.resolve("hashes.txt")))
                 .isNotEmpty()
                 .allSatisfy(hash -> {
-                    Tools.akkadutl("backup", "restore", backup, file, "--rev", hash.split(", ", -1)[1])
+                    Tools.akkadutl("backup", "restore", backup, file, identity, "--rev", hash.split(", ", -1)[1])
                             .ok();
                     assertThat(Tools.akkadutl("hashkv", file).ok()).isEqualTo(hash);
                 });

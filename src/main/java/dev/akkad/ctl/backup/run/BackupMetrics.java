@@ -2,17 +2,19 @@ package dev.akkad.ctl.backup.run;
 
 import dev.akkad.ctl.backup.Catalog;
 import dev.akkad.ctl.backup.Name;
-import dev.akkad.ctl.backup.Verification;
 import dev.akkad.ctl.daemon.MetricsText;
 import dev.akkad.ctl.daemon.Task;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** What {@code --listen-metrics-url} serves. Thread-safe. */
 final class BackupMetrics {
     private final List<Task> tasks = new ArrayList<>();
+    private final Instant started = Instant.now();
     private Catalog catalog = new Catalog(Map.of());
     private Instant completeUntil = Instant.EPOCH;
     private long revision;
@@ -46,8 +48,16 @@ final class BackupMetrics {
         return completeUntil;
     }
 
-    synchronized void verified(Verification.Result result) {
-        damage = result.damage().size();
+    synchronized void verified(int findings) {
+        damage = findings;
+    }
+
+    /** @param staleAfter 0 = never */
+    synchronized Optional<String> trouble(Duration staleAfter) {
+        Duration age = Duration.between(completeUntil.isAfter(started) ? completeUntil : started, Instant.now());
+        return staleAfter.isZero() || age.compareTo(staleAfter) < 0
+                ? Optional.empty()
+                : Optional.of("the writes of the last " + age.toSeconds() + " s cannot be restored");
     }
 
     /** In Prometheus' text format. */

@@ -5,7 +5,6 @@ import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.client.Deadline;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 
 /** The last catalog. Listing takes a request for each thousand objects, so it is reused until something is due. */
@@ -31,10 +30,5 @@ final class Listing {
         expiry = Deadline.after(AGE_MAX);
         metrics.listed(catalog);
         return catalog;
-    }
-
-    /** Also if {@code since} is that far ahead: a clock was wrong. */
-    static boolean hasPassed(Duration interval, Instant since) {
-        return Duration.between(since, Instant.now()).abs().compareTo(interval) >= 0;
     }
 }

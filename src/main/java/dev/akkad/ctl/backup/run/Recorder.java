@@ -1,6 +1,7 @@
 package dev.akkad.ctl.backup.run;
 
 import dev.akkad.ctl.backup.Name;
+import dev.akkad.ctl.backup.Origin;
 import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.ChangeFeed;
@@ -12,7 +13,6 @@ import dev.akkad.ctl.daemon.Task;
 import dev.akkad.input.FileText;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the changes flowing from the cluster to the storage, over one connection after another. */
@@ -25,7 +25,7 @@ final class Recorder {
      *
      * @param source for the thread of the snapshots
      */
-    record Recording(long generation, long clusterId, Source source, Backlog backlog) {}
+    record Recording(long generation, Anchor anchor, Source source, Backlog backlog) {}
 
     private final Client client;
     private final Run run;
@@ -56,20 +56,30 @@ final class Recorder {
     /** Ends a recording whose generation was deleted, or replaced by another program. */
     void requireNewest(Recording current) throws IOException, RpcException, Failure, InterruptedException {
         Repository repository = run.repository();
-        Name own = Name.start(current.generation());
         Name next = Name.start(current.generation() + 1);
         boolean isReplaced = repository.exists(next);
-        if (!isReplaced && repository.exists(own)) {
+        if (!isReplaced && exists(current.generation())) {
             return;
         }
         if (isReplaced
-                && repository.header(next).getClusterId()
-                        != current.source().position().clusterId()) {
+                && Origin.of(repository.header(next))
+                        .differsFrom(new Origin(
+                                current.source().position().clusterId(),
+                                current.source().history()))) {
             throw sharedTarget();
         }
         current.backlog().end(Backlog.End.STOPPED);
         throw new IOException(
-                isReplaced ? "another program has begun generation " + next.generation() : own + " is missing");
+                isReplaced
+                        ? "another program has begun generation " + next.generation()
+                        : Name.start(current.generation()) + " is missing");
+    }
+
+    /** Its start is its oldest object, and so the first that a lifecycle rule deletes. */
+    private boolean exists(long generation) throws IOException {
+        Name known =
+                run.listing().recent().newest(Name.Kind.SNAPSHOT, generation).orElse(Name.start(generation));
+        return run.repository().exists(known) || run.listing().refresh().newestGeneration() >= generation;
     }
 
     /** The backup goes on: this cluster may be the one that matters. */
@@ -98,7 +108,7 @@ final class Recorder {
 
                 watch.failed(e);
                 client.failOver(Deadline.NEVER);
-            } catch (ChangeFeed.GapException e) {
+            } catch (ChangeFeed.GapException | Anchor.ReplacedException e) {
                 watch.failed(e);
             } catch (IOException e) {
                 upload.failed(e);
@@ -108,17 +118,23 @@ final class Recorder {
         }
     }
 
-    private void record(Source source) throws IOException, RpcException, ChangeFeed.GapException, InterruptedException {
+    void compareClocks() {
+        run.clocks().compare(client.settings());
+    }
+
+    private void record(Source source)
+            throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
+        compareClocks();
         Source second = source.copy();
-        Continuity.Tail tail =
-                new Continuity(run.repository(), source, run.settings(), run.workspace(), this::onSharedTarget).find();
+        Continuity.Tail tail = new Continuity(run, source, this::onSharedTarget).find();
         Backlog backlog = new Backlog(tail.last().getRevision(), run.settings().changesInterval());
-        Recording current = new Recording(tail.generation(), tail.start().getClusterId(), second, backlog);
+        Recording current = new Recording(tail.generation(), new Anchor(tail.origin(), tail.last()), second, backlog);
         recording = current;
-        run.metrics().began(tail.generation(), Instant.ofEpochMilli(tail.start().getTime()));
-        Thread uploader = run.start("upload", new Uploader(run.repository(), current, upload)::run);
+        run.metrics().began(tail.generation(), tail.began());
+        Thread uploader =
+                run.start("upload", new Uploader(run.repository(), current, upload, run::requestSnapshot)::run);
         try {
-            new Receiver(source, tail, backlog, run.workspace()).run(() -> {
+            new Receiver(source, tail, current, run).run(() -> {
                 watch.succeeded();
                 run.metrics().recorded(current);
             });

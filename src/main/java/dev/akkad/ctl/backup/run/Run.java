@@ -5,6 +5,7 @@ import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.daemon.Task;
 import dev.akkad.ctl.daemon.Workspace;
+import dev.akkad.wire.pb.backuppb.Header;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What the parts of a running backup share, and their threads. The first thread that fails ends the run. */
 final class Run implements AutoCloseable {
@@ -30,6 +32,8 @@ final class Run implements AutoCloseable {
     private final Workspace workspace;
     private final BackupMetrics metrics = new BackupMetrics();
     private final Listing listing;
+    private final Clocks clocks;
+    private final AtomicBoolean needsSnapshot = new AtomicBoolean();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<Optional<Failure>> outcomes = new LinkedBlockingQueue<>();
 
@@ -38,6 +42,7 @@ final class Run implements AutoCloseable {
         this.repository = repository;
         this.workspace = workspace;
         this.listing = new Listing(repository, metrics);
+        this.clocks = new Clocks(workspace);
     }
 
     Settings settings() {
@@ -56,8 +61,29 @@ final class Run implements AutoCloseable {
         return listing;
     }
 
+    Clocks clocks() {
+        return clocks;
+    }
+
+    /** After damage. */
+    void requestSnapshot() {
+        needsSnapshot.set(true);
+    }
+
+    AtomicBoolean needsSnapshot() {
+        return needsSnapshot;
+    }
+
     BackupMetrics metrics() {
         return metrics;
+    }
+
+    /** A forgotten flag must not put secrets into the storage. @param stored of one of the newest objects */
+    void requireNoDowngrade(Header stored) throws Failure {
+        if (repository.recipients().isEmpty() && stored.getRecipients() != 0) {
+            throw new Failure(Failure.ERROR, "the backup in " + repository.storage() + " is encrypted")
+                    .withHint("akkadctl: pass --encrypt-to; a backup without encryption needs another target");
+        }
     }
 
     Task task(String name, Duration pauseMax) {

@@ -1,5 +1,7 @@
 package dev.akkad.ctl.backup.run;
 
+import dev.akkad.ctl.backup.Catalog;
+import dev.akkad.ctl.backup.Pruner;
 import dev.akkad.ctl.backup.storage.Storage;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
@@ -10,6 +12,9 @@ import dev.akkad.input.FileText;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Which task runs when. Retention never waits for an upload, which on full storage waits for retention. */
 final class Schedule {
@@ -17,6 +22,7 @@ final class Schedule {
     private static final String PROBE = "akkad-backup";
 
     private static final Duration TICK_MAX = Duration.ofSeconds(5);
+    private static final Duration CLOCK_INTERVAL = Duration.ofMinutes(1);
 
     private final Run run;
     private final Recorder recorder;
@@ -28,13 +34,14 @@ final class Schedule {
     private final Task snapshot;
     private final Task verification;
     private final Task retention;
+    private Deadline nextAbort = Deadline.after(Duration.ZERO);
 
     Schedule(Run run, Recorder recorder) {
         this.run = run;
         this.recorder = recorder;
         this.snapshots = new Snapshots(run);
-        this.verifier = new Verifier(run, snapshots::request);
-        this.pruner = new Pruner(run);
+        this.verifier = new Verifier(run);
+        this.pruner = new Pruner(run.repository(), run.settings().retention());
         this.reporter = new Reporter(run, recorder);
         this.start = run.task("start", Duration.ofSeconds(2));
         this.snapshot = run.task("snapshot", Duration.ofMinutes(1));
@@ -44,8 +51,9 @@ final class Schedule {
 
     /** Returns only with {@code --once}. */
     void run() throws Failure, InterruptedException {
+        recorder.compareClocks();
         while (!start.attempt(this::probe)) {
-            retention.attempt(pruner::prune);
+            retention.attempt(this::prune);
             start.awaitRetry();
         }
         if (run.settings().once()) {
@@ -56,10 +64,16 @@ final class Schedule {
         run.start(
                 "retention",
                 () -> repeat(() -> {
-                    retention.attempt(pruner::prune);
+                    retention.attempt(this::prune);
                     verification.attempt(verifier::verifyIfDue);
                 }));
         run.start("report", () -> repeat(reporter::reportIfDue));
+        run.start(
+                "clocks",
+                () -> repeat(() -> {
+                    Deadline.after(CLOCK_INTERVAL).await();
+                    recorder.compareClocks();
+                }));
         repeat(this::snapshotIfDue);
     }
 
@@ -71,29 +85,50 @@ final class Schedule {
     }
 
     private void once() throws Failure, InterruptedException {
-        retention.attempt(pruner::prune);
+        retention.attempt(this::prune);
         run.start("watch", recorder::run);
         snapshotIfDue();
         verification.complete(verifier::verifyIfDue);
         snapshot.complete(this::catchUp);
         recorder.requireOwnTarget();
-        retention.complete(pruner::prune);
+        retention.complete(this::prune);
         if (verifier.hasFoundDamage()) {
             throw new Failure(Failure.ERROR, "the backup is damaged before its newest snapshot");
         }
     }
 
     private void snapshotIfDue() throws Failure, InterruptedException {
-        snapshot.complete(() -> {
-            Recorder.Recording recording = recorder.awaitRecording();
-            recorder.requireNewest(recording);
-            snapshots.takeIfDue(recording);
-        });
+        snapshot.complete(() -> snapshots.takeIfDue(this::recording));
+    }
+
+    private Recorder.Recording recording() throws IOException, RpcException, Failure, InterruptedException {
+        Recorder.Recording recording = recorder.awaitRecording();
+        recorder.requireNewest(recording);
+        return recording;
+    }
+
+    private void prune() throws IOException {
+        if (!run.settings().deletes()) {
+            return;
+        }
+        Instant now = run.clocks().earlier(Instant.now());
+        Catalog recent = run.listing().recent();
+        if (nextAbort.isOver()) {
+            nextAbort = Deadline.after(Pruner.STALE_UPLOAD);
+            pruner.abortUploads(now);
+        }
+        if (pruner.isDue(recent, now)) {
+            Pruner.Plan plan = pruner.plan(run.listing().refresh(), now);
+            pruner.carryOut(plan, now);
+            if (!plan.expired().isEmpty()) {
+                run.workspace().log("deleted expired objects: " + plan.summary());
+            }
+            run.listing().refresh();
+        }
     }
 
     private void catchUp() throws IOException, RpcException, Failure, InterruptedException {
-        Recorder.Recording recording = recorder.awaitRecording();
-        recorder.requireNewest(recording);
+        Recorder.Recording recording = recording();
         snapshots.takeIfMissing(recording);
         Source.Position position = recording.source().position();
         long revision = position.revision();
@@ -117,7 +152,28 @@ final class Schedule {
             if (FileText.of(e).matches(".*(No space left|quota exceeded).*")) {
                 throw e;
             }
+            requireRights(storage);
             throw new Failure(Failure.ERROR, "cannot write to " + storage + ": " + FileText.of(e));
+        }
+        requireRights(storage);
+    }
+
+    /** A backup that cannot delete is still a backup, so that is only a warning. */
+    private void requireRights(Storage storage) throws Failure {
+
+        List<Storage.Right> missing =
+                storage.missingRights(PROBE, run.settings().deletes());
+        String complaint = "the credentials for " + storage + " lack "
+                + missing.stream().map(Storage.Right::name).collect(Collectors.joining(", "));
+        if (!missing.stream().allMatch(Storage.Right::isForDeleting)) {
+            throw new Failure(Failure.ERROR, complaint)
+                    .withHint("akkadctl: a bucket's policy may also demand --s3-sse or --s3-kms-key-id");
+        } else if (!missing.isEmpty()) {
+            run.workspace()
+                    .log("warning: " + complaint
+                            + (run.settings().deletes()
+                                    ? ", so retention will fail; grant that, or pass --no-delete"
+                                    : ", so a failed upload leaves its parts"));
         }
     }
 }

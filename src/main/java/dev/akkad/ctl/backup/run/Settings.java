@@ -7,12 +7,17 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
-/** The flags of {@code backup run}. */
+/**
+ * The flags of {@code backup run}.
+ *
+ * @param deletes false if another program applies the retention
+ */
 record Settings(
         Duration changesInterval,
         Duration fullInterval,
         Duration verifyInterval,
         Retention retention,
+        boolean deletes,
         Duration callTimeout,
         Duration staleAfter,
         boolean once) {
@@ -20,14 +25,15 @@ record Settings(
     private static final Duration STALE_AFTER_ONCE = Duration.ofHours(25);
 
     static Settings of(Values flags) throws Failure {
-        if (flags.count("keep-daily") < 0 || flags.duration("keep-changes").isNegative()) {
-            throw Failure.arguments("--keep-changes and --keep-daily must not be negative");
+        if (flags.isSet("no-delete") && (flags.isGiven("keep-changes") || flags.isGiven("keep-daily"))) {
+            throw Failure.arguments("with --no-delete, pass --keep-changes and --keep-daily to akkadutl backup prune");
         }
         return new Settings(
                 positive(flags, "changes-interval"),
                 positive(flags, "full-interval"),
                 positive(flags, "verify-interval"),
-                new Retention(flags.duration("keep-changes"), flags.count("keep-daily")),
+                Retention.of(flags),
+                !flags.isSet("no-delete"),
                 positive(flags, "command-timeout"),
                 staleAfter(flags),
                 flags.isSet("once"));

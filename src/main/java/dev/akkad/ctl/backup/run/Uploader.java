@@ -1,14 +1,15 @@
 package dev.akkad.ctl.backup.run;
 
+import dev.akkad.ctl.backup.Comparison;
+import dev.akkad.ctl.backup.Origin;
 import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.daemon.Task;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.wire.pb.backuppb.Change;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 
 /** Stores a backlog. Where another program's object came first, it compares the revisions instead. */
 final class Uploader {
@@ -17,10 +18,13 @@ final class Uploader {
     private final Backlog backlog;
     private final Task task;
 
-    /** The changes of the last object that the backlog has not reached yet. */
-    private final Deque<Change> stored = new ArrayDeque<>();
+    private final Runnable onDamage;
 
-    Uploader(Repository repository, Recorder.Recording recording, Task task) {
+    /** With another program's object, until the backlog has reached its end. */
+    private Optional<Comparison> stored = Optional.empty();
+
+    Uploader(Repository repository, Recorder.Recording recording, Task task, Runnable onDamage) {
+        this.onDamage = onDamage;
         this.repository = repository;
         this.recording = recording;
         this.backlog = recording.backlog();
@@ -44,20 +48,29 @@ final class Uploader {
             return;
         }
         try {
-            if (stored.isEmpty()) {
-                stored.addAll(repository.append(recording.generation(), recording.clusterId(), due));
+            Origin origin = recording.anchor().origin();
+            if (stored.filter(other -> !other.isDone()).isEmpty()) {
+                stored = repository.append(recording.generation(), origin, due);
             }
-            List<Change> covered = due.subList(0, Math.min(due.size(), stored.size()));
-            for (Change change : covered) {
-                if (!stored.remove().getEventsList().equals(change.getEventsList())) {
-                    throw new DamagedException(
-                            "another program has stored a different revision " + change.getRevision());
-                }
+            long covered = due.get(due.size() - 1).getRevision();
+            if (stored.isPresent()) {
+                covered = Math.min(covered, stored.get().header().getRevision());
+                requireEqual(stored.get(), origin, due);
             }
-            backlog.storedUpTo(covered.get(covered.size() - 1).getRevision());
+            backlog.storedUpTo(covered);
         } catch (DamagedException e) {
             backlog.end(Backlog.End.DISCARDED);
+            onDamage.run();
             throw e;
+        }
+    }
+
+    private static void requireEqual(Comparison other, Origin origin, List<Change> due) throws DamagedException {
+        for (Change change : due) {
+            if (!other.isDone()
+                    && (origin.differsFrom(Origin.of(other.header())) || !other.accepts(change.getEventsList()))) {
+                throw new DamagedException("another program has stored a different revision " + change.getRevision());
+            }
         }
     }
 }

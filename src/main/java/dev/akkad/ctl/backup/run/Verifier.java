@@ -4,28 +4,35 @@ import dev.akkad.ctl.backup.Catalog;
 import dev.akkad.ctl.backup.Name;
 import dev.akkad.ctl.backup.Name.Kind;
 import dev.akkad.ctl.backup.Replay;
+import dev.akkad.ctl.backup.Spans;
 import dev.akkad.ctl.backup.Verification;
 import dev.akkad.ctl.client.Deadline;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Verifies what has been stored since the last verification, and marks the newest snapshot if it is sound. */
+/** Verifies what has been stored since the last verification, and marks the newest snapshot if it is sound.
+ * Encrypted objects are verified as they are stored; of those it only checks that they still form a whole. */
 final class Verifier {
     private static final Duration PAUSE_AFTER_DAMAGE = Duration.ofHours(1);
 
     private final Run run;
-    private final Runnable requestSnapshot;
+
     private Deadline pause = Deadline.after(Duration.ZERO);
     private boolean hasFoundDamage;
 
-    Verifier(Run run, Runnable requestSnapshot) {
+    Verifier(Run run) {
         this.run = run;
-        this.requestSnapshot = requestSnapshot;
     }
 
     void verifyIfDue() throws IOException {
-        if (!pause.isOver() || !isDue(run.listing().recent())) {
+        if (pause.isOver() && !run.repository().recipients().isEmpty()) {
+            checkHeaders();
+        }
+        if (!pause.isOver()
+                || !run.repository().recipients().isEmpty()
+                || !isDue(run.listing().recent())) {
             return;
         }
         Catalog catalog = run.listing().refresh(); // another program may have done it
@@ -35,10 +42,12 @@ final class Verifier {
     }
 
     private boolean isDue(Catalog catalog) {
-        return catalog.newest(Kind.SNAPSHOT).isPresent()
-                && catalog.newest(Kind.VERIFIED)
-                        .map(marker -> Listing.hasPassed(run.settings().verifyInterval(), marker.marked()))
-                        .orElse(true);
+        // All markers of that snapshot, because one that a clock has stamped ahead stays the newest.
+        Name verified = catalog.newest(Kind.VERIFIED).map(Name::snapshot).orElse(Name.start(1));
+        return hasCurrentSnapshot(catalog)
+                && catalog.all(Kind.VERIFIED).tailSet(verified).stream()
+                        .allMatch(
+                                marker -> run.clocks().hasPassed(run.settings().verifyInterval(), marker.marked()));
     }
 
     private void verify(Catalog catalog, Name newest) throws IOException {
@@ -46,17 +55,48 @@ final class Verifier {
                 .map(Name::snapshot)
                 .orElse(catalog.all().first());
         Verification.Result result = Verification.from(first, new Replay(run.repository(), catalog, run.workspace()));
-        result.damage().forEach(damage -> run.workspace().log("verification failed: " + damage));
-        hasFoundDamage |= !result.damage().isEmpty();
-        run.metrics().verified(result);
+        report(result.damage());
         if (result.sound().contains(newest)) {
-            run.repository().mark(newest.marker(Kind.VERIFIED, Instant.now()));
+            run.repository().mark(newest.marker(Kind.VERIFIED, run.clocks().now()));
             run.workspace().log("verified the snapshot of revision " + newest.revision() + "; " + result.summary());
             run.listing().refresh();
         } else {
-            requestSnapshot.run();
+            run.requestSnapshot();
             pause = Deadline.after(run.settings().verifyInterval()).within(PAUSE_AFTER_DAMAGE);
         }
+    }
+
+    private static boolean hasCurrentSnapshot(Catalog catalog) {
+        return catalog.newest(Kind.SNAPSHOT, catalog.newestGeneration()).isPresent();
+    }
+
+    /** Of the objects that the newest revision needs. */
+    private void checkHeaders() throws IOException {
+        if (hasCurrentSnapshot(run.listing().recent())) {
+            Catalog all = run.listing().refresh();
+            Catalog needed = all.from(all.all(Kind.SNAPSHOT).last());
+            Spans found = Spans.ofPart(run.repository(), needed, run.workspace());
+            List<String> damage = new ArrayList<>(found.damage());
+            damage.addAll(found.archived());
+            long reached = found.spans().isEmpty() ? 0 : found.spans().get(0).last();
+            if (damage.isEmpty()
+                    && needed.newest(Kind.CHANGES)
+                            .filter(last -> last.revision() > reached)
+                            .isPresent()) {
+                damage.add("generation " + needed.newestGeneration() + " lacks the changes after revision " + reached);
+            }
+            report(damage);
+            if (!damage.isEmpty()) {
+                run.requestSnapshot();
+            }
+            pause = Deadline.after(run.settings().verifyInterval()).within(PAUSE_AFTER_DAMAGE);
+        }
+    }
+
+    private void report(List<String> damage) {
+        damage.forEach(finding -> run.workspace().log("verification failed: " + finding));
+        hasFoundDamage |= !damage.isEmpty();
+        run.metrics().verified(damage.size());
     }
 
     boolean hasFoundDamage() {

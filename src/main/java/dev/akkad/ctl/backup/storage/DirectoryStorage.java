@@ -10,6 +10,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -114,6 +115,14 @@ public final class DirectoryStorage implements Storage {
             return true;
         } catch (FileAlreadyExistsException e) {
             return false;
+        } catch (FileSystemException e) {
+            if (!String.valueOf(e.getReason())
+                    .matches("Operation not (supported|permitted)|Function not implemented")) {
+                throw e;
+            }
+            throw (IOException)
+                    new FileSystemException(null, null, "its file system has no hard links, which a backup needs")
+                            .initCause(e);
         } finally {
             Directories.syncName(file);
         }

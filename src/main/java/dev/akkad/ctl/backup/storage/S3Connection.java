@@ -1,10 +1,15 @@
 package dev.akkad.ctl.backup.storage;
 
 import dev.akkad.input.FileText;
+import dev.akkad.input.TypedPaths;
+import dev.akkad.tls.ClientTls;
+import dev.akkad.tls.TlsException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -12,6 +17,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import javax.net.ssl.HttpsURLConnection;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
@@ -33,15 +40,27 @@ final class S3Connection implements Closeable {
     /** Sockets have no time-out for writes. */
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofMinutes(2);
 
+    private static final int CONNECT_MILLIS_MAX = 10_000;
+    private static final int SILENCE_MILLIS_MAX = 30_000;
+
     private final DefaultCredentialsProvider provider =
             DefaultCredentialsProvider.builder().build();
     private final S3Client client;
+    private final S3Settings given;
+    private final @Nullable ClientTls tls;
     private volatile List<String> secrets = List.of();
 
-    /** Each argument may be empty. */
-    S3Connection(String endpoint, String region) throws IOException {
+    S3Connection(S3Settings given) throws IOException {
+        String endpoint = given.endpoint();
+        String region = given.region();
+        this.given = given;
+        this.tls = trust(given.authority());
+        if (!given.proxies().isEmpty()) {
+            given.proxies().install();
+        }
         S3ClientBuilder builder = S3Client.builder()
-                .httpClientBuilder(UrlConnectionHttpClient.builder())
+                .httpClient(UrlConnectionHttpClient.create(this::open))
+                .forcePathStyle(given.isPathStyle())
                 .credentialsProvider(this::credentials)
                 .overrideConfiguration(settings -> settings.apiCallAttemptTimeout(ATTEMPT_TIMEOUT))
                 // Many other servers understand neither trailing checksums nor signed chunks.
@@ -51,7 +70,6 @@ final class S3Connection implements Closeable {
         if (!endpoint.isEmpty()) {
             // Such servers mostly ignore the region, and EC2's metadata cannot know it.
             builder.endpointOverride(URI.create(endpoint))
-                    .forcePathStyle(true)
                     .region(new AwsRegionProviderChain(
                                     new SystemSettingsRegionProvider(),
                                     new AwsProfileRegionProvider(),
@@ -76,6 +94,39 @@ final class S3Connection implements Closeable {
         }
     }
 
+    private static @Nullable ClientTls trust(String authority) throws IOException {
+        try {
+            return authority.isEmpty() ? null : new ClientTls(TypedPaths.of(authority), null, null, false);
+        } catch (TlsException e) {
+            throw new IOException("--s3-cacert or AWS_CA_BUNDLE: " + e.text(), e);
+        }
+    }
+
+    private HttpURLConnection open(URI url) {
+        try {
+            HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
+            if (tls != null && connection instanceof HttpsURLConnection secure) {
+                secure.setSSLSocketFactory(tls.sockets());
+            }
+            connection.setConnectTimeout(CONNECT_MILLIS_MAX);
+            connection.setReadTimeout(SILENCE_MILLIS_MAX);
+            return connection;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The value of {@code x-amz-server-side-encryption}; null = none. */
+    @Nullable
+    String encryption() {
+        return given.encryption().isEmpty() ? null : given.encryption();
+    }
+
+    @Nullable
+    String kmsKey() {
+        return given.kmsKey().isEmpty() ? null : given.kmsKey();
+    }
+
     private AwsCredentials credentials() {
         AwsCredentials current = provider.resolveCredentials();
         secrets = current instanceof AwsSessionCredentials session
@@ -98,10 +149,19 @@ final class S3Connection implements Closeable {
             if (code.equals("NoSuchKey")) {
                 throw new NoSuchFileException(url);
             }
+            if (code.equals("InvalidObjectState")) {
+                throw new ArchivedException(url);
+            }
+            if (code.equals("AccessDenied")) {
+                throw new AccessDeniedException(url, null, reason);
+            }
             boolean isRefusal = Set.of(301, 401, 403, 404).contains(e.statusCode()) && !code.contains("Quota");
             throw isRefusal ? new FileSystemException(url, null, reason) : new IOException(url + ": " + reason);
         } catch (SdkException | UncheckedIOException | IllegalArgumentException e) {
-            throw new IOException(url + ": " + redact(FileText.of(e)));
+            String reason = redact(FileText.of(e));
+            boolean isUntrusted = reason.contains("PKIX path") || reason.contains("unknown authority");
+            throw new IOException(
+                    url + ": " + reason + (isUntrusted ? "; name its CA with --s3-cacert or AWS_CA_BUNDLE" : ""));
         }
     }
 

@@ -3,15 +3,18 @@ package dev.akkad.ctl.backup.storage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +91,57 @@ final class S3Storage implements Storage {
         try (S3Upload upload = new S3Upload(connection, bucket, prefix + name, log)) {
             content.writeTo(upload);
             return upload.publish();
+        }
+    }
+
+    /** The calls that delete name an object and an upload that do not exist: the permission is checked first. */
+    @Override
+    public List<Right> missingRights(String probe, boolean deletes) {
+        String absent = prefix + probe + "-absent";
+        Map<Right, Attempt> attempts = new LinkedHashMap<>();
+        attempts.put(
+                new Right("s3:ListBucket", false),
+                call(s3 -> s3.listObjectsV2(
+                        list -> list.bucket(bucket).prefix(prefix).maxKeys(1))));
+        attempts.put(new Right("s3:PutObject", false), () -> create(probe, out -> {}));
+        attempts.put(new Right("s3:GetObject", false), () -> head(probe, 1));
+        if (deletes) {
+            attempts.put(
+                    new Right("s3:DeleteObject", true),
+                    call(s3 -> s3.deleteObject(delete -> delete.bucket(bucket).key(absent))));
+            attempts.put(
+                    new Right("s3:ListBucketMultipartUploads", true),
+                    call(s3 ->
+                            s3.listMultipartUploads(list -> list.bucket(bucket).prefix(prefix))));
+            attempts.put(
+                    new Right("s3:ListMultipartUploadParts", true),
+                    call(s3 ->
+                            s3.listParts(list -> list.bucket(bucket).key(absent).uploadId(probe))));
+        }
+        attempts.put(
+                new Right("s3:AbortMultipartUpload", true),
+                call(s3 -> s3.abortMultipartUpload(
+                        abort -> abort.bucket(bucket).key(absent).uploadId(probe))));
+        return attempts.entrySet().stream()
+                .filter(attempt -> isDenied(attempt.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private interface Attempt {
+        Object run() throws IOException;
+    }
+
+    private Attempt call(Function<S3Client, Object> request) {
+        return () -> connection.call(toString(), request);
+    }
+
+    private static boolean isDenied(Attempt attempt) {
+        try {
+            attempt.run();
+            return false;
+        } catch (IOException e) {
+            return e instanceof AccessDeniedException;
         }
     }
 

@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
@@ -24,6 +27,10 @@ final class S3Upload extends OutputStream {
 
     private static final int PRECONDITION_FAILED = 412;
     private static final int NOT_IMPLEMENTED = 501;
+    private static final int NOT_MODIFIED = 304;
+    private static final int BAD_REQUEST = 400;
+    private static final Pattern UNSUPPORTED =
+            Pattern.compile("notimplemented|unsupportedheader|if-none-match|conditional");
 
     private final S3Connection connection;
     private final String bucket;
@@ -64,8 +71,10 @@ final class S3Upload extends OutputStream {
 
     private void uploadPart() throws IOException {
         if (uploadId == null) {
-            uploadId = call(s3 -> s3.createMultipartUpload(
-                            create -> create.bucket(bucket).key(key)))
+            uploadId = call(s3 -> s3.createMultipartUpload(create -> create.bucket(bucket)
+                            .key(key)
+                            .serverSideEncryption(connection.encryption())
+                            .ssekmsKeyId(connection.kmsKey())))
                     .uploadId();
         }
         byte[] bytes = buffer.toByteArray();
@@ -99,6 +108,8 @@ final class S3Upload extends OutputStream {
                         put -> put.bucket(bucket)
                                 .key(key)
                                 .ifNoneMatch(ifNoneMatch)
+                                .serverSideEncryption(connection.encryption())
+                                .ssekmsKeyId(connection.kmsKey())
                                 .contentMD5(Md5Utils.md5AsBase64(bytes)),
                         RequestBody.fromBytes(bytes));
             } else {
@@ -110,14 +121,22 @@ final class S3Upload extends OutputStream {
             }
             return true;
         } catch (S3Exception e) {
-            if (e.statusCode() == NOT_IMPLEMENTED && ifNoneMatch != null) {
+            if (ifNoneMatch != null && refusesConditions(e)) {
                 return publish(s3, null); // like a server that ignores the header, of which a run warns
             }
-            if (e.statusCode() != PRECONDITION_FAILED) {
+            if (e.statusCode() != PRECONDITION_FAILED && e.statusCode() != NOT_MODIFIED) {
                 throw e;
             }
             return false;
         }
+    }
+
+    /** Providers say so by the status, by the code, or only by naming the header. */
+    private static boolean refusesConditions(S3Exception e) {
+        AwsErrorDetails details = e.awsErrorDetails();
+        String text = (details.errorCode() + " " + details.errorMessage()).toLowerCase(Locale.ROOT);
+        return e.statusCode() == NOT_IMPLEMENTED
+                || e.statusCode() == BAD_REQUEST && UNSUPPORTED.matcher(text).find();
     }
 
     private <T> T call(Function<S3Client, T> request) throws IOException {

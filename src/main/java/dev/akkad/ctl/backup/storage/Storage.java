@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -32,6 +33,19 @@ public interface Storage extends Closeable {
 
     /** Creates an object durably; returns false, and changes nothing, if it exists. */
     boolean create(String name, Content content) throws IOException;
+
+    /** A permission, by the storage's name for it. @param isForDeleting whether only retention needs it */
+    record Right(String name, boolean isForDeleting) {}
+
+    /**
+     * Tries what a backup will do, without changing any of its objects.
+     *
+     * @param probe the name of an empty object that it may create
+     * @param deletes whether to try what retention needs too
+     */
+    default List<Right> missingRights(String probe, boolean deletes) {
+        return List.of();
+    }
 
     /** Deletes an object, if it exists. */
     void delete(String name) throws IOException;

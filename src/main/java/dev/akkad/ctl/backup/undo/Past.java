@@ -1,8 +1,9 @@
 package dev.akkad.ctl.backup.undo;
 
-import dev.akkad.base.Bytes;
+import com.google.protobuf.ByteString;
 import dev.akkad.ctl.backup.Catalog;
 import dev.akkad.ctl.backup.History;
+import dev.akkad.ctl.backup.Origin;
 import dev.akkad.ctl.backup.Points;
 import dev.akkad.ctl.backup.Replay;
 import dev.akkad.ctl.backup.Repository;
@@ -14,32 +15,49 @@ import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.ClusterCalls;
 import dev.akkad.ctl.command.Pages;
 import dev.akkad.ctl.command.Session;
+import dev.akkad.ctl.daemon.Source;
 import dev.akkad.ctl.daemon.Workspace;
-import dev.akkad.input.Typed;
+import dev.akkad.input.GoText;
 import dev.akkad.store.SnapshotFile;
 import dev.akkad.wire.pb.etcdserverpb.MemberListRequest;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
+import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a prefix at a revision, from the cluster or from {@code --from}. */
+/** Reads the keys of a {@link Scope} at a revision, from the cluster or from {@code --from}. */
 final class Past implements Closeable {
     private final Session session;
     private final Workspace workspace;
-    private final Pattern match;
+    private final Scope scope;
     private @Nullable History history;
+    private long generation;
 
-    Past(Session session, Workspace workspace) throws Failure {
+    /** The operator has accepted that, so other content is no news. */
+    private boolean hasOtherId;
+
+    Past(Session session, Scope scope, Workspace workspace) {
         this.session = session;
+        this.scope = scope;
+        this.generation = session.flags().number("generation");
         this.workspace = workspace;
-        try {
-            this.match = Pattern.compile(session.flags().text("match"));
-        } catch (PatternSyntaxException e) {
-            throw Failure.arguments("--match is not a regular expression: " + e.getDescription());
+    }
+
+    /** Only a backup knows when a revision was written. */
+    long revisionAt(Instant time) throws Failure, IOException {
+        Values flags = session.flags();
+        if (!flags.isGiven("from") || Files.isRegularFile(flags.path("from"))) {
+            throw Failure.arguments("--to-time needs a backup in --from: a cluster and its snapshots keep no times");
+        }
+        try (Storage storage = Targets.open(flags.text("from"), flags, workspace::log)) {
+            Repository repository = Repository.forReading(storage, flags);
+            Points.Point point = new Points(repository, repository.restorableCatalog(), generation).at(time);
+            generation = point.snapshot().generation();
+            workspace.log("at %s the revision was %d, of generation %d".formatted(time, point.revision(), generation));
+            return point.revision();
         }
     }
 
@@ -70,7 +88,7 @@ final class Past implements Closeable {
     /** Returns the revision, which is the current one for 0. */
     long readCluster(long revision, State state) throws Failure, InterruptedException {
         long[] read = {0};
-        return Pages.each(session, session.bytes(0), revision, (kv, scan) -> {
+        return Pages.each(session, scope.prefix(), revision, (kv, scan) -> {
             add(kv, state);
             workspace.progress("reading revision " + scan.revision(), ++read[0], scan.keys());
         });
@@ -87,14 +105,24 @@ final class Past implements Closeable {
                     "the snapshot holds revisions " + history.oldestRevision() + " to " + history.revision() + ", not "
                             + revision);
         }
-        history.scanVisible(
-                Bytes.wrap(session.bytes(0).toByteArray()),
-                revision,
-                (key, value) -> add(KeyValue.parseFrom(value), state));
+        Kinship kinship = new Kinship(session, revision);
+        history.scanVisible(revision, (key, value) -> {
+            KeyValue kv = KeyValue.parseFrom(value);
+            kinship.add(kv);
+            add(kv, state);
+        });
+        Optional<ByteString> key = kinship.contradiction();
+        if (key.isPresent()) {
+            refuseOther(
+                    "at revision %d the backup has another %s than the cluster had"
+                            .formatted(revision, GoText.quote(key.get().toByteArray())),
+                    "--other-history",
+                    hasOtherId);
+        }
     }
 
     private void add(KeyValue kv, State state) throws IOException {
-        if (match.matcher(Typed.text(kv.getKey().toByteArray())).find()) {
+        if (scope.contains(kv.getKey())) {
             state.add(kv);
         }
     }
@@ -112,28 +140,41 @@ final class Past implements Closeable {
             return History.of(SnapshotFile.openVerified(flags.path("from"), workspace.hashProgress()), workspace);
         }
         try (Storage storage = Targets.open(flags.text("from"), flags, workspace::log)) {
-            Repository repository = new Repository(storage);
+            Repository repository = Repository.forReading(storage, flags);
             Catalog catalog = repository.restorableCatalog();
-            Points.Point point = new Points(repository, catalog, flags.number("generation")).at(revision);
-            if (!flags.isGiven("generation")) {
-                requireSameCluster(
-                        repository.header(point.snapshot()).getClusterId(),
-                        point.snapshot().generation());
-            }
+            Points.Point point = new Points(repository, catalog, generation).at(revision);
+            requireSameCluster(
+                    Origin.of(repository.header(point.snapshot())),
+                    point.snapshot().generation());
             return new Replay(repository, catalog, workspace).to(point);
         }
     }
 
-    private void requireSameCluster(long id, long generation) throws Failure, InterruptedException {
-        long own = session.call(ClusterCalls.LIST, MemberListRequest.getDefaultInstance())
-                .getHeader()
-                .getClusterId();
-        if (id != own) {
-            throw new Failure(
-                            Failure.ERROR,
-                            "the backup is of cluster " + Long.toHexString(id) + ", not " + Long.toHexString(own))
-                    .withHint("akkadctl: a restore changes the id; if that is why, add --generation " + generation);
+    private void requireSameCluster(Origin stored, long found) throws Failure, InterruptedException {
+        try {
+            long id = session.call(ClusterCalls.LIST, MemberListRequest.getDefaultInstance())
+                    .getHeader()
+                    .getClusterId();
+            Origin own = new Origin(id, Source.history(session.client(), session.deadline()));
+            if (stored.differsFrom(own)) {
+                refuseOther(
+                        "the backup is of cluster " + stored + ", not " + own,
+                        "--generation " + found,
+                        session.flags().isGiven("generation"));
+                hasOtherId = stored.clusterId() != own.clusterId();
+            }
+        } catch (RpcException e) {
+            throw Session.failure(Failure.ERROR, e);
         }
+    }
+
+    private void refuseOther(String evidence, String flag, boolean isAccepted) throws Failure {
+        if (!isAccepted && !session.flags().isSet("other-history")) {
+            throw new Failure(Failure.ERROR, evidence)
+                    .withHint("akkadctl: it may be another cluster's backup; if this cluster was restored since, add "
+                            + flag);
+        }
+        workspace.log("warning: " + evidence);
     }
 
     @Override

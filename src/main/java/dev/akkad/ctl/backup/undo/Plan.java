@@ -8,12 +8,18 @@ import java.util.stream.Stream;
 
 /** Decides what an undo does to each key. */
 final class Plan {
+    /** In the order of a preview. */
     enum Action {
+        DELETE,
         CREATE,
         UPDATE,
-        DELETE,
         SKIP_WRITTEN,
-        SKIP_LEASE_ENDED
+        SKIP_LEASED,
+        SKIP_LEASE_ENDED;
+
+        boolean writes() {
+            return compareTo(UPDATE) <= 0;
+        }
     }
 
     /** @param modified the key's current mod revision, which guards the write; 0 if it is absent */
@@ -21,14 +27,18 @@ final class Plan {
 
     private Plan() {}
 
-    /** Deletes come first. Keys return in the order of their creation, so that owners precede what they own. */
-    static List<Step> of(State before, State after, State now) {
+    /**
+     * Deletes come first. Keys return in the order of their creation, so that owners precede what they own.
+     *
+     * @param withLeases whether to touch leased keys: a lock that its holder has released would come back for good
+     */
+    static List<Step> of(State before, State after, State now, boolean withLeases) {
         return Stream.concat(before.keys().stream(), after.keys().stream())
                 .distinct()
                 .filter(key -> !before.get(key).hasContentOf(after.get(key))
                         && !before.get(key).hasContentOf(now.get(key)))
                 .map(key -> new Step(
-                        action(before.get(key), after.get(key), now.get(key)),
+                        action(before.get(key), after.get(key), now.get(key), withLeases),
                         key,
                         before.get(key),
                         now.get(key).modified()))
@@ -37,9 +47,12 @@ final class Plan {
                 .toList();
     }
 
-    private static Action action(Version before, Version after, Version now) {
+    private static Action action(Version before, Version after, Version now, boolean withLeases) {
         if (now.modified() != after.modified() || !now.hasContentOf(after)) {
             return Action.SKIP_WRITTEN;
+        }
+        if (!withLeases && (before.lease() != 0 || now.lease() != 0)) {
+            return Action.SKIP_LEASED;
         }
         if (!before.exists()) {
             return Action.DELETE;

@@ -38,6 +38,9 @@ final class Reverter {
     }
 
     Action preview(Step step) throws RpcException, InterruptedException {
+        if (!step.action().writes()) {
+            return step.action();
+        }
         long lease = step.wanted().lease();
         if (!isAlive.containsKey(lease)) {
             LeaseTimeToLiveRequest request =
@@ -48,11 +51,11 @@ final class Reverter {
                                     .getTTL()
                             >= 0);
         }
-        return isAlive.get(lease) || step.action() == Action.SKIP_WRITTEN ? step.action() : Action.SKIP_LEASE_ENDED;
+        return isAlive.get(lease) ? step.action() : Action.SKIP_LEASE_ENDED;
     }
 
     Action write(Step step) throws RpcException, IOException, InterruptedException {
-        if (step.action() == Action.SKIP_WRITTEN) {
+        if (!step.action().writes()) {
             return step.action();
         }
         ByteString value = before.value(step.wanted());

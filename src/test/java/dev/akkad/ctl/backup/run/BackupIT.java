@@ -13,6 +13,7 @@ import dev.akkad.Tier;
 import dev.akkad.ctl.backup.Catalog;
 import dev.akkad.ctl.backup.Name;
 import dev.akkad.ctl.backup.Name.Kind;
+import dev.akkad.ctl.backup.Origin;
 import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.storage.DirectoryStorage;
@@ -233,7 +234,7 @@ final class BackupIT {
         assertFails(restore("--rev=3"), "revision 3 is not in the backup");
     }
 
-    /** The second restore from one file has the cluster id of the first. */
+    /** The second restore from one file has the cluster id of the first. Only akkad has a history id too. */
     @ParameterizedTest
     @CsvSource({"0, went back from revision 4", "2, revision 4 no longer matches", "3, revision 4 no longer matches"})
     @Group.Backup
@@ -249,7 +250,7 @@ final class BackupIT {
         subject.restartFrom(file);
         IntStream.range(0, writes).forEach(i -> subject.put(i == 1 ? "heartbeat" : "new", ""));
 
-        assertThat(subject.backUpOnce()).contains(reason);
+        assertThat(subject.backUpOnce()).contains(Program.underTest() == Program.ETCD ? reason : "with history");
 
         subject.assertRestorable();
     }
@@ -299,7 +300,7 @@ final class BackupIT {
         Change.Builder change = repository.changes(Name.changes(1, 2)).get(0).toBuilder();
         change.getEventsBuilder(0).getKvBuilder().setValue(ByteString.copyFromUtf8("false"));
         repository.storage().delete(Name.changes(1, 2).toString());
-        repository.append(1, 0, List.of(change.build()));
+        repository.append(1, new Origin(0, 0), List.of(change.build()));
 
         assertFails(
                 subject.akkadctl("backup", "run", subject.target(), "--once", "--verify-interval=1ms"),

@@ -47,6 +47,7 @@ public final class RunningBackup implements AutoCloseable {
                 fullInterval,
                 Duration.ofDays(1),
                 new Retention(Duration.ofDays(2), 30),
+                true,
                 Duration.ofSeconds(3),
                 Duration.ofMinutes(15),
                 false);

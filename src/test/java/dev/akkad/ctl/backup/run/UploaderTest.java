@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.ctl.backup.Name;
+import dev.akkad.ctl.backup.Origin;
 import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.backup.TestWorkspace;
 import dev.akkad.ctl.backup.storage.DirectoryStorage;
@@ -26,8 +27,8 @@ final class UploaderTest {
 
     @Test
     void continuesAfterTheObjectsOfAnotherProgram() throws Exception {
-        repository().append(1, 0, changes("a", 2, 3));
-        repository().append(1, 0, changes("a", 4, 4));
+        repository().append(1, new Origin(0, 0), changes("a", 2, 3));
+        repository().append(1, new Origin(0, 0), changes("a", 4, 4));
 
         assertThat(upload(changes("a", 2, 6))).isEmpty();
 
@@ -37,7 +38,7 @@ final class UploaderTest {
 
     @Test
     void appendsNothingToAnotherHistory() throws Exception {
-        repository().append(1, 0, changes("restored", 2, 9));
+        repository().append(1, new Origin(0, 0), changes("restored", 2, 9));
 
         assertThat(upload(changes("a", 2, 6))).first().asString().endsWith("a different revision 2");
 
@@ -52,8 +53,9 @@ final class UploaderTest {
         backlog.end(Backlog.End.STOPPED);
         new Uploader(
                         repository(),
-                        new Recorder.Recording(1, 0, null, backlog),
-                        new Task("upload", Duration.ZERO, 2, workspace))
+                        new Recorder.Recording(1, new Anchor(new Origin(0, 0), changes.get(0)), null, backlog),
+                        new Task("upload", Duration.ZERO, 2, workspace),
+                        () -> {})
                 .run();
         return workspace.lines();
     }

@@ -25,7 +25,7 @@ final class Link implements AutoCloseable {
         });
     }
 
-    private static void copy(Socket from, Socket to, LongSupplier bytesMax) {
+    static void copy(Socket from, Socket to, LongSupplier bytesMax) {
         byte[] buffer = new byte[1 << 16];
         try (from;
                 to) {

@@ -37,10 +37,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The AWS SDK against SeaweedFS. */
-@Group.Backup
+@Group.S3
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 final class S3StorageIT extends StorageContract {
     private static SeaweedFs server;
@@ -64,7 +64,7 @@ final class S3StorageIT extends StorageContract {
     void connect() throws IOException {
         link = new Link(server.port());
         storage = new S3Storage(
-                new S3Connection(link.endpoint(), ""), SeaweedFs.BUCKET, "my prod/" + ++prefixes + "/", warnings::add);
+                SeaweedFs.connect(link.endpoint()), SeaweedFs.BUCKET, "my prod/" + ++prefixes + "/", warnings::add);
     }
 
     @AfterEach
@@ -176,15 +176,17 @@ final class S3StorageIT extends StorageContract {
 
     /** A server that stores nothing, and echoes the credentials in its errors. */
     @ParameterizedTest
-    @ValueSource(ints = {200, 501})
-    void aServerWithoutConditionalWritesGetsAWarning(int toConditionalPut) throws IOException {
+    @CsvSource({"200, ''", "501, ''", "400, UnsupportedHeader", "400, NotImplemented"})
+    void aServerWithoutConditionalWritesGetsAWarning(int toConditionalPut, String code) throws IOException {
         HttpServer careless = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         careless.createContext("/", exchange -> {
             try (exchange) {
-                int toPut = exchange.getRequestHeaders().containsKey("If-None-Match") ? toConditionalPut : 200;
+                boolean isConditional = exchange.getRequestHeaders().containsKey("If-None-Match");
+                int toPut = isConditional ? toConditionalPut : 200;
                 exchange.sendResponseHeaders(exchange.getRequestMethod().equals("PUT") ? toPut : 400, 0);
                 exchange.getResponseBody()
-                        .write(("<Error><Code>Bad</Code><Message>" + SeaweedFs.KEY_ID + "</Message></Error>")
+                        .write(("<Error><Code>" + (isConditional ? code : "Bad") + "</Code><Message>" + SeaweedFs.KEY_ID
+                                        + "</Message></Error>")
                                 .getBytes(StandardCharsets.UTF_8));
             }
         });

@@ -4,9 +4,11 @@ import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.ctl.backup.Subject;
+import dev.akkad.ctl.cli.Failure;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Shell;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -59,8 +61,17 @@ final class SeaweedFs implements AutoCloseable {
         Eventually.holds("SeaweedFS serves; see " + directory, Subject.LIMIT, this::createsBucket);
     }
 
+    static S3Connection connect(String endpoint) throws IOException {
+        try {
+            return new S3Connection(
+                    new S3Settings(endpoint, "", true, "", Proxies.of(Map.of(), URI.create(endpoint)), "", ""));
+        } catch (Failure e) {
+            throw new AssertionError(e);
+        }
+    }
+
     private boolean createsBucket() {
-        try (S3Connection connection = new S3Connection(endpoint(), "")) {
+        try (S3Connection connection = connect(endpoint())) {
             connection.call(BUCKET, s3 -> s3.createBucket(create -> create.bucket(BUCKET)));
             return true;
         } catch (IOException e) {

@@ -10,13 +10,16 @@ import dev.akkad.Tier;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.Tools;
 import dev.akkad.ctl.client.Client;
+import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,8 +96,10 @@ final class UndoIT {
         subject.putMany("app/", Tier.size(600, 10_000));
         Map<String, String> expected = new HashMap<>(subject.keys());
         long deleted = subject.deletePrefix("app/");
-        subject.put("app/77", "since");
-        expected.put("app/77", "since");
+        for (String key : List.of("app/77", "app", "apple")) {
+            subject.put(key, "since");
+            expected.put(key, "since");
+        }
 
         assertThat(subject.akkadctl("undo", "app/", "--only-rev", deleted, "--yes")
                         .lines())
@@ -113,34 +118,36 @@ final class UndoIT {
                     .setKey(ByteString.copyFromUtf8("k"))
                     .setModRevision(1)
                     .build());
-            Plan.Step step = Plan.of(before, empty, empty).get(0);
+            Plan.Step step = Plan.of(before, empty, empty, false).get(0);
             Reverter reverter = new Reverter(client, before);
 
             assertThat(List.of(reverter.write(step), reverter.write(step))).containsOnly(Plan.Action.CREATE);
             assertThat(subject.put("k", "meanwhile")).isEqualTo(3);
+            subject.put("k2", "bystander");
             assertThat(reverter.write(step)).isEqualTo(Plan.Action.SKIP_WRITTEN);
-            assertThat(subject.keys()).containsEntry("k", "meanwhile");
+            assertThat(subject.keys()).isEqualTo(Map.of("k", "meanwhile", "k2", "bystander"));
         }
     }
 
     @Test
-    void aKeyReturnsWithItsLeaseUnlessThatHasEnded() {
+    void whenAskedAKeyReturnsWithItsLeaseUnlessThatHasEnded() {
         long alive = subject.grant(3600);
         long ended = subject.grant(3600);
         subject.put("k/alive", "", alive);
         subject.put("k/ended", "", ended);
         long deleted = subject.deletePrefix("k/");
         subject.revoke(ended);
+        subject.put("kept", "");
 
         for (boolean writes : List.of(false, true)) {
-            assertThat(subject.akkadctl("undo", "k/", "--only-rev", deleted, "--yes=" + writes)
+            assertThat(subject.akkadctl("undo", "k/", "--only-rev", deleted, "--with-leases", "--yes=" + writes)
                             .lines())
                     .startsWith("create k/alive", "skip   k/ended (its lease has ended)");
         }
 
-        assertThat(subject.keys()).containsOnlyKeys("k/alive");
+        assertThat(subject.keys()).containsOnlyKeys("k/alive", "kept");
         subject.revoke(alive);
-        assertThat(subject.keys()).isEmpty();
+        assertThat(subject.keys()).containsOnlyKeys("kept");
     }
 
     @Test
@@ -151,6 +158,7 @@ final class UndoIT {
         long good = subject.put("k/a", "2");
         long deleted = subject.deletePrefix("k/");
         subject.backUpOnce();
+        subject.put("kept", "");
         subject.compact(subject.put("k/b", "since"));
         Path file = subject.restore("--rev", good);
 
@@ -164,7 +172,7 @@ final class UndoIT {
         subject.akkadctl("undo", "k/", "--only-rev", deleted, "--from", subject.target(), "--yes")
                 .ok();
 
-        assertThat(subject.keys()).isEqualTo(Map.of("k/a", "2", "k/b", "since"));
+        assertThat(subject.keys()).isEqualTo(Map.of("k/a", "2", "k/b", "since", "kept", ""));
         assertThat(Tools.akkadctl(
                                 TestCluster.of(1).endpoints(),
                                 "undo",
@@ -175,6 +183,95 @@ final class UndoIT {
                                 subject.target())
                         .stderr())
                 .contains("the backup is of cluster", "add --generation 1");
+    }
+
+    @Test
+    void noLockComesBackAndNoneIsTakenAway() {
+        subject.put("app/setting", "old");
+        long good = subject.put("app/lock/a", "", subject.grant(3600));
+        subject.deletePrefix("app/lock/a");
+        subject.put("app/lock/b", "", subject.grant(3600));
+        subject.put("app/setting", "new");
+
+        assertThat(subject.akkadctl("undo", "app/", "--to-rev", good, "--yes").lines())
+                .contains(
+                        "skip   app/lock/a (leased; see --with-leases)",
+                        "skip   app/lock/b (leased; see --with-leases)");
+
+        assertThat(subject.keys()).isEqualTo(Map.of("app/setting", "old", "app/lock/b", ""));
+    }
+
+    @Test
+    void thePreviewCountsSiblingsAndExactSparesThem() {
+        List<String> keys = List.of("app/db", "app/db-replica", "app/db/user");
+        keys.forEach(key -> subject.put(key, "old"));
+        long good = subject.revision();
+        keys.forEach(key -> subject.put(key, "new"));
+
+        assertThat(subject.akkadctl("undo", "app/db", "--to-rev", good).stderr())
+                .contains("1 of the changes are of keys that merely begin with", "app/db-replica");
+        subject.akkadctl("undo", "app/db", "--exact", "--to-rev", good, "--yes").ok();
+
+        assertThat(subject.keys()).isEqualTo(Map.of("app/db", "old", "app/db-replica", "new", "app/db/user", "new"));
+    }
+
+    @Test
+    void aNamespaceReturnsByATimeAndObjectsOfItsNameStay() {
+        List<String> own = List.of("/registry/namespaces/redis", "/registry/secrets/redis/key");
+        List<String> others = List.of("/registry/secrets/prod/redis", "/registry/clusterroles/redis");
+        Stream.concat(own.stream(), others.stream()).forEach(key -> subject.put(key, "old"));
+        subject.backUpOnce();
+        Instant good = Instant.now();
+        subject.backUpOnce("--full-interval=1ms");
+        own.forEach(subject::deletePrefix);
+        others.forEach(key -> subject.put(key, "new"));
+        subject.backUpOnce();
+
+        assertThat(subject.akkadctl("undo", "/registry/", "--to-time", good, "--from", subject.target())
+                        .stderr())
+                .contains("2 of the changes lie outside namespace redis: 1 in namespace prod, 1 in no namespace");
+        subject.akkadctl("undo", "--namespace=redis", "--to-time", good, "--from", subject.target(), "--yes")
+                .ok();
+
+        Map<String, String> keys = subject.keys();
+        assertThat(own).map(keys::get).containsOnly("old");
+        assertThat(others).map(keys::get).containsOnly("new");
+        assertThat(subject.akkadctl("undo", "--namespace=redis", "--to-time", good)
+                        .stderr())
+                .contains("needs a backup");
+    }
+
+    @Test
+    void aKeyThatIsRefusedDoesNotStopTheRest() {
+        String longKey = "app/" + "b".repeat(1000); // the guard repeats it, so that the transaction exceeds the limit
+        subject.put("app/a", "");
+        subject.put(longKey, "x".repeat((3 << 19) - 1100));
+        subject.put("app/c", "");
+        long deleted = subject.deletePrefix("app/");
+        subject.put("other", "");
+
+        Shell.Result result = subject.akkadctl("undo", "app/", "--only-rev", deleted, "--yes");
+
+        assertThat(result.exit()).isEqualTo(1);
+        assertThat(result.stdout()).contains("failed " + longKey + " (etcdserver: request is too large)");
+        assertThat(subject.keys()).containsOnlyKeys("app/a", "app/c", "other");
+    }
+
+    @Test
+    void theBackupOfAnotherClusterWithTheSameIdIsRefused() {
+        subject.put("app/db", "staging");
+        long good = subject.put("other", "staging");
+        subject.backUpOnce();
+        subject.wipe();
+        subject.put("other", "production");
+        subject.put("app/db", "production");
+        subject.deletePrefix("app/db");
+
+        Shell.Result result = subject.akkadctl(
+                "undo", "app/", "--to-rev", good, "--from", subject.target(), "--generation=1", "--yes");
+
+        assertThat(result.stderr()).contains("it may be another cluster's backup");
+        assertThat(subject.keys()).isEqualTo(Map.of("other", "production"));
     }
 
     @Test

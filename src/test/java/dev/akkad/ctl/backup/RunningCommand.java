@@ -1,10 +1,9 @@
-package dev.akkad.ctl.follow;
+package dev.akkad.ctl.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.ctl.OfflineAkkadctl;
-import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.command.Io;
 import dev.akkad.it.cluster.ClusterExtension;
 import java.io.ByteArrayOutputStream;
@@ -18,12 +17,12 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** akkadctl on a thread of this JVM. It is stopped at the end of the test. */
-final class RunningCommand {
+public final class RunningCommand {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final FutureTask<Integer> exit;
     private final Thread thread;
 
-    RunningCommand(String endpoints, Object... arguments) {
+    public RunningCommand(String endpoints, Object... arguments) {
         PrintStream stream = new PrintStream(output, true, StandardCharsets.UTF_8);
         this.exit = new FutureTask<>(() -> OfflineAkkadctl.run(
                 Stream.of(arguments).map(Object::toString).toList(),
@@ -35,16 +34,16 @@ final class RunningCommand {
     }
 
     /** Both streams. */
-    String output() {
+    public String output() {
         return output.toString(StandardCharsets.UTF_8);
     }
 
-    void awaitOutput(String text) {
+    public void awaitOutput(String text) {
         await(text, () -> output().contains(text) || exit.isDone());
         assertThat(output()).contains(text);
     }
 
-    int awaitExit() {
+    public int awaitExit() {
         await("akkadctl exits", exit::isDone);
         try {
             return exit.get();
@@ -54,12 +53,12 @@ final class RunningCommand {
     }
 
     /** As a signal does. */
-    int stop() {
+    public int stop() {
         thread.interrupt();
         return awaitExit();
     }
 
-    void await(String what, BooleanSupplier condition) {
+    public void await(String what, BooleanSupplier condition) {
         try {
             Eventually.holds(what, Subject.LIMIT, condition);
         } catch (AssertionError e) {
