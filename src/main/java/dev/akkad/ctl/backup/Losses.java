@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Finds the revisions that a backup should be able to restore, and cannot although every object that exists is intact. */
+/**
+ * Finds the revisions that a backup should be able to restore, and cannot although every object that exists is intact.
+ */
 final class Losses {
     /** Changes are stored while the first snapshot of a generation is still being taken. */
     private static final Duration FIRST_SNAPSHOT = Duration.ofMinutes(10);

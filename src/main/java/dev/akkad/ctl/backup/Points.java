@@ -58,7 +58,8 @@ public final class Points {
             // A cluster that came back empty overtakes a short history soon, but it began far behind.
             if (last < end || first < end / 2) {
                 throw new IOException(
-                        "the newest generation %s behind an earlier one, as after a lost disk: %s, but %s; choose with --generation"
+                        ("the newest generation %s behind an earlier one, as after a lost disk: %s, but %s;"
+                                        + " choose with --generation")
                                 .formatted(
                                         last < end ? "is" : "began far",
                                         describe(earlier),
@@ -67,7 +68,9 @@ public final class Points {
         }
     }
 
-    /** A restored cluster has a new history. One that continues an earlier generation shares the target with another. */
+    /**
+     * A restored cluster has a new history. One that continues an earlier generation shares the target with another.
+     */
     private void requireOneCluster() throws IOException {
         Name newest = snapshots.last();
         Name previous = snapshots.lower(Name.start(newest.generation()));
@@ -167,7 +170,9 @@ public final class Points {
         return new Points(repository, catalog, generation).newest().revision() >= revision;
     }
 
-    /** The last revision that had arrived by then. Where a clock was wrong, it refuses; it never returns a later one. */
+    /**
+     * The last revision that had arrived by then. Where a clock was wrong, it refuses; it never returns a later one.
+     */
     public Point at(Instant time) throws IOException {
         if (generation == 0) {
             requireOneCluster();

@@ -24,8 +24,8 @@ import java.util.Set;
  */
 public record Retention(Duration changes, int days) {
     /**
-     * The time between two snapshots counts as at most this part of {@link #changes}. A clock that jumps ahead looks like
-     * a long pause, and neither may expire what was stored just before.
+     * The time between two snapshots counts as at most this part of {@link #changes}. A clock that jumps ahead looks
+     * like a long pause, and neither may expire what was stored just before.
      */
     private static final int PARTS = 4;
 

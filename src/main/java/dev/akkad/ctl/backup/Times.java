@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** Which stamps can be believed. Revisions only ever come later, so a clock was wrong where the stamps say otherwise. */
+/**
+ * Which stamps can be believed. Revisions only ever come later, so a clock was wrong where the stamps say otherwise.
+ */
 final class Times {
     /** Clocks that are synchronized differ by less. */
     static final Duration TOLERANCE = Duration.ofSeconds(2);

@@ -103,7 +103,8 @@ final class Advice {
         long to = new ClusterParty(context.target()).status().revision();
         return "akkadctl: each may have writes that the other lacks. Save both:"
                 + save(context.source(), "source-" + from + ".db") + save(context.target(), "target-" + to + ".db")
-                + "\nIf the clients belong on the source, stop the target. If they belong on the target, fence the source:"
+                + "\nIf the clients belong on the source, stop the target."
+                + " If they belong on the target, fence the source:"
                 + follow("--fence", "--force");
     }
 
@@ -119,9 +120,9 @@ final class Advice {
                     + save(context.source(), "source-" + revision + ".db");
         }
         if (to.revision() > revision || serves && !isContainedInSource(context, to)) {
-            return "akkadctl: the target, at revision %d, may have the only copy of writes that the source, at revision %d,"
-                            .formatted(to.revision(), revision)
-                    + " lacks. Save them, and decide which cluster to keep:"
+            return "akkadctl: the target, at revision %d, may have the only copy of writes".formatted(to.revision())
+                    + " that the source, at revision " + revision
+                    + ", lacks. Save them, and decide which cluster to keep:"
                     + save(context.target(), "target-" + to.revision() + ".db");
         }
         return seed(context, "seed-" + revision);

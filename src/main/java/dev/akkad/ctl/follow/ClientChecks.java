@@ -28,7 +28,9 @@ record ClientChecks(Roster source, Roster target) {
     private static final String REMEDY =
             "Point every client at the fronts; those that discover members, as Vault does, must stay there too.";
 
-    /** @param streams without the watches of followers and backups, each of which has a badge; see {@code ChangeFeed} */
+    /**
+     * @param streams without the watches of followers and backups, each of which has a badge; see {@code ChangeFeed}
+     */
     private record Traffic(long streams, long writes) {
         static Traffic of(List<MetricsPage> pages) {
             long streams = 0;
@@ -77,7 +79,8 @@ record ClientChecks(Roster source, Roster target) {
             long streams = Math.min(before.streams(), after.streams());
             if (accepted.equals(acceptedByIdleFronts()) && (streams > 0 || after.writes() > before.writes())) {
                 risks.add(Risk.failure(
-                        "clients bypass the fronts: the source has %d open streams and took %d writes in a second, while no front had a connection"
+                        ("clients bypass the fronts: the source has %d open streams and took %d writes"
+                                        + " in a second, while no front had a connection")
                                 .formatted(streams, after.writes() - before.writes()),
                         REMEDY));
             }

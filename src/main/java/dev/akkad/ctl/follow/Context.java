@@ -46,7 +46,9 @@ record Context(
         }
     }
 
-    /** A source that does not answer soon must not keep the clients waiting: they are released, and it is asked again. */
+    /**
+     * A source that does not answer soon must not keep the clients waiting: they are released, and it is asked again.
+     */
     static Handover.Result resolve(Cluster source, Cluster target) throws RpcException, Refusal, InterruptedException {
         source.limitTo(Deadline.after(SOURCE_PATIENCE));
         try {

@@ -164,8 +164,8 @@ record LimitChecks(Roster source, Roster target) {
     }
 
     /**
-     * etcd does not show its flags. But even the member that started last has applied more compactions than clients have
-     * asked any member for.
+     * etcd does not show its flags. But even the member that started last has applied more compactions than clients
+     * have asked any member for.
      */
     private static boolean compactsItself(List<MetricsPage> pages) {
         if (pages.stream().anyMatch(page -> page.has(AUTO_COMPACTION))) {

@@ -59,8 +59,9 @@ final class SessionChecks {
     }
 
     /**
-     * What a client without the root role can do to a fenced etcd of this version. Alarm has asked for root since 3.5.28
-     * and 3.6.9, and in all of 3.7. Until 3.5.36, any alarm also switched off the permission checks of log entries.
+     * What a client without the root role can do to a fenced etcd of this version. Alarm has asked for root since
+     * 3.5.28 and 3.6.9, and in all of 3.7. Until 3.5.36, any alarm also switched off the permission checks of log
+     * entries.
      */
     static Optional<String> openings(String version) {
         Matcher release = RELEASE.matcher(version);

@@ -56,7 +56,9 @@ interface Target extends AutoCloseable {
     @Override
     void close();
 
-    /** Marks a failure after which the target cannot follow. What to do depends on which cluster has the newest writes. */
+    /**
+     * Marks a failure after which the target cannot follow. What to do depends on which cluster has the newest writes.
+     */
     final class Stranded extends Exception {
         private static final long serialVersionUID = 1L;
     }

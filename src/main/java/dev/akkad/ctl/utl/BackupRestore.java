@@ -172,9 +172,9 @@ final class BackupRestore {
         if (member.members().size() > 1) {
             job.io()
                     .err()
-                    .println(
-                            "the other members must restore the same; if the backup goes on meanwhile, add --generation %d --rev %d --bump-revision %d"
-                                    .formatted(point.snapshot().generation(), point.revision(), bump));
+                    .println(("the other members must restore the same; if the backup goes on meanwhile,"
+                                    + " add --generation %d --rev %d --bump-revision %d")
+                            .formatted(point.snapshot().generation(), point.revision(), bump));
         }
         return report();
     }

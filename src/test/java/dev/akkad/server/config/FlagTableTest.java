@@ -38,6 +38,7 @@ class FlagTableTest {
             "autopilot-grace-period",
             "autopilot-secret-file",
             "front",
+            "front-serves",
             "keep-log",
             "leader-priority",
             "nospace-compaction-retention",

@@ -160,8 +160,8 @@ record Continuity(Run run, Source source, Runnable onSharedTarget) {
     }
 
     /**
-     * For a cluster with the same id and other content. If it continues an earlier generation, it may have been restored
-     * from that one; if that happens twice in a row, two clusters take turns.
+     * For a cluster with the same id and other content. If it continues an earlier generation, it may have been
+     * restored from that one; if that happens twice in a row, two clusters take turns.
      */
     private Optional<Tail> beginOtherHistory(Catalog catalog, String reason)
             throws IOException, RpcException, ChangeFeed.GapException, InterruptedException {

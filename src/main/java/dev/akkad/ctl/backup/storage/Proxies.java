@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses a proxy by {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, as Go programs such as kubectl do. Of
- * loopback, only the name localhost is exempt by itself.
+ * Chooses a proxy by {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, as Go programs such as kubectl do.
+ * Of loopback, only the name localhost is exempt by itself.
  */
 final class Proxies extends ProxySelector {
     private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[(.*)]|([^:]*))(?::(\\d{1,5}))?");

@@ -108,11 +108,11 @@ final class Scope {
                 .toList();
         return prefix.isEmpty() || prefix.endsWith(SLASH) || siblings.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "%d of the changes are of keys that merely begin with %s, such as %s; --exact or a final / leaves them alone"
-                                .formatted(
-                                        siblings.size(),
-                                        GoText.quote(prefix.toByteArray()),
-                                        GoText.quote(siblings.get(0).toByteArray())));
+                : Optional.of(("%d of the changes are of keys that merely begin with %s, such as %s;"
+                                + " --exact or a final / leaves them alone")
+                        .formatted(
+                                siblings.size(),
+                                GoText.quote(prefix.toByteArray()),
+                                GoText.quote(siblings.get(0).toByteArray())));
     }
 }
