@@ -101,6 +101,10 @@ final class Checks implements AutoCloseable {
     }
 
     private List<Risk> risks(Check check) throws InterruptedException {
+        return risks(check, true);
+    }
+
+    private List<Risk> risks(Check check, boolean isFirstTry) throws InterruptedException {
         try {
             return switch (check) {
                 case ENDPOINTS -> endpoints();
@@ -119,7 +123,10 @@ final class Checks implements AutoCloseable {
                 case TOKENS -> SessionChecks.tokens(context, target);
             };
         } catch (RpcException e) {
-            return List.of(Risk.failure("cannot be checked: " + Task.describe(e), ""));
+            // A call that began just before the follower enabled authentication on the target counts as anonymous.
+            return isFirstTry && e.isStaleToken()
+                    ? risks(check, false)
+                    : List.of(Risk.failure("cannot be checked: " + Task.describe(e), ""));
         } catch (IOException e) {
             return List.of(Risk.failure("cannot be checked: " + FileText.of(e), ""));
         } catch (Refusal e) {

@@ -35,6 +35,7 @@ import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.BlockingQueue;
@@ -133,18 +134,18 @@ final class Cluster implements AutoCloseable {
 
     /** For requests that can be repeated. */
     <A extends MessageLite> A call(Rpc<A> rpc, MessageLite.Builder request) throws RpcException, InterruptedException {
-        return client.callIdempotent(rpc, request.build(), limit.get().within(TIMEOUT));
+        return client.callIdempotent(rpc, request.build(), limit().within(TIMEOUT));
     }
 
     /** Never repeats a write. */
     <A extends MessageLite> A callOnce(Rpc<A> rpc, MessageLite.Builder request)
             throws RpcException, InterruptedException {
-        return client.call(rpc, request.build(), limit.get().within(TIMEOUT));
+        return client.call(rpc, request.build(), limit().within(TIMEOUT));
     }
 
     /** Has all transactions in flight at once. Returns their responses in order, without those that read the future. */
     List<TxnResponse> pipeline(List<TxnRequest> requests) throws RpcException, InterruptedException {
-        Deadline deadline = limit.get().within(TIMEOUT);
+        Deadline deadline = limit().within(TIMEOUT);
         SortedMap<Integer, TxnResponse> responses = new ConcurrentSkipListMap<>();
         BlockingQueue<Optional<RpcException>> ends = new LinkedBlockingQueue<>();
         for (int i = 0; i < requests.size(); i++) {
@@ -185,7 +186,7 @@ final class Cluster implements AutoCloseable {
 
     /** Without a standby state the mode is always SERVING. */
     StandbyStatus status() throws RpcException, Failure, InterruptedException {
-        StandbyStatus status = status(client, hasStandbyState, limit.get().within(TIMEOUT));
+        StandbyStatus status = status(client, hasStandbyState, limit().within(TIMEOUT));
         requireOwn(status.getHeader());
         return status;
     }
@@ -206,14 +207,14 @@ final class Cluster implements AutoCloseable {
     /** One member, which has applied all that was acknowledged before this call. */
     Source currentMember() throws RpcException, Failure, InterruptedException {
         status(); // fails over, and logs in again
-        Deadline deadline = limit.get().within(TIMEOUT);
+        Deadline deadline = limit().within(TIMEOUT);
         Client pinned = client.pinned(deadline);
         requireOwn(
                 hasStandbyState
                         ? pinned.call(StandbyCalls.STATUS, StatusRequest.getDefaultInstance(), deadline)
                                 .getHeader()
                         : pinned.call(KvCalls.RANGE, PROBE, deadline).getHeader());
-        return new Source(pinned, Duration.ofMillis(limit.get().atMost(TIMEOUT.toMillis())));
+        return new Source(pinned, Duration.ofMillis(limit().atMost(TIMEOUT.toMillis())));
     }
 
     /** No limit applies, so that the outcome is seldom unknown. */
@@ -301,5 +302,9 @@ final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         client.close();
+    }
+
+    private Deadline limit() {
+        return Objects.requireNonNull(limit.get());
     }
 }

@@ -93,7 +93,9 @@ public final class Subject implements AutoCloseable {
     /** Replaces the data of the only member. On etcd the cluster id stays the same. */
     public void restartFrom(Path snapshot, String... flags) {
         ClusterMember member = cluster.member(0);
-        member.kill();
+        if (member.isAlive()) {
+            member.kill();
+        }
         FileTree.delete(member.dataDirectory());
         List<String> line = new ArrayList<>(
                 List.of("snapshot", "restore", snapshot.toString(), "--data-dir=" + member.dataDirectory()));

@@ -46,7 +46,7 @@ final class ChecksIT {
         return check.stdout()
                 .lines()
                 .filter(line -> line.startsWith("FAILED"))
-                .map(line -> line.split("[ :]+")[1])
+                .map(line -> line.split("[ :]+", -1)[1])
                 .toList();
     }
 

@@ -119,15 +119,16 @@ public final class Identities {
     }
 
     private FileKey fileKey(Iterable<RecipientStanza> stanzas, AtomicBoolean fits) throws GeneralSecurityException {
+        GeneralSecurityException none = new GeneralSecurityException("no identity fits");
         for (String key : keys) {
             RecipientStanzaReader reader = X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(key);
             try {
                 return reader.getFileKey(stanzas);
             } catch (GeneralSecurityException e) {
-                continue; // another key may fit
+                none.addSuppressed(e);
             }
         }
         fits.set(false);
-        throw new GeneralSecurityException("no identity fits");
+        throw none;
     }
 }

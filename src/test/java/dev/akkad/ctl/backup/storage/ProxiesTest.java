@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.ctl.cli.Failure;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
@@ -39,7 +40,8 @@ final class ProxiesTest {
         assertThat(proxies.select(target))
                 .containsExactly(
                         isProxied
-                                ? new Proxy(Proxy.Type.HTTP, new InetSocketAddress("127.0.0.1", 3128))
+                                ? new Proxy(
+                                        Proxy.Type.HTTP, new InetSocketAddress(InetAddress.getLoopbackAddress(), 3128))
                                 : Proxy.NO_PROXY);
     }
 
