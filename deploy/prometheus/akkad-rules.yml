@@ -161,20 +161,14 @@ groups:
         annotations:
           summary: "p99 of the store's commits on {{ $labels.instance }} is {{ $value }} s"
       - alert: DatabaseQuotaLowSpace
-        expr: |
-          (
-            last_over_time(etcd_mvcc_db_total_size_in_bytes{job="akkad"}[5m])
-            / last_over_time(etcd_server_quota_backend_bytes{job="akkad"}[5m])
-          ) * 100 > 95
+        expr: last_over_time(akkad_quota_used_ratio{job="akkad"}[5m]) * 100 > 95
         for: 10m
         labels:
           severity: critical
         annotations:
           summary: "the store of {{ $labels.instance }} takes {{ $value }} % of its quota: compact, or raise the quota"
       - alert: ExcessiveDatabaseGrowth
-        expr: |
-          predict_linear(etcd_mvcc_db_total_size_in_bytes{job="akkad"}[4h], 4 * 60 * 60)
-            > etcd_server_quota_backend_bytes{job="akkad"}
+        expr: predict_linear(akkad_quota_used_ratio{job="akkad"}[4h], 4 * 60 * 60) > 1
         for: 10m
         labels:
           severity: warning
@@ -283,3 +277,16 @@ groups:
           severity: critical
         annotations:
           summary: "a peer of {{ $labels.instance }} has the data of another founding or restore; see akkadctl status"
+      - alert: GuardFailing
+        expr: akkad_guard_failing{job="akkad"} > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.guard }} of {{ $labels.instance }} cannot be reloaded or written; see akkadctl status"
+      - alert: ConnectionsRefused
+        expr: increase(akkad_client_connections_refused_total{job="akkad"}[5m]) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} is short of file descriptors; find the client that leaks connections"

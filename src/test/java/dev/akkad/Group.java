@@ -87,6 +87,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface S3 {}
 
+    @Tag("exhaustion")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Exhaustion {}
+
     @Tag("follow")
     @Tag("faults")
     @Target({ElementType.TYPE, ElementType.METHOD})

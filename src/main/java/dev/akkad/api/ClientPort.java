@@ -7,6 +7,7 @@ import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
 import dev.akkad.api.call.Oversight;
 import dev.akkad.api.http2.ConnectionLimiter;
+import dev.akkad.api.http2.Descriptors;
 import dev.akkad.api.http2.Front;
 import dev.akkad.api.http2.GuardedTransport;
 import dev.akkad.api.http2.RejectionLog;
@@ -60,6 +61,7 @@ public final class ClientPort {
         this.loops = loops;
         this.ports = allPorts.subList(0, listenCount);
         this.metricsPorts = allPorts.subList(listenCount, allPorts.size());
+        Descriptors.OF_PROCESS.prefer(metricsPorts);
     }
 
     /** Creates a Vert.x for the port: native transport if available, pending connections limited, no file cache. */
@@ -138,6 +140,7 @@ public final class ClientPort {
             Oversight oversight) {
         member.answers().bytesMax(settings.limits().answerBytesMax());
         metrics.bind(member);
+        metrics.bindRefusedConnections(Descriptors.OF_PROCESS::refused);
         MethodTable methods = Services.table(metrics);
         List<PortVerticle.Bind> listen = PortVerticle.binds(settings.listen());
         List<PortVerticle.Bind> metricsListen = PortVerticle.binds(settings.metricsListen());

@@ -222,6 +222,7 @@ final class PortVerticle extends VerticleBase {
                 GrpcConnection.install(loop, router, handler, context, listen);
             } else {
                 ConnectionLimiter.expectRequests(context.pipeline());
+                context.pipeline().addFirst(loop.drain().untilShutdown());
             }
         }
     }

@@ -103,6 +103,11 @@ final class LabStore implements CheckpointStore {
     }
 
     @Override
+    public Overhead overhead() {
+        return real.overhead();
+    }
+
+    @Override
     public long sizeInUseBytes() {
         return real.sizeInUseBytes();
     }

@@ -17,6 +17,10 @@ public enum EtcdError {
     COMPACTED(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision has been compacted"),
     FUTURE_REVISION(Code.OUT_OF_RANGE, "etcdserver: mvcc: required revision is a future revision"),
     NO_SPACE(Code.RESOURCE_EXHAUSTED, "etcdserver: mvcc: database space exceeded"),
+    /** akkad only: a delete writes a tombstone for each key. */
+    NO_SPACE_TO_DELETE(
+            Code.RESOURCE_EXHAUSTED,
+            "akkad: no disk space to record this delete; delete fewer keys at a time, and compact in between"),
     /** akkad only: etcd continues until it runs out of memory. */
     ANSWERS_TOO_LARGE(
             Code.RESOURCE_EXHAUSTED, "akkad: response exceeds available memory; request fewer keys or retry later"),

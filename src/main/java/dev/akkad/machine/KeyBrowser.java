@@ -20,6 +20,9 @@ public final class KeyBrowser {
 
     private static final int FOLDERS_TRACKED_MAX = 10_000;
 
+    /** Beside its key; rounded up. */
+    private static final long TOMBSTONE_BYTES = 120;
+
     private final Keyspace keyspace;
     private final Leases leases;
 
@@ -72,6 +75,53 @@ public final class KeyBrowser {
                 .sorted(Map.Entry.<Bytes, Long>comparingByValue().reversed())
                 .limit(limit)
                 .toList();
+    }
+
+    /** Whether the key exists, and ends in a slash and the id of its own lease. */
+    public boolean isSeat(Bytes key) {
+        String text = key.utf8();
+        try {
+            return leases.keysView(Long.parseLong(text.substring(text.lastIndexOf('/') + 1), 16))
+                    .contains(key);
+        } catch (NumberFormatException e) {
+            return false;
+        }
+    }
+
+    /** At least what the tombstones of all keys would take on disk. */
+    public long allTombstonesBytes() {
+        return TOMBSTONE_BYTES * keyspace.liveKeys() + 2 * keyspace.liveBytes();
+    }
+
+    /** What the tombstones of a request would take on disk now. Counting stops above {@code bytesMax}. */
+    public long tombstoneBytes(Request request, long bytesMax) {
+        if (request instanceof Request.DeleteRange delete) {
+            long[] bytes = {0};
+            keyspace.visit(
+                    delete.range(), revision(), version -> (bytes[0] += tombstoneBytes(version.key())) <= bytesMax);
+            return bytes[0];
+        }
+        if (request instanceof Request.Txn txn) {
+            return Math.max(tombstoneBytes(txn.success(), bytesMax), tombstoneBytes(txn.failure(), bytesMax));
+        }
+        return request instanceof Request.LeaseRevoke revoke
+                ? leases().keys(revoke.id()).stream()
+                        .mapToLong(KeyBrowser::tombstoneBytes)
+                        .sum()
+                : 0;
+    }
+
+    private long tombstoneBytes(List<Request.Op> branch, long bytesMax) {
+        long bytes = 0;
+        for (Request.Op op : branch) {
+            bytes += tombstoneBytes(op, bytesMax - bytes);
+        }
+        return bytes;
+    }
+
+    /** A table holds the key twice: in the record, and in its index. */
+    private static long tombstoneBytes(Bytes key) {
+        return TOMBSTONE_BYTES + 2L * key.length();
     }
 
     private boolean isVisible(Bytes key, RevisionHead head, long revision) {

@@ -1,5 +1,6 @@
 package dev.akkad.member;
 
+import dev.akkad.base.Bytes;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Privilege;
@@ -109,4 +110,17 @@ public interface Member {
 
     /** The membership as applied here, sorted by id. */
     List<MemberInfo> members();
+
+    /**
+     * For a member from {@link #as}: whether its caller has the permissions for a request on keys, by the users and
+     * roles as applied here.
+     */
+    default boolean permits(Request request) {
+        return true;
+    }
+
+    /** Whether the key exists, and ends in the id of its own lease, as that of a lock or an election does. */
+    default boolean isSeat(Bytes key) {
+        return false;
+    }
 }

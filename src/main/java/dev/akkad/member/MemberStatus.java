@@ -59,5 +59,11 @@ public record MemberStatus(
     }
 
     /** @param quotaBytes effective quota, 0 = none. Sizes in bytes; sizeBytes is never 0. */
-    public record Store(long revision, long compactRevision, long sizeBytes, long sizeInUseBytes, long quotaBytes) {}
+    public record Store(
+            long revision,
+            long compactRevision,
+            long sizeBytes,
+            long sizeInUseBytes,
+            long quotaBytes,
+            long quotaUsedBytes) {}
 }

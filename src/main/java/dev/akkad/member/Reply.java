@@ -14,11 +14,16 @@ public interface Reply<T> {
     /** Precedes {@link #complete} if the request's entry was applied. */
     default void onApplied(Applied applied) {}
 
-    /** Precedes {@link #complete} if a reader spent this long on the request. */
+    /** Precedes {@link #complete} if a reader or the check of a password spent this long on the request. */
     default void onRead(long nanos) {}
 
     /** Whether the client is still waiting; if not, the work may be skipped. Called on any thread. */
     default boolean isWanted() {
         return true;
+    }
+
+    /** Where the call comes from, such as an address; empty = unknown. */
+    default String origin() {
+        return "";
     }
 }

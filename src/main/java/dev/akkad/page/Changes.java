@@ -94,8 +94,13 @@ final class Changes {
 
     private void findings() {
         // By title, since one outage can pass through several kinds of "Cannot write".
+        // A worse finding hides a lesser one that still holds, as a lost majority does a member that is gone.
+        List<Finding.Kind> begins = missing(after.findings(), before.findings(), finding -> finding.kind().title)
+                .map(Finding::kind)
+                .toList();
         missing(before.findings(), after.findings(), finding -> finding.kind().title)
                 .filter(ended -> ended.kind().severity != Finding.Severity.GOOD)
+                .filter(ended -> begins.stream().noneMatch(kind -> kind.compareTo(ended.kind()) < 0))
                 .forEach(ended -> events.accept(Kind.HEALTH, "Ended: " + ended.kind().title));
         missing(after.findings(), before.findings(), Finding::kind)
                 .forEach(begun -> events.accept(Kind.HEALTH, begun.kind().title + ": " + begun.headline()));

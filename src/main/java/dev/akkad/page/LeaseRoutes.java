@@ -86,7 +86,7 @@ final class LeaseRoutes {
     }
 
     private CompletableFuture<TimeLeft> timeLeft(long id) {
-        return askLeader(reply -> member.member().timeToLive(id, false, reply))
+        return askLeader(reply -> member.member().as(Credentials.SELF).timeToLive(id, false, reply))
                 .thenApply(answer -> answer.map(response -> ((Response.LeaseTimeToLive) response).ttlSeconds()))
                 .thenApply(seconds ->
                         new TimeLeft(id, seconds.map(left -> Math.max(0, left)).orElse(UNKNOWN)));

@@ -72,6 +72,8 @@ final class MemberJson {
                     .put("calls", report.callsPerSecond())
                     .put("errors", report.errorsPerSecond())
                     .put("latencyMicros", report.latencyMicros())
+                    .put("medianMicros", report.medianMicros())
+                    .put("p99Micros", report.p99Micros())
                     .put("keys", report.keys())
                     .put("live", liveBytes(report));
         }

@@ -31,7 +31,9 @@ record Sample(
             @Nullable Long calls,
             @Nullable Long errors,
             @Nullable Long latencyMicros,
-            @Nullable Long syncMicros) {
+            @Nullable Long syncMicros,
+            @Nullable Long medianMicros,
+            @Nullable Long p99Micros) {
         static Load of(Sighting member) {
             MemberReport report = Objects.requireNonNull(member.report());
             return new Load(
@@ -39,7 +41,9 @@ record Sample(
                     report.complete() ? report.callsPerSecond() : null,
                     report.complete() ? report.errorsPerSecond() : null,
                     report.latencyMicros() > 0 ? report.latencyMicros() : null,
-                    report.syncMicros() > 0 ? report.syncMicros() : null);
+                    report.syncMicros() > 0 ? report.syncMicros() : null,
+                    report.medianMicros() > 0 ? report.medianMicros() : null,
+                    report.p99Micros() > 0 ? report.p99Micros() : null);
         }
     }
 
@@ -69,6 +73,8 @@ record Sample(
                 .add(load.calls())
                 .add(load.errors())
                 .add(load.latencyMicros())
-                .add(load.syncMicros()));
+                .add(load.syncMicros())
+                .add(load.medianMicros())
+                .add(load.p99Micros()));
     }
 }

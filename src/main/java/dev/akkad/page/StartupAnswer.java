@@ -1,8 +1,8 @@
 package dev.akkad.page;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.base.ByteCounts;
 import dev.akkad.member.Startup;
-import dev.akkad.member.verdict.Words;
 
 /**
  * The answer of every route until the member's state is whole. It is still unknown who may see what, so it tells
@@ -26,7 +26,7 @@ final class StartupAnswer {
         return switch (startup.phase()) {
             case AWAITING_LEADER ->
                 "Start the other members, or fix the network in between: a leader needs a majority.";
-            case AWAITING_SNAPSHOT -> "Received so far: " + Words.bytes(startup.snapshotBytes()) + ".";
+            case AWAITING_SNAPSHOT -> "Received so far: " + ByteCounts.text(startup.snapshotBytes()) + ".";
             default -> "";
         };
     }

@@ -232,7 +232,9 @@ public final class ActorMember implements RunningMember {
                 .onSuccess(port::complete)
                 .onFailure(failure -> {
                     port.completeExceptionally(failure);
-                    fail(termination, ExitCode.STARTUP, "cannot serve clients: " + failure.getMessage());
+                    if (!stopping.get()) { // a stop during the start closes the port
+                        fail(termination, ExitCode.STARTUP, "cannot serve clients: " + failure.getMessage());
+                    }
                 });
     }
 

@@ -1,5 +1,6 @@
 package dev.akkad.server;
 
+import dev.akkad.member.meter.Guard;
 import dev.akkad.member.meter.PortMeters;
 import dev.akkad.member.system.FreshThread;
 import dev.akkad.server.config.StartupException;
@@ -72,6 +73,7 @@ public record Certificates(
     private static void bind(PortMeters meters, PortMeters.Port port, @Nullable TlsContext tls) {
         if (tls != null) {
             meters.bindCertificate(port, () -> tls.validity(Instant.now()));
+            meters.bindGuard(port == PortMeters.Port.CLIENT ? Guard.CLIENT_TLS : Guard.PEER_TLS, tls::hasFailed);
         }
     }
 

@@ -32,7 +32,8 @@ final class LimitsReload {
     private record Contents(Bytes bytes, String error) {
         List<LimitRule> rules() {
             Checks.require(error.isEmpty(), "%s", error);
-            return LimitsFile.parse(bytes.unsafeArray());
+            return LimitsFile.parse(
+                    bytes.unsafeArray(), warning -> LOG.warn("a rule of --client-limits has no effect: {}", warning));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.akkad.api.usage.TopClients;
 import dev.akkad.input.FileText;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.QueueLimits;
+import dev.akkad.member.meter.Guard;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.server.config.OversightFlags;
 import dev.akkad.server.config.ServerSettings;
@@ -16,16 +17,20 @@ import dev.akkad.server.log.AuditFile;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Opens a member's audit log, limits and tracer before its data is touched, and closes them at its end. */
 final class OversightHook implements AutoCloseable {
     private final Oversight oversight;
     private @Nullable ScheduledExecutorService reloads;
+    private final Map<Guard, BooleanSupplier> guards = new EnumMap<>(Guard.class);
     private volatile @Nullable MemberNode member;
 
     /** @throws StartupException if a file cannot be used */
@@ -49,6 +54,7 @@ final class OversightHook implements AutoCloseable {
         ClientLimits limits = new ClientLimits(queues);
         LimitsReload reload = new LimitsReload(file, limits);
         metrics.bindLimits(limits.meter(), reload::isCurrent);
+        guards.put(Guard.CLIENT_LIMITS, () -> !reload.isCurrent());
         reloads = Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("akkad-limits", true));
         var unused = reloads.scheduleWithFixedDelay(reload::poll, 0, LimitsReload.POLL_MILLIS, TimeUnit.MILLISECONDS);
         return limits;
@@ -58,6 +64,7 @@ final class OversightHook implements AutoCloseable {
         try {
             AuditLog log = AuditLog.start(flags.policy(), AuditFile.open(flags.file(), flags.rotation()), this::isUser);
             metrics.bindAudit(log);
+            guards.put(Guard.AUDIT_LOG, log::isFailing);
             return log;
         } catch (IOException e) {
             throw StartupException.refused("cannot use --audit-log " + flags.file() + ": " + FileText.of(e));
@@ -71,6 +78,7 @@ final class OversightHook implements AutoCloseable {
 
     void started(MemberNode node) {
         member = node;
+        guards.forEach(node.meters().ports()::bindGuard);
         if (oversight.audit() != null) {
             node.onClusterChange(oversight.audit()::clusterChange);
             node.onOwnMemberChange(oversight.audit()::memberChange);

@@ -1,17 +1,20 @@
 package dev.akkad.sim;
 
+import dev.akkad.member.state.DeleteRoom;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.memory.DiskFaults;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The faults that the nemesis has set on one member's disk. */
-final class DiskTrouble implements DiskFaults {
+final class DiskTrouble implements DiskFaults, DeleteRoom.Disk {
     /** When a process crashes, relative to a write. */
     enum Point {
         BEFORE,
@@ -30,6 +33,8 @@ final class DiskTrouble implements DiskFaults {
     private @Nullable Place crashPoint;
     private @Nullable Runnable duringRead;
     private long stalledUntil;
+    private long capacityBytes = Long.MAX_VALUE;
+    private LongSupplier usedBytes = () -> 0;
     private boolean isStoreStuck;
     private boolean toBlame;
     /** Turns of the journal's thread that process already replayed records, and so do not wait for the disk. */
@@ -70,6 +75,34 @@ final class DiskTrouble implements DiskFaults {
     /** The disk is full whenever this file is written. */
     void fill(File file) {
         full.add(file);
+    }
+
+    /**
+     * From now on the running process fills the disk by itself. The marks are those of a real volume of 256 MiB, in
+     * proportion.
+     */
+    void limit(long bytes) {
+        capacityBytes = bytes;
+        usedBytes = () -> Objects.requireNonNull(member.process()).hosted().storedBytes();
+    }
+
+    private long freeBytes() {
+        return capacityBytes - usedBytes.getAsLong();
+    }
+
+    @Override
+    public long roomBytes() {
+        return Math.max(0, freeBytes() - capacityBytes / 16 * 3);
+    }
+
+    @Override
+    public boolean hasMargin() {
+        return freeBytes() > capacityBytes / 64 * 9;
+    }
+
+    @Override
+    public boolean isFull() {
+        return freeBytes() < capacityBytes / 8;
     }
 
     /** The store refuses writes, although no lack of space is reported. */
@@ -136,13 +169,13 @@ final class DiskTrouble implements DiskFaults {
 
     /** Whether free space is too low for the data to grow. */
     boolean isLow() {
-        return !full.isEmpty();
+        return !full.isEmpty() || freeBytes() < capacityBytes / 8 * 5;
     }
 
     @Override
     public void begins(File file) throws IOException {
         dieIf(file, Point.BEFORE);
-        if (full.contains(file) || isStoreStuck && file == File.STORE) {
+        if (full.contains(file) || isFull() || isStoreStuck && file == File.STORE) {
             world.tally().count("writes refused by a full disk");
             throw new NoSpaceException("the simulated disk is full");
         }

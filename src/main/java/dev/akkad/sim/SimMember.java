@@ -327,6 +327,7 @@ final class SimMember {
                 settings(), trouble::isLow, clock, new RequestIds(id, clock.wallMillis()), random.split());
         hosted.node().answers().bytesMax(Bounds.ANSWER_BYTES_MAX);
         hosted.storedHistory(storedHistory());
+        hosted.bindDisk(trouble);
         DataDirectory directory = disk.open();
         Process started =
                 new Process(starts, host, hosted, new Strikes(new Deaths(world, this)), directory, directory.journal());

@@ -92,4 +92,11 @@ public interface CheckpointStore extends MachineStore, Closeable {
         @Override
         void close() throws IOException;
     }
+
+    /** What the files take beside the keys and values that the quota counts. */
+    record Overhead(long bytes, long inUseBytes) {}
+
+    default Overhead overhead() {
+        return new Overhead(0, 0);
+    }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,12 +61,27 @@ public final class DataDir implements Closeable {
             return new Settings(journal, store, marks, usableBytes, keeps);
         }
 
+        /** On a small volume, the marks and the files that they must leave room for shrink with it. */
+        Settings forVolume(long totalBytes) {
+            double factor = Math.max(1.0 / 16, (double) totalBytes / FULL_SIZE_VOLUME_BYTES);
+            return usableBytes != null || totalBytes == 0 || factor >= 1
+                    ? this
+                    : new Settings(
+                            new LevelSettings(
+                                    journal.driver(), (int) (journal.generationBytes() * factor), journal.sync()),
+                            new TableSettings((int) (store.tableBytes() * factor), store.sync()),
+                            marks.times(factor),
+                            null,
+                            keepsLog);
+        }
+
         /** Unsafe: a power loss can lose acknowledged writes. */
         public Settings withoutSync() {
             return new Settings(journal.withoutSync(), store.withoutSync(), marks, usableBytes, keepsLog);
         }
     }
 
+    private static final long FULL_SIZE_VOLUME_BYTES = 256L << 20;
     private static final Logger LOG = LoggerFactory.getLogger(DataDir.class);
 
     private final DataDirLayout layout;
@@ -145,7 +161,12 @@ public final class DataDir implements Closeable {
         DataDirLayout layout = new DataDirLayout(directory);
         Directories.createPrivate(directory);
         Directories.createPrivate(layout.member());
-        DataDir dir = new DataDir(layout, settings, DirectoryLock.take(layout.member()));
+        long volumeBytes = Stream.of(layout.member(), walDir == null ? layout.journalHome() : walDir)
+                .mapToLong(path -> path.toFile().getTotalSpace())
+                .filter(bytes -> bytes > 0)
+                .min()
+                .orElse(0);
+        DataDir dir = new DataDir(layout, settings.forVolume(volumeBytes), DirectoryLock.take(layout.member()));
         try {
             dir.start(walDir);
             return dir;

@@ -87,9 +87,10 @@ public final class LevelJournal implements JournalLog {
         try {
             write(chained, new JournalFormat.Mark(first.sequence(), first.before(), last, checksum));
             hasFailed = false;
+            space.succeeded(SpaceGuard.Writer.JOURNAL);
         } catch (NoSpaceException e) {
             hasFailed = false;
-            throw e;
+            throw space.failed(SpaceGuard.Writer.JOURNAL, e);
         }
     }
 
@@ -104,13 +105,16 @@ public final class LevelJournal implements JournalLog {
     }
 
     private void write(List<ChainedRecord> records, JournalFormat.Mark next) throws IOException {
+        boolean drops = next.first() > mark.first();
+        if (drops && space.low()) {
+            generations.endUnlessSmall(); // or this record would keep it
+        }
         if (!generations.isOpen()) {
             generation = generations.begin(mark.last() + 1);
             writeMark(true);
         }
         generations.write(records, next);
         boolean isFirstEver = mark.last() == 0;
-        boolean drops = next.first() > mark.first();
         records.forEach(record -> kept.add(Link.of(record)));
         while (kept.element().sequence() < next.first()) {
             kept.remove();

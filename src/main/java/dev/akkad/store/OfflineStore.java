@@ -4,6 +4,7 @@ import dev.akkad.machine.MachineStore;
 import dev.akkad.store.journal.HistoryReplay;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.journal.JournalVerification;
+import dev.akkad.store.table.Salvage;
 import dev.akkad.store.table.TableSettings;
 import dev.akkad.store.table.Tables;
 import java.io.Closeable;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the data directory of a stopped member, in either format. It writes nothing, so the directory may be full or
@@ -27,10 +29,15 @@ public final class OfflineStore implements Closeable {
 
     /** The directory must be founded. */
     public OfflineStore(Path dataDirectory) throws IOException {
+        this(dataDirectory, null);
+    }
+
+    /** @param salvage null = damage is an error */
+    public OfflineStore(Path dataDirectory, @Nullable Salvage salvage) throws IOException {
         layout = new DataDirLayout(dataDirectory);
         try {
             lock(layout.member());
-            view = open(Objects.requireNonNull(IdentityFile.read(layout)));
+            view = open(Objects.requireNonNull(IdentityFile.read(layout)), salvage);
             opened.push(view);
         } catch (IOException | RuntimeException e) {
             close();
@@ -44,11 +51,11 @@ public final class OfflineStore implements Closeable {
         }
     }
 
-    private StoreView open(IdentityFile identity) throws IOException {
+    private StoreView open(IdentityFile identity, @Nullable Salvage salvage) throws IOException {
         if (identity.isFormat1()) {
             return new Format1View(layout.format1Store());
         }
-        Tables tables = Tables.open(layout.existingStore(identity.store()), TableSettings.STANDARD);
+        Tables tables = Tables.open(layout.existingStore(identity.store()), TableSettings.STANDARD, salvage);
         opened.push(tables);
         return new TableView(tables.view());
     }

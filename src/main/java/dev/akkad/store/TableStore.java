@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * revisions that are not yet durable; the other buckets are entirely in memory. Each batch is one commit that includes
  * the applied index, so the disk always reflects an exact prefix of the log.
  *
- * <p>The reported size, which the quota counts, is that of the records and not of the files: the live ones, plus the
+ * <p>The size that the quota counts is that of the records and not of the files: the live ones, plus the
  * removed ones that tables still hold. Reads throw {@link UncheckedIOException} on a disk error.
  */
 public final class TableStore implements CheckpointStore {
@@ -85,6 +85,8 @@ public final class TableStore implements CheckpointStore {
         int keyBytes = StoreFormat.revisionKeyBytes(tombstone);
         revisions.put(row);
         staging.unapplied().rows.add(row);
+        staging.unapplied().diskBytes += tombstone ? encodedKeyValue.length() : 0; // the index repeats its key
+
         countStaged(keyBytes, encodedKeyValue, (long) keyBytes + encodedKeyValue.length());
     }
 
@@ -207,13 +209,14 @@ public final class TableStore implements CheckpointStore {
         Part part = (Part) sealed;
         check(part.number() == nextBatch, "batch %d (expected: %d)", part.number(), nextBatch);
         StagedBatch batch = part.batch();
-        space.checkAwaited(batch.diskBytes);
+        space.checkCommit(batch.diskBytes);
         try {
             tables.write(
                     this, new Tables.Batch(part.appliedIndex(), part.term(), batch.rows, batch.removed, batch.buckets));
         } catch (IOException e) {
-            throw NoSpaceException.ifFull(e);
+            throw space.failed(SpaceGuard.Writer.STORE, e);
         }
+        space.succeeded(SpaceGuard.Writer.STORE);
         count(batch.liveBytes);
         nextBatch++;
         revisions.forget(batch);
@@ -251,6 +254,14 @@ public final class TableStore implements CheckpointStore {
         synchronized (counting) {
             return Math.max(0, durable.liveBytes() + pendingLiveBytes.get());
         }
+    }
+
+    @Override
+    public Overhead overhead() {
+        TableSet state = durable;
+        return new Overhead(
+                defragmentations.get() > 0 ? state.liveOverheadBytes() : state.overheadBytes(),
+                state.liveOverheadBytes());
     }
 
     @Override

@@ -5,9 +5,11 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.IOException;
 import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLException;
@@ -21,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p>BoringSSL refuses peers that we accept: those with an Ed25519 or P-521 key, or whose key usage lacks
  * digitalSignature. Netty has no option for that, and a certificate arrives too late to change the implementation. So
  * where peers present certificates, BoringSSL serves only those that dial again by themselves, members and Go's gRPC.
- * A host with which it has failed gets the JDK from then on.
+ * A host with which it has failed gets the JDK for a while.
  */
 public final class BoringSsl {
     private static final Logger LOG = LoggerFactory.getLogger(BoringSsl.class);
@@ -29,10 +31,18 @@ public final class BoringSsl {
     /** With this many, all hosts get the JDK. */
     static final int FAILED_HOSTS_MAX = 1_024;
 
+    private static final Duration FALLBACK = Duration.ofHours(1);
+
+    /** A client that sends no certificate may have one that BoringSSL did not ask for, but has mostly forgotten it. */
+    private static final Duration FALLBACK_WITHOUT_CERTIFICATE = Duration.ofMinutes(1);
+
     private final TlsContext tls;
     private final List<String> protocols;
     private final boolean isForPeers;
-    private final Set<String> failedHosts = ConcurrentHashMap.newKeySet();
+
+    /** Until when. */
+    private final Map<String, Instant> failedHosts = new ConcurrentHashMap<>();
+
     private @Nullable Material material;
     private @Nullable BoringSslContexts contexts;
 
@@ -114,24 +124,39 @@ public final class BoringSsl {
         return isForPeers ? "peer" : "client";
     }
 
+    void forgetFailures(Instant now) {
+        failedHosts.values().removeIf(now::isAfter);
+    }
+
     private boolean hasFailed(String host) {
-        return failedHosts.size() >= FAILED_HOSTS_MAX || failedHosts.contains(host);
+
+        return failedHosts.size() >= FAILED_HOSTS_MAX || failedHosts.containsKey(host);
     }
 
     private @Nullable SslHandler watched(@Nullable SslHandler handler, String host) {
         if (handler != null) {
             boolean isOutbound = handler.engine().getUseClientMode();
             var unused = handler.handshakeFuture().addListener(done -> {
-                if (!done.isSuccess() && mayJdkSucceed(done.cause(), isOutbound) && failedHosts.add(host)) {
-                    LOG.info(
-                            "{} TLS uses the JDK for {} from now on: {}",
-                            endpoint(),
-                            host,
-                            HandshakeFailures.reason(done.cause()));
+                if (!done.isSuccess() && mayJdkSucceed(done.cause(), isOutbound)) {
+                    fallBack(host, HandshakeFailures.reason(done.cause()));
                 }
             });
         }
         return handler;
+    }
+
+    private void fallBack(String host, String reason) {
+        boolean lacksCertificate = reason.contains("provide a certificate");
+        Duration time = lacksCertificate ? FALLBACK_WITHOUT_CERTIFICATE : FALLBACK;
+        if (failedHosts.putIfAbsent(host, tls.lastCheck().plus(time)) == null) {
+            LOG.info(
+                    lacksCertificate
+                            ? "{} TLS tries the JDK for {} for a minute: {}"
+                            : "{} TLS uses the JDK for {} for an hour: {}",
+                    endpoint(),
+                    host,
+                    reason);
+        }
     }
 
     /** Not after our own verdict, nor if a client went away. A server may refuse our hello by closing. */

@@ -90,8 +90,8 @@ public final class ClientTls {
     }
 
     /**
-     * Connects to a server, and returns why a client that reaches it at another host would refuse its certificate. A name
-     * in the certificate that resolves to that host will do.
+     * Connects to a server, and returns why a client that reaches it at another host would refuse its certificate. A
+     * name in the certificate that resolves to that host will do.
      */
     public Optional<String> mismatch(String serverHost, int serverPort, String otherHost) throws IOException {
         try (Socket plain = new Socket()) {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
@@ -28,40 +29,67 @@ import org.jspecify.annotations.Nullable;
 final class Material {
     private final @Nullable OwnKey serverKey;
     private final @Nullable OwnKey clientKey;
+    private final List<X509Certificate> authorities;
+    private final Set<BigInteger> revoked;
     private final PeerCheck trust;
-    private final List<Expiry> expiries;
+    private final List<Expiry> expiries = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
 
-    private Material(@Nullable OwnKey serverKey, @Nullable OwnKey clientKey, PeerCheck trust, List<Expiry> expiries) {
-        this.serverKey = serverKey;
-        this.clientKey = clientKey;
-        this.trust = trust;
-        this.expiries = expiries;
+    private interface Part<T> {
+        T read() throws TlsException;
     }
 
-    static Material read(TlsSettings settings, PeerCheck.Legacy legacy) throws TlsException {
+    /**
+     * @param before supplies each part whose files are unusable now, so that a bad key does not keep a new revocation
+     *     list out; null = throw instead
+     */
+    Material(TlsSettings settings, PeerCheck.Legacy legacy, @Nullable Material before) throws TlsException {
         TlsFiles files = settings.files();
-        OwnKey own = files.hasCertificate() ? ownKey(files.certificate(), files.key()) : null;
         Path client = files.clientCertificate();
-        Path clientKey = files.clientKey();
+        Path ownClientKey = files.clientKey();
         Path authority = files.authority();
-        Path revoked = files.revoked();
-        List<X509Certificate> authorities = authority == null ? List.of() : certificates(authority);
-        if (authority != null && authorities.isEmpty()) {
-            throw new TlsException("failed to find any certificate in " + authority);
+        Path list = files.revoked();
+        serverKey = files.hasCertificate()
+                ? part(() -> ownKey(files.certificate(), files.key()), before, old -> old.key(false))
+                : null;
+        authorities =
+                authority == null ? List.of() : part(() -> authorities(authority), before, old -> old.authorities);
+        clientKey = client == null || ownClientKey == null
+                ? serverKey
+                : part(() -> ownKey(client, ownClientKey), before, old -> old.key(true));
+        revoked = list == null ? Set.of() : part(() -> serials(list), before, old -> old.revoked);
+        if (serverKey != null) {
+            expiries.addAll(Expiry.of(files.certificate(), serverKey.chain(), authority, authorities));
         }
-        OwnKey dialing = client == null || clientKey == null ? own : ownKey(client, clientKey);
-        List<Expiry> expiries = new ArrayList<>();
-        if (own != null) {
-            expiries.addAll(Expiry.of(files.certificate(), own.chain(), authority, authorities));
+        if (client != null && clientKey != null) {
+            expiries.addAll(Expiry.of(client, clientKey.chain(), authority, authorities));
         }
-        if (client != null && dialing != null) {
-            expiries.addAll(Expiry.of(client, dialing.chain(), authority, authorities));
+        trust = PeerCheck.of(settings, legacy, authorities, revoked);
+    }
+
+    private <T> T part(Part<T> part, @Nullable Material before, Function<Material, T> previous) throws TlsException {
+        try {
+            return part.read();
+        } catch (TlsException e) {
+            if (before == null) {
+                throw e;
+            }
+            failures.add(e.text());
+            return previous.apply(before);
         }
-        return new Material(
-                own,
-                dialing,
-                PeerCheck.of(settings, legacy, authorities, revoked == null ? Set.of() : serials(revoked)),
-                expiries);
+    }
+
+    private static List<X509Certificate> authorities(Path file) throws TlsException {
+        List<X509Certificate> authorities = certificates(file);
+        if (authorities.isEmpty()) {
+            throw new TlsException("failed to find any certificate in " + file);
+        }
+        return authorities;
+    }
+
+    /** Why some parts are the previous ones; empty if none is. */
+    String failure() {
+        return String.join("; ", failures);
     }
 
     Optional<Expiry> expiry(Instant now) {

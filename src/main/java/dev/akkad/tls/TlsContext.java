@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * The TLS of one endpoint, the client port or the peer port. Each connection uses the current content of the files, so
  * certificate, key, authority and revocation list can change at run time. Thread-safe.
  *
- * <p>Files are reloaded when their time, size or inode changes. If they are unusable, that is logged once and the last
- * good ones stay in use: a new certificate often arrives before its key.
+ * <p>Files are reloaded when their time, size or inode changes. If the key, the authorities or the list is
+ * unusable, that is logged once and its last good version stays in use: a new certificate often arrives before its key.
  */
 public final class TlsContext {
     private static final Logger LOG = LoggerFactory.getLogger(TlsContext.class);
@@ -31,15 +31,16 @@ public final class TlsContext {
     private final Map<List<String>, BoringSsl> byProtocols = new ConcurrentHashMap<>();
     private volatile Loaded loaded;
     private volatile Executor background = Runnable::run;
-    private String lastFailure = "";
+    private volatile String lastFailure = "";
     private String lastExpiryWarning = "";
+    private volatile Instant lastCheck = Instant.EPOCH;
 
     private record Loaded(FileMarks marks, Material material) {}
 
     private TlsContext(TlsSettings settings, PeerCheck.Legacy legacy) throws TlsException {
         this.settings = settings;
         this.legacy = legacy;
-        this.loaded = new Loaded(FileMarks.of(settings.files().all()), Material.read(settings, legacy));
+        this.loaded = new Loaded(FileMarks.of(settings.files().all()), new Material(settings, legacy, null));
     }
 
     /**
@@ -138,21 +139,15 @@ public final class TlsContext {
             if (marks.equals(loaded.marks())) {
                 return;
             }
-            try {
-                load(marks);
-            } catch (TlsException e) {
-                logFailureOnce(e.text());
-            }
+            loadAndLog(marks);
         }
     }
 
     /** Reads the files again even if they look unchanged, and logs the outcome each time. */
     public void forceReload() {
         synchronized (reading) {
-            try {
-                load(FileMarks.of(settings.files().all()));
-            } catch (TlsException e) {
-                lastFailure = e.text();
+            load(FileMarks.of(settings.files().all()));
+            if (hasFailed()) {
                 LOG.error("cannot reload the certificates, keeping the previous ones: {}", lastFailure);
             }
         }
@@ -170,6 +165,14 @@ public final class TlsContext {
 
     /** Reads changed files, and warns once a day of a certificate that is due for renewal. */
     public void checkExpiry(Instant now) {
+        lastCheck = now;
+        byProtocols.values().forEach(boringSsl -> boringSsl.forgetFailures(now));
+
+        if (hasFailed()) { // mending a file's permissions does not change its marks
+            synchronized (reading) {
+                loadAndLog(FileMarks.of(settings.files().all()));
+            }
+        }
         String warning = current()
                 .expiry(now)
                 .filter(expiry -> expiry.isDue(now))
@@ -183,16 +186,40 @@ public final class TlsContext {
         }
     }
 
-    private void load(FileMarks marks) throws TlsException {
-        loaded = new Loaded(marks, Material.read(settings, legacy));
-        lastFailure = "";
-        LOG.info("reloaded certificates: {}", settings.files().certificate());
+    /** The time of the last {@link #checkExpiry}, which a member calls several times a minute. */
+    Instant lastCheck() {
+        return lastCheck;
     }
 
-    private void logFailureOnce(String reason) {
-        if (!reason.equals(lastFailure)) {
-            lastFailure = reason;
-            LOG.warn("cannot load the changed certificates, keeping the previous ones: {}", reason);
+    /** Whether some file could not be reloaded, so that its previous content is in use. */
+    public boolean hasFailed() {
+        return !lastFailure.isEmpty();
+    }
+
+    private void load(FileMarks marks) {
+        Material next;
+        String failure;
+        try {
+            next = new Material(settings, legacy, material());
+            failure = next.failure();
+        } catch (TlsException e) {
+            next = material();
+            failure = e.text();
+        }
+        if (failure.isEmpty() || !failure.equals(lastFailure) || !marks.equals(loaded.marks())) {
+            loaded = new Loaded(marks, next);
+        }
+        lastFailure = failure;
+        if (failure.isEmpty()) {
+            LOG.info("reloaded certificates: {}", settings.files().certificate());
+        }
+    }
+
+    private void loadAndLog(FileMarks marks) {
+        String before = lastFailure;
+        load(marks);
+        if (hasFailed() && !lastFailure.equals(before)) {
+            LOG.warn("cannot load the changed certificates, keeping the previous ones: {}", lastFailure);
         }
     }
 

@@ -78,7 +78,8 @@ function Row({ member, live: { now, broken, urls } }) {
         ${Boolean(current?.errors) && html`<small class="failing">${optional(current?.errors, number)} failed</small>`}
       </td>
       <td class="numeric" data-label="Latency">
-        ${optional(current?.latencyMicros || null, millis)}
+        ${optional(current?.medianMicros || null, millis)}
+        ${current?.p99Micros ? html`<small class="minor">p99 ${millis(current.p99Micros)}</small>` : null}
         ${current?.syncMicros ? html`<small class="minor">disk p99 ${millis(current.syncMicros)}</small>` : null}
       </td>
       <td class="numeric" data-label="Lag">${current ? number(member.behind) : '–'}</td>
@@ -101,7 +102,7 @@ export const Members = ({ live }) => html`<section class="members wide" aria-lab
       <th scope="col" class="minor">Address</th>
       <th scope="col" class="minor">Version</th>
       <th scope="col" class="numeric">Requests/s</th>
-      <th scope="col" class="numeric">Mean latency</th>
+      <th scope="col" class="numeric">Median latency</th>
       <th scope="col" class="numeric" title="Committed entries that it has not applied">Lag</th>
       <th scope="col" class="numeric">Storage</th>
       <th scope="col" aria-label="Details"></th>

@@ -29,7 +29,8 @@ function charts(samples, names) {
   const own = (name, field) => ({ name, values: samples.map((sample) => sample[field]) });
   return [
     { title: 'Requests per second', unit: 'count', series: byMember(0) },
-    { title: 'Request latency, mean', unit: 'micros', series: byMember(2) },
+    { title: 'Request latency, median', unit: 'micros', series: byMember(4) },
+    { title: 'Request latency, p99', unit: 'micros', series: byMember(5) },
     { title: 'Errors per second', unit: 'count', series: byMember(1) },
     { title: 'Writes per second', unit: 'count', series: [own('revisions', 'writes')] },
     { title: 'Disk sync, p99', unit: 'micros', series: byMember(3) },

@@ -34,7 +34,8 @@ export interface Report {
   uptime?: number;
   calls?: number;
   errors?: number;
-  latencyMicros?: number;
+  medianMicros?: number;
+  p99Micros?: number;
   keys?: number;
   live?: number;
 }
@@ -56,7 +57,7 @@ export interface Member {
 
 export type Urls = Record<string, { client: string[]; peer: string[] } | undefined>;
 
-/** Requests and errors per second, then latency and disk sync in microseconds. */
+/** Requests and errors per second, then in microseconds the mean latency, disk sync, median and p99. */
 export type Load = (number | null)[];
 
 export interface Sample {

@@ -11,10 +11,10 @@ function Summary({ live: { now, samples } }) {
   const own = now.members.find(({ name }) => name === now.self)?.report;
   if (!own) return null;
   const reachable = now.members.filter(({ heard }) => heard);
-  /** @param {'calls' | 'errors' | 'reads' | 'latencyMicros'} figure */
+  /** @param {'calls' | 'errors' | 'reads' | 'p99Micros'} figure */
   const all = (figure) => reachable.map(({ report }) => report?.[figure] ?? 0);
-  const latency = Math.max(...all('latencyMicros'));
-  const slowest = reachable[all('latencyMicros').indexOf(latency)];
+  const latency = Math.max(...all('p99Micros'));
+  const slowest = reachable[all('p99Micros').indexOf(latency)];
   const counted = reachable.filter(({ report }) => report?.calls !== undefined).length;
   const errors = sum(all('errors'));
   const live = own.live ?? own.size;
@@ -26,8 +26,8 @@ function Summary({ live: { now, samples } }) {
       ${count(sum(all('reads')), 'read')}, <span class=${errors ? 'failing' : ''}>${count(errors, 'error')}</span>
       ${counted < now.members.length && ` on ${count(counted, 'member')}`}
     <//>
-    <${Tile} title="Mean latency" value=${optional(latency || null, millis)}>
-      ${latency ? `highest, at ${visible(slowest.name)}` : 'no requests'}
+    <${Tile} title="Latency, p99" value=${optional(latency || null, millis)}>
+      ${latency ? `at ${visible(slowest.name)}, median ${optional(slowest.report?.medianMicros, millis)}` : 'no requests'}
     <//>
     <${Tile} title="Keys" value=${optional(own.keys, number)}>revision ${optional(samples.at(-1)?.revision, number)}<//>
     <${Tile} title="Storage" isWide

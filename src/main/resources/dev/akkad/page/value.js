@@ -86,20 +86,35 @@ function KubernetesSummary({ value }) {
   </div>`;
 }
 
+/** Kubernetes' record of who set which field, in an outline or in JSON: its line, and those indented below it. */
+const MANAGED_FIELDS = /^( +)"?managedFields"?:.*\n(?:\1[ -].*\n)*(?:\1\],?\n)?/m;
+
+/**
+ * Those change with every write, and would come before what somebody changed.
+ * @param {{before: string, after: string}} props
+ */
+function Changes({ before, after }) {
+  const [oldRest, newRest] = [before, after].map((text) => text.replace(MANAGED_FIELDS, ''));
+  const [oldFields, newFields] = [before, after].map((text) => text.match(MANAGED_FIELDS)?.[0] ?? '');
+  if (oldFields === newFields || oldRest === newRest) return html`<${Diff} before=${before} after=${after} />`;
+  return html`<${Diff} before=${oldRest} after=${newRest} />
+    <details><summary>managedFields changed too</summary><${Diff} before=${oldFields} after=${newFields} /></details>`;
+}
+
 /** @param {{previous: Version, value: Version, format: string}} props */
 function Comparison({ previous, value, format }) {
   // A format may not fit the previous value, or may hide the change, as JSON does with white space.
   const found = useMemo(() => {
     for (const each of [format, 'Text', 'Hex']) {
       const [before, after] = [formatted(previous, each), formatted(value, each)];
-      if (before !== null && before !== after) return { before, after };
+      if (before !== null && after !== null && before !== after) return { before, after };
     }
     return null;
   }, [previous, value, format]);
   const cut = [previous, value].find(({ isCut }) => isCut);
   return html`<h3>Changes since revision ${number(previous.revision)}</h3>
     ${cut && html`<p class="warning">Only the first ${size(cut.binary.length)} are compared.</p>`}
-    ${found ? html`<${Diff} ...${found} />` : html`<p class="muted">${cut ? 'Those' : 'The'} bytes are the same.</p>`}`;
+    ${found ? html`<${Changes} ...${found} />` : html`<p class="muted">${cut ? 'Those' : 'The'} bytes are the same.</p>`}`;
 }
 
 /** @param {{name: string, value: Version, previous?: Version}} props */

@@ -38,4 +38,7 @@ record HeadersOnly(MultiMap headers) implements GatewayChannel {
 
     @Override
     public void end() {}
+
+    @Override
+    public void abort() {}
 }

@@ -14,11 +14,16 @@ import dev.akkad.mvcc.KeyRange;
 import dev.akkad.sim.loop.Chance;
 import dev.akkad.store.memory.DiskFaults;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What accumulates in a member whose disk refuses writes. */
 @ExtendWith(Quiet.class)
@@ -89,6 +94,50 @@ final class FullStoreTest {
             behind.trouble().fill(false);
             stage.await("it has caught up", () -> behind.node().status().raft().applied() >= applied);
         });
+    }
+
+    /** Long keys with small values, whose tombstones are as large as the data. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void disksThatWritesHaveFilledAreEmptiedByDeletingInParts(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        long capacity = random.nextLong(1 << 20, 4 << 20);
+        String padding = "k".repeat(random.nextInt(2000, 8000));
+        play(Scenario.GUARDS.options(seed), stage -> {
+            SimMember leader = stage.leader();
+            List<SimMember> all =
+                    Stream.concat(Stream.of(leader), stage.followers().stream()).toList();
+            all.forEach(member -> member.trouble().limit(capacity));
+            List<Bytes> keys = new ArrayList<>();
+            for (int i = 0; outcome(stage, leader, Stage.put(key(i, padding), 1, 0)) instanceof Outcome.Done; i++) {
+                keys.add(Bytes.utf8(key(i, padding)));
+            }
+            Request everything = new Request.DeleteRange(KeyRange.prefixed(Bytes.utf8("data/")), false);
+            assertThat(outcome(stage, leader, everything)).isEqualTo(new Outcome.Refused(EtcdError.NO_SPACE_TO_DELETE));
+
+            for (Request delete : List.of(
+                    new Request.DeleteRange(new KeyRange(keys.get(0), keys.get(keys.size() / 3)), false),
+                    new Request.DeleteRange(new KeyRange(keys.get(0), keys.get(keys.size() * 2 / 3)), false),
+                    everything)) {
+                stage.ask(leader, new Request.Compact(stage.ask(leader, delete).revision(), true));
+            }
+            stage.pass(Duration.ofSeconds(2));
+            all.forEach(member -> stage.ask(
+                    leader,
+                    new Request.Alarm(Request.Alarm.Action.DEACTIVATE, member.id(), Request.AlarmType.NOSPACE)));
+
+            all.forEach(member -> stage.ask(member, Stage.put("after", 1, 0)));
+        });
+    }
+
+    private static String key(int number, String padding) {
+        return "data/%05d%s".formatted(number, padding);
+    }
+
+    private static Outcome outcome(Stage stage, SimMember member, Request request) {
+        List<Outcome> answer = stage.send(member, new Question.Submit(request));
+        stage.await("an answer", () -> !answer.isEmpty());
+        return answer.get(0);
     }
 
     @Test

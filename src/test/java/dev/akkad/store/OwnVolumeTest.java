@@ -139,7 +139,7 @@ final class OwnVolumeTest {
             Queue<CheckpointStore.Sealed> backlog = new ArrayDeque<>(Stream.generate(open.store::seal)
                     .takeWhile(Objects::nonNull)
                     .toList());
-            leave(100L * MIB);
+            leave(80L * MIB);
 
             assertThatThrownBy(() -> write(open.store, backlog)).isInstanceOf(NoSpaceException.class);
             assertThat(open.store.durableIndex()).isBetween(1L, 63L);

@@ -152,6 +152,11 @@ public final class AuditLog implements AutoCloseable {
     private AuditResponse searchNow(AuditRequest request, BooleanSupplier isWanted) {
         try {
             boolean isCurrent = writer.flush(FLUSH_LIMIT);
+            if (request.getCountAfter() > 0) {
+                RevisionCount count = new RevisionCount(request, isWanted);
+                storage.read(count::read);
+                return AuditResponse.newBuilder().setCounted(count.count()).build();
+            }
             AuditSearch search = new AuditSearch(request, isWanted);
             storage.read(search::read);
             return search.response().setBehind(!isCurrent).build();

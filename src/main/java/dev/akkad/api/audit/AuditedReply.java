@@ -48,6 +48,11 @@ final class AuditedReply implements Reply<Outcome> {
     }
 
     @Override
+    public String origin() {
+        return reply.origin();
+    }
+
+    @Override
     public void onRead(long nanos) {
         reply.onRead(nanos);
     }

@@ -5,9 +5,11 @@ import dev.akkad.api.limit.Demand;
 import dev.akkad.api.usage.KeyPrefix;
 import dev.akkad.api.usage.Usage;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.RequestKeys;
+import dev.akkad.member.Member;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.wire.GrpcCode;
@@ -30,6 +32,7 @@ public final class CallRecord implements AuditLog.Caller {
     // Not yet in the usage table.
     private @Nullable Bytes prefix;
     private int calls;
+    private int writes;
     private int errors;
     private int limited;
     private long bytesIn;
@@ -93,6 +96,11 @@ public final class CallRecord implements AuditLog.Caller {
         return remote.address();
     }
 
+    /** The name of the connection, whoever has logged in on it. */
+    String origin() {
+        return remote.name();
+    }
+
     public String service() {
         return method.service();
     }
@@ -111,12 +119,38 @@ public final class CallRecord implements AuditLog.Caller {
         return new Demand(client(), !user.isEmpty() || !loop.member().isAuthEnabled(), kind, ranges, bytes);
     }
 
+    /** For a call that stands for this request. One that will be denied uses no allowance that clients share. */
+    public Demand demand(Demand.Kind kind, Request request, int bytes) {
+        Member member = loop.member();
+        return new Demand(
+                client(),
+                !member.isAuthEnabled()
+                        || !user.isEmpty() && member.as(credentials()).permits(request),
+                kind,
+                RequestKeys.ranges(request),
+                bytes);
+    }
+
+    public Demand watchDemand(KeyRange range) {
+        return demand(Demand.Kind.WATCH, KvRequests.read(range), 0);
+    }
+
+    boolean isSeat(KeyRange range) {
+        return range.isSingle() && loop.member().isSeat(range.key());
+    }
+
+    /** From now on the call is this user's, who has proved the password. */
+    public void onLogin(String name) {
+        user = name;
+    }
+
     public void onRequest(Request parsed) {
         Bytes key = RequestKeys.first(parsed);
         if (key != null) {
             onKey(key);
         }
         trace.onRequest(parsed);
+        writes += Machine.isReadOnly(parsed) ? 0 : 1;
     }
 
     /** What follows is counted under this key's prefix. */
@@ -180,8 +214,8 @@ public final class CallRecord implements AuditLog.Caller {
                         nowNanos,
                         client(),
                         prefix,
-                        new Usage(calls, errors, bytesIn, bytesOut, readNanos, delayedNanos, limited));
-        calls = errors = limited = 0;
+                        new Usage(calls, errors, bytesIn, bytesOut, readNanos, delayedNanos, limited, writes));
+        calls = writes = errors = limited = 0;
         bytesIn = bytesOut = readNanos = delayedNanos = 0;
     }
 

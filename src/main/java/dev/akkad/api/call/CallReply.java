@@ -35,7 +35,12 @@ final class CallReply<T> implements Reply<Outcome> {
 
     @Override
     public void onRead(long nanos) {
-        readNanos = nanos;
+        readNanos += nanos;
+    }
+
+    @Override
+    public String origin() {
+        return call.record().origin();
     }
 
     @Override

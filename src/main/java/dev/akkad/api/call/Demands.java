@@ -8,7 +8,6 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.RequestKeys;
 import dev.akkad.mvcc.KeyRange;
-import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.v3electionpb.CampaignRequest;
 import dev.akkad.wire.pb.v3electionpb.LeaderRequest;
 import dev.akkad.wire.pb.v3electionpb.ProclaimRequest;
@@ -22,6 +21,9 @@ final class Demands {
     /** Those that {@code etcdctl endpoint health} and kube-apiserver read to check a member's health. */
     private static final Set<KeyRange> HEALTH_KEYS =
             Set.of(KeyRange.single(Bytes.utf8("health")), KeyRange.single(Bytes.utf8("/registry/health")));
+
+    /** A larger request is no way to release a lock, but to write without a limit. */
+    private static final int RELEASE_BYTES_MAX = 2048;
 
     private Demands() {}
 
@@ -45,45 +47,65 @@ final class Demands {
                 ofKeys(call, KvRequests.parse(method, message), bytes);
             case "LeaseGrant" -> call.demand(Demand.Kind.WRITE, List.of(), bytes);
             case "LeaseTimeToLive", "LeaseLeases" -> call.demand(Demand.Kind.READ, List.of(), bytes);
-            case "Lock" ->
-                call.demand(
-                        Demand.Kind.WRITE, seats(LockRequest.parseFrom(message).getName()), bytes);
-
-            case "Campaign" ->
-                call.demand(
-                        Demand.Kind.WRITE,
-                        seats(CampaignRequest.parseFrom(message).getName()),
-                        bytes);
+            case "Lock" -> {
+                LockRequest lock = LockRequest.parseFrom(message);
+                yield ofSeat(call, seat(lock.getName(), lock.getLease()), bytes);
+            }
+            case "Campaign" -> {
+                CampaignRequest campaign = CampaignRequest.parseFrom(message);
+                yield ofSeat(call, seat(campaign.getName(), campaign.getLease()), bytes);
+            }
             case "Proclaim" ->
-                call.demand(
-                        Demand.Kind.WRITE,
-                        seat(ProclaimRequest.parseFrom(message).getLeader().getKey()),
-                        bytes);
-
+                ofSeat(call, ProclaimRequest.parseFrom(message).getLeader().getKey(), bytes);
             case "Leader" ->
                 call.demand(
-                        Demand.Kind.READ, seats(LeaderRequest.parseFrom(message).getName()), bytes);
+                        Demand.Kind.READ,
+                        KvRequests.read(KeyRange.prefixed(Bytes.wrap(LeaderRequest.parseFrom(message)
+                                .getName()
+                                .concat(ByteString.copyFromUtf8("/"))
+                                .toByteArray()))),
+                        bytes);
             default -> null;
         };
     }
 
     private static @Nullable Demand ofKeys(CallRecord call, @Nullable Request request, int bytes) {
-        if (request == null || request instanceof Request.Range range && HEALTH_KEYS.contains(range.range())) {
+        if (request == null
+                || request instanceof Request.Range range && HEALTH_KEYS.contains(range.range())
+                || bytes <= RELEASE_BYTES_MAX && isRelease(call, request)) {
             return null;
         }
-        List<KeyRange> ranges = RequestKeys.ranges(request);
         if (!Machine.isReadOnly(request)) {
-            return call.demand(Demand.Kind.WRITE, ranges, bytes);
+            return call.demand(Demand.Kind.WRITE, request, bytes);
         }
         return call.demand(
-                ranges.stream().allMatch(KeyRange::isSingle) ? Demand.Kind.READ : Demand.Kind.LIST, ranges, bytes);
+                RequestKeys.ranges(request).stream().allMatch(KeyRange::isSingle) ? Demand.Kind.READ : Demand.Kind.LIST,
+                request,
+                bytes);
     }
 
-    private static List<KeyRange> seats(ByteString name) {
-        return seat(name.concat(ByteString.copyFromUtf8("/")));
+    /** etcd's Go client unlocks with a delete, and resigns with a transaction around one. */
+    private static boolean isRelease(CallRecord call, Request request) {
+        if (request instanceof Request.Txn txn) {
+            return txn.success().size() == 1
+                    && txn.failure().isEmpty()
+                    && txn.compares().size() <= 1
+                    && RequestKeys.ranges(txn).stream().distinct().count() == 1
+                    && isRelease(call, txn.success().get(0));
+        }
+        return request instanceof Request.DeleteRange delete
+                && call.isSeat(delete.range())
+                && call.demand(Demand.Kind.WRITE, request, 0).mayUseKeys();
     }
 
-    private static List<KeyRange> seat(ByteString key) {
-        return List.of(Requests.keyRange(key, ByteString.EMPTY));
+    private static ByteString seat(ByteString name, long lease) {
+        return name.concat(ByteString.copyFromUtf8("/" + Long.toString(lease, 16)));
+    }
+
+    private static Demand ofSeat(CallRecord call, ByteString key, int bytes) {
+        return call.demand(
+                Demand.Kind.WRITE,
+                new Request.Put(Bytes.wrap(key.toByteArray()), Bytes.EMPTY, 0, false, false, false),
+                bytes);
     }
 }

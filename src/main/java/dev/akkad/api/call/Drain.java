@@ -1,7 +1,11 @@
 package dev.akkad.api.call;
 
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.net.impl.ShutdownEvent;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -26,6 +30,37 @@ public final class Drain {
     void onCallEnded() {
         calls--;
         completeIfIdle();
+    }
+
+    /** Makes the drain wait until the returned task runs, which may run more than once. */
+    public Runnable hold() {
+        onCallStarted();
+        boolean[] isHeld = {true};
+        return () -> {
+            if (isHeld[0]) {
+                isHeld[0] = false;
+                onCallEnded();
+            }
+        };
+    }
+
+    /** For an HTTP/1 connection, which may begin a request until it learns of the shutdown. */
+    public ChannelHandler untilShutdown() {
+        Runnable release = hold();
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+                ctx.fireUserEventTriggered(event);
+                if (event instanceof ShutdownEvent) {
+                    release.run();
+                }
+            }
+
+            @Override
+            public void handlerRemoved(ChannelHandlerContext ctx) {
+                release.run();
+            }
+        };
     }
 
     public void onConnected(GracefulClose connection) {

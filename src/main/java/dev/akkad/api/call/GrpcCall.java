@@ -59,6 +59,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     private boolean isReadOnlyTxn;
     private boolean isUnreadable;
+    private boolean isInsideMessage;
     private int requestBytes;
     /** Kept for the slow-request log, if it is short. */
     private @Nullable Bytes request;
@@ -419,10 +420,12 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             return;
         }
         record.onSent(piece.readableBytes());
+        isInsideMessage = true;
         transport.send(piece);
     }
 
     void onPiecesSent() {
+        isInsideMessage = false;
         method.metrics().onSent();
     }
 
@@ -454,7 +457,11 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             finish(error);
 
             logIfSlow(error);
-            transport.fail(error);
+            if (isInsideMessage) {
+                transport.abort(error);
+            } else {
+                transport.fail(error);
+            }
         }
     }
 

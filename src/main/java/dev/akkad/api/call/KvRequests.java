@@ -2,6 +2,7 @@ package dev.akkad.api.call;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.machine.Request;
+import dev.akkad.mvcc.KeyRange;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
@@ -33,5 +34,10 @@ final class KvRequests {
         } catch (InvalidProtocolBufferException malformed) {
             return null;
         }
+    }
+
+    /** A request that needs the same permission as a watch of these keys. */
+    static Request read(KeyRange range) {
+        return new Request.Range(range, 0, true, Request.RangeOptions.DEFAULT);
     }
 }

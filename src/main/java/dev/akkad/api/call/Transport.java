@@ -78,4 +78,9 @@ public interface Transport {
 
     /** Ends the call with an error. */
     void fail(GrpcError error);
+
+    /** Ends a call inside a message that is sent in pieces, in a way that the client cannot take for its end. */
+    default void abort(GrpcError error) {
+        fail(error);
+    }
 }

@@ -48,4 +48,7 @@ public interface GatewayChannel {
 
     /** The end of a response with status 200, which begins here if nothing was written. */
     void end();
+
+    /** Breaks the response off inside a line. */
+    void abort();
 }

@@ -1,6 +1,7 @@
 package dev.akkad.api.http;
 
 import dev.akkad.api.call.Remote;
+import io.netty.handler.codec.http2.Http2Error;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -144,6 +145,15 @@ final class HttpChannel implements GatewayChannel {
             begin();
             over();
             response.end().onComplete(taken -> notifyClosed());
+        }
+    }
+
+    @Override
+    public void abort() {
+        if (!isGone()) {
+            over();
+            var unused = response.reset(Http2Error.CANCEL.code());
+            notifyClosed();
         }
     }
 

@@ -43,6 +43,10 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     private final GatewayChannel channel;
     private final JsonObjects objects;
     private final int messageBytesMax;
+
+    /** A shutdown waits for the body of a request too, until its call begins. */
+    private final Runnable releaseDrain;
+
     private final RequestMemory.Loan requestMemory = RequestMemory.OF_HEAP.loan();
     /** Since the last object of a stream. */
     private long textBytes;
@@ -56,6 +60,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
         this.loop = loop;
         this.route = route;
         this.channel = channel;
+        this.releaseDrain = route.isStream() ? () -> {} : loop.drain().hold();
         this.messageBytesMax = loop.settings().limits().messageBytesMax();
         this.objects =
                 new JsonObjects(this, (int) Math.min(Integer.MAX_VALUE / 2, (long) JSON_FACTOR_MAX * messageBytesMax));
@@ -115,6 +120,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
         }
         if (receiver == null) {
             new GrpcCall(loop, route.method(), this).start();
+            releaseDrain.run();
         }
         Receiver target = receiver;
         if (target == null) {
@@ -290,12 +296,23 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
         }
     }
 
+    @Override
+    public void abort(GrpcError error) {
+        if (isWriting && !isOver) {
+            over();
+            channel.abort();
+        } else {
+            fail(error);
+        }
+    }
+
     private void answer(int status, byte[] json) {
         over();
         channel.answer(status, json);
     }
 
     private void over() {
+        releaseDrain.run();
         requestMemory.giveBack();
         isOver = true;
         objects.stop();

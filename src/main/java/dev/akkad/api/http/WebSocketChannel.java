@@ -1,6 +1,7 @@
 package dev.akkad.api.http;
 
 import dev.akkad.api.call.Remote;
+import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
@@ -133,6 +134,15 @@ public final class WebSocketChannel implements GatewayChannel {
             isOver = true;
             socket.resume();
             var unused = socket.close();
+        }
+    }
+
+    @Override
+    public void abort() {
+        if (!isOver) {
+            isOver = true;
+            socket.resume();
+            var unused = socket.close((short) WebSocketCloseStatus.INTERNAL_SERVER_ERROR.code());
         }
     }
 }

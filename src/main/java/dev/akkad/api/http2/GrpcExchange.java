@@ -270,6 +270,12 @@ final class GrpcExchange implements Transport {
                 .set(GRPC_MESSAGE, PercentText.encode(error.text())));
     }
 
+    /** Go's client reports this as an exceeded deadline once its own has passed. */
+    @Override
+    public void abort(GrpcError error) {
+        reset(Http2Error.CANCEL);
+    }
+
     private void end(Http2Headers trailers) {
         if (isGone()) {
             return;
@@ -289,7 +295,7 @@ final class GrpcExchange implements Transport {
         var written = connection.handler().encoder().writeHeaders(context, stream.id(), block, 0, isLast, promise);
         if (isHalfOpen) {
             // The client may still be sending, for example an oversized message: make it stop.
-            var unused = written.addListener(done -> reset());
+            var unused = written.addListener(done -> reset(Http2Error.NO_ERROR));
         }
         connection.flushSoon();
     }
@@ -302,13 +308,11 @@ final class GrpcExchange implements Transport {
         return connection.context().newPromise();
     }
 
-    private void reset() {
+    private void reset(Http2Error reason) {
         if (!isGone()) {
             ChannelHandlerContext context = connection.context();
             connection.beforeFrames();
-            var unused = connection
-                    .handler()
-                    .resetStream(context, stream.id(), Http2Error.NO_ERROR.code(), context.newPromise());
+            var unused = connection.handler().resetStream(context, stream.id(), reason.code(), context.newPromise());
             connection.flushSoon();
         }
     }

@@ -50,6 +50,7 @@ public final class GuardedTransport implements io.vertx.core.transport.Transport
         bootstrap.handler(new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel listener) {
+                listener.pipeline().addLast(Descriptors.OF_PROCESS.acceptor());
                 fronts.stream()
                         .filter(front -> front.isAt(options.getHost(), options.getPort()))
                         .forEach(listener.pipeline()::addLast);

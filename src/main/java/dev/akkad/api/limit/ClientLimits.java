@@ -47,6 +47,10 @@ public final class ClientLimits {
         return !rules.isEmpty();
     }
 
+    public boolean isInForce(LimitRule rule) {
+        return rules.contains(rule);
+    }
+
     /** An unchanged rule keeps its buckets. No open watch is cancelled. */
     public synchronized void setRules(List<LimitRule> changed) {
         rules = List.copyOf(changed);

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * A call or a watch, as the rules see it.
  *
- * @param mayUseKeys false for a caller that is no user while authentication is on
+ * @param mayUseKeys false for a call that will be denied
  * @param bytes of the request
  */
 public record Demand(String client, boolean mayUseKeys, Kind kind, List<KeyRange> ranges, int bytes) {
@@ -15,6 +15,8 @@ public record Demand(String client, boolean mayUseKeys, Kind kind, List<KeyRange
         /** A read of an interval of keys. */
         LIST,
         WRITE,
-        WATCH
+        WATCH,
+        /** A response of a watch with events from before its creation. */
+        REPLAY
     }
 }

@@ -1,6 +1,8 @@
 package dev.akkad.api.limit;
 
 import dev.akkad.base.Bytes;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One rule of the file. A rule without any limit exempts what it selects from the later rules.
@@ -23,15 +25,31 @@ public record LimitRule(
 
     /** A limit on writes alone must not exempt reads from the later rules. */
     boolean appliesTo(Demand demand) {
+        return decides(demand.kind()) && selectsClient(demand) && selectsKeys(demand);
+    }
+
+    /** Whether one of the earlier rules is final for every call that this one selects and limits. */
+    public boolean isHiddenBy(List<LimitRule> earlier) {
+        List<LimitRule> wider = earlier.stream()
+                .filter(rule -> !rule.isDryRun
+                        && prefix.startsWith(rule.prefix)
+                        && (rule.client.isEmpty() || rule.client.equals(EACH_CLIENT) || rule.client.equals(client)))
+                .toList();
+        return Stream.of(Demand.Kind.values())
+                .filter(this::decides)
+                .allMatch(kind -> wider.stream().anyMatch(rule -> rule.decides(kind)));
+    }
+
+    private boolean decides(Demand.Kind kind) {
         boolean limitsReads = callsPerSecond < UNLIMITED || bytesPerSecond < UNLIMITED;
         boolean limitsWrites = limitsReads || writesPerSecond < UNLIMITED;
-        boolean limitsIt = switch (demand.kind()) {
-            case READ, LIST -> limitsReads;
+        boolean limitsIt = switch (kind) {
+            case READ, LIST, REPLAY -> limitsReads;
             case WRITE -> limitsWrites;
             case WATCH -> watches < UNLIMITED;
         };
         boolean isExemption = !limitsWrites && watches == UNLIMITED;
-        return (limitsIt || isExemption) && selectsClient(demand) && selectsKeys(demand);
+        return limitsIt || isExemption;
     }
 
     /** Whether later rules are ignored. A list of everything overlaps any prefix, and must not escape them by that. */

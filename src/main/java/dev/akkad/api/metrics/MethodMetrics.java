@@ -6,6 +6,7 @@ import dev.akkad.machine.EtcdError;
 import dev.akkad.member.meter.Counts;
 import dev.akkad.member.meter.Distribution;
 import dev.akkad.member.meter.Distributions;
+import dev.akkad.member.meter.Latencies;
 import dev.akkad.member.meter.PortMeters;
 import dev.akkad.wire.GrpcCode;
 import java.util.ArrayList;
@@ -52,6 +53,9 @@ public final class MethodMetrics {
 
         private final Distributions succeeded = new Distributions(Shared::latencies);
         private final Distributions failed = new Distributions(Shared::latencies);
+        /** Finer than etcd's histograms, which begin at a millisecond. */
+        private final Distribution latencies = Latencies.distribution();
+
         private final LongAdder promotions = new LongAdder();
         private final Counts promotionFailures = new Counts();
         private final Counts streamFailures = new Counts();
@@ -74,7 +78,8 @@ public final class MethodMetrics {
                     ended,
                     errors,
                     timed.stream().mapToLong(Distribution::count).sum(),
-                    timed.stream().mapToLong(Distribution::sum).sum());
+                    timed.stream().mapToLong(Distribution::sum).sum(),
+                    Latencies.of(latencies));
         }
 
         void add(MethodMetrics method) {
@@ -172,6 +177,9 @@ public final class MethodMetrics {
             (isSuccess ? shared.succeeded : shared.failed).of("ReadonlyTxn").add(tookNanos);
         } else if (requests != null) {
             requests.add(tookNanos);
+        }
+        if (requests != null) {
+            shared.latencies.add(tookNanos);
         }
         if (isPromotion && code == GrpcCode.OK) {
             shared.promotions.increment();

@@ -7,6 +7,7 @@ import dev.akkad.member.Build;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.Counts;
+import dev.akkad.member.meter.Guard;
 import dev.akkad.member.remote.ClusterNode;
 import java.time.Duration;
 import java.util.List;
@@ -80,6 +81,16 @@ public final class Metrics {
             new MeterMetrics(families).write(member.meters());
             new PeerMetrics(families, Long.toHexString(status.memberId()))
                     .write(member.meters().peers());
+            long failed = member.meters().ports().failedGuards();
+            MetricFamilies.Family guards = families.gauges(
+                    "akkad_guard_failing",
+                    "Whether a TLS file or the limits cannot be reloaded, or the audit log cannot be written.");
+            for (Guard guard : Guard.values()) {
+                guards.add(
+                        (failed & guard.bit()) == 0 ? 0 : 1,
+                        "guard",
+                        guard.name().toLowerCase(Locale.ROOT));
+            }
             families.gauge(
                     "akkad_answer_memory_bytes",
                     "Memory of answers that are being made or that clients have not taken yet.",
@@ -125,6 +136,13 @@ public final class Metrics {
     public void autoCompaction(boolean isOn) {
         sections.add(families -> families.gauge(
                 "akkad_auto_compaction_enabled", "Whether --auto-compaction-retention is set.", isOn ? 1 : 0));
+    }
+
+    public void bindRefusedConnections(LongSupplier refused) {
+        sections.add(families -> families.counter(
+                "akkad_client_connections_refused_total",
+                "Connections that were closed to keep file descriptors for the store and the peers.",
+                refused.getAsLong()));
     }
 
     /** Adds the audit log; call once. */

@@ -50,7 +50,7 @@ final class StatusMetrics {
         families.gauge(
                 "akkad_quota_used_ratio",
                 "Bytes of the store by its quota, from 1 on growth is refused; 0 without a quota.",
-                quota <= 0 ? 0 : (double) store.sizeBytes() / quota);
+                quota <= 0 ? 0 : (double) store.quotaUsedBytes() / quota);
         families.gauge("etcd_debugging_mvcc_current_revision", "Current revision.", store.revision());
         families.gauge("etcd_debugging_mvcc_compact_revision", "Last compaction.", store.compactRevision());
     }

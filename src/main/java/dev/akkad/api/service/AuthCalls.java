@@ -74,7 +74,12 @@ public final class AuthCalls {
 
     public static void authenticate(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         AuthenticateRequest request = AuthenticateRequest.parseFrom(message);
-        Reply<Outcome> reply = call.reply(AuthCalls::sendToken, Response.Authenticated.class);
+        Reply<Outcome> reply = call.reply(
+                (same, authenticated) -> {
+                    call.record().onLogin(request.getName());
+                    sendToken(call, authenticated);
+                },
+                Response.Authenticated.class);
         call.member().authenticate(request.getName(), request.getPassword(), reply);
     }
 

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /** Counts, limits and audits the watches of one stream. On the stream's event loop. */
 final class OpenWatches {
@@ -20,6 +21,10 @@ final class OpenWatches {
 
     private final Loop loop;
     private final CallRecord record;
+
+    /** Null without limits. */
+    private final @Nullable Replays replays;
+
     /** The session responds to creations in their order. */
     private final Queue<Creation> creating = new ArrayDeque<>();
 
@@ -30,12 +35,14 @@ final class OpenWatches {
     OpenWatches(GrpcCall call) {
         this.loop = call.loop();
         this.record = call.record();
+        ClientLimits limits = loop.oversight().limits();
+        this.replays = limits == null ? null : new Replays(limits, record);
     }
 
     /** Returns whether the limits allow one more watch. Either way, the session must respond to it. */
     boolean admit(KeyRange range) {
         record.onKey(range.key());
-        Demand watch = record.demand(Demand.Kind.WATCH, List.of(range), 0);
+        Demand watch = record.watchDemand(range);
         ClientLimits limits = loop.oversight().limits();
         var decision = limits == null ? ClientLimits.WatchDecision.ALLOWED : limits.openWatch(watch, loop.nanos());
         if (decision != ClientLimits.WatchDecision.ALLOWED) {
@@ -46,12 +53,19 @@ final class OpenWatches {
         return isAdmitted;
     }
 
-    void onResponse(WatchResponse response) {
+    /** Returns the watch to charge the response to; null if it is free. */
+    @Nullable
+    Demand onResponse(WatchResponse response) {
         if (response.created()) {
             onCreated(creating.remove(), response);
         } else if (response.canceled()) {
             onCancel(response.watchId());
         }
+        return replays == null || response.created() ? null : replays.demandOf(response);
+    }
+
+    boolean passes(Demand watch, int bytes) {
+        return replays == null || replays.passes(watch, bytes, loop.nanos());
     }
 
     private void onCreated(Creation creation, WatchResponse response) {
@@ -66,6 +80,9 @@ final class OpenWatches {
             release(creation);
         } else {
             open.put(response.watchId(), watch);
+            if (replays != null) {
+                replays.onCreated(watch, response);
+            }
             loop.usage().addWatches(watch.client(), 1);
         }
     }
@@ -83,6 +100,9 @@ final class OpenWatches {
         List.copyOf(open.keySet()).forEach(this::onCancel);
         creating.forEach(this::release);
         creating.clear();
+        if (replays != null) {
+            replays.close(loop.nanos());
+        }
     }
 
     private void release(Creation creation) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.GrpcStream;
+import dev.akkad.api.limit.Demand;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
@@ -15,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code Watch/Watch}: the client's stream on one side, a session of the member on the other.
@@ -29,8 +31,19 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private static final int CREDIT_BATCH = 8;
     private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
 
-    /** @param handOverNanos how long it took from the session to the event loop */
-    private record Waiting(WatchResponse response, long handOverNanos) {}
+    private static final long LIMIT_RETRY_MILLIS = 10;
+
+    /** After half a minute the stream fails, so that its other watchers learn that they hear nothing. */
+    private static final int LIMIT_RETRIES_MAX = 3000;
+
+    /**
+     * @param handOverNanos how long it took from the session to the event loop
+     * @param charged the watch whose limits it must pass; null = none
+     */
+    private record Waiting(
+            WatchResponse response,
+            long handOverNanos,
+            @Nullable Demand charged) {}
 
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final GrpcCall call;
@@ -42,12 +55,19 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private final WatchPace pace = new WatchPace();
     private boolean isPaused;
     private int heldCredit;
+    private boolean awaitsLimit;
+    private int limitRetries;
+
+    /** Of the next response while it is over a limit; else 0. */
+    private int limitedBytes;
     /** Responses on their way to the loop, which takes them all with one task. Guarded by {@code this}. */
     private List<WatchResponse> arrived = new ArrayList<>();
 
     public WatchCall(GrpcCall call) {
         this.call = call;
-        this.client = call.record().remote();
+        String name = call.record().client();
+        String remote = call.record().remote();
+        this.client = remote.contains(name) ? remote : name + " at " + remote;
         this.watches = new OpenWatches(call);
         this.wantsBatches = "true".equals(call.header("akkad-watch-batches"));
         this.meter = new WatchSendMeter(call.loop().member().meters().watches());
@@ -117,10 +137,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private void onArrived(long sinceNanos) {
         long handOverNanos = System.nanoTime() - sinceNanos;
         for (WatchResponse response : takeArrived()) {
-            if (!call.isEnded()) {
-                watches.onResponse(response);
-            }
-            waiting.add(new Waiting(response, handOverNanos));
+            waiting.add(new Waiting(response, handOverNanos, call.isEnded() ? null : watches.onResponse(response)));
         }
         flush();
     }
@@ -139,7 +156,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     public void onError(EtcdError error) {
         call.loop().inbox().execute(() -> {
             WatchFrames frames = new WatchFrames(Origins.of(call));
-            while (!waiting.isEmpty()) {
+            while (!waiting.isEmpty() && passes(waiting.element(), frames)) {
                 send(waiting.remove(), frames);
             }
             call.refuse(error);
@@ -153,10 +170,14 @@ public final class WatchCall implements GrpcStream, WatchListener {
             return;
         }
         WatchFrames frames = new WatchFrames(Origins.of(call));
-        while (!waiting.isEmpty() && call.isWritable()) {
+        while (!waiting.isEmpty() && call.isWritable() && passes(waiting.element(), frames)) {
             send(waiting.remove(), frames);
         }
         call.record().account();
+        if (limitedBytes > 0) {
+            awaitLimit();
+            return;
+        }
         if (waiting.isEmpty() && (isPaused || heldCredit < CREDIT_BATCH)) {
             return;
         }
@@ -164,6 +185,29 @@ public final class WatchCall implements GrpcStream, WatchListener {
             returnCredit();
         } else {
             call.onWritable(this::flush);
+        }
+    }
+
+    private boolean passes(Waiting next, WatchFrames frames) {
+        if (next.charged() == null) {
+            return true;
+        }
+        int bytes = limitedBytes > 0 ? limitedBytes : frames.of(next.response()).length;
+        limitedBytes = watches.passes(next.charged(), bytes) ? 0 : bytes;
+        limitRetries = limitedBytes == 0 ? 0 : limitRetries;
+        return limitedBytes == 0;
+    }
+
+    private void awaitLimit() {
+        if (limitRetries > LIMIT_RETRIES_MAX) {
+            call.refuse(EtcdError.TOO_MANY_REQUESTS);
+        } else if (!awaitsLimit) {
+            limitRetries++;
+            awaitsLimit = true;
+            call.loop().after(LIMIT_RETRY_MILLIS, () -> {
+                awaitsLimit = false;
+                flush();
+            });
         }
     }
 

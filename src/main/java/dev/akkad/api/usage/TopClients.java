@@ -13,7 +13,7 @@ public final class TopClients {
     private static final int CLIENTS_MAX = 100;
     private static final int PREFIXES_MAX = 3;
     /** An open watch weighs as much as a call a minute. */
-    private static final long WATCH_WEIGHT = new Usage(1, 0, 0, 0, 0, 0, 0).weight();
+    private static final long WATCH_WEIGHT = new Usage(1, 0, 0, 0, 0, 0, 0, 0).weight();
 
     private final List<UsageTable> tables = new CopyOnWriteArrayList<>();
     private final long startedNanos;

@@ -137,7 +137,9 @@ public final class Client implements AutoCloseable {
         }
     }
 
-    /** Whether the call failed for its token, and the next one will have another: from a new login, or from its file. */
+    /**
+     * Whether the call failed for its token, and the next one will have another: from a new login, or from its file.
+     */
     public boolean renewsToken(RpcException failure) {
         if (!failure.isStaleToken()) {
             return false;

@@ -32,6 +32,11 @@ public final class Connection implements ChannelInboundHandler {
     private static final int CONNECTION_WINDOW_BYTES = 64 << 20;
     private static final int OUTPUT_BYTES = 16_384;
 
+    /**
+     * Beyond this, requests wait unencoded: the server's windows allow more than a client with many connections has.
+     */
+    private static final int UNFLUSHED_BYTES_MAX = 256 << 10;
+
     private final CompletableFuture<Connection> ready = new CompletableFuture<>();
     private final IntObjectHashMap<Exchange> streams = new IntObjectHashMap<>();
     /** Streams partway through sending a message larger than the flow-control windows. */
@@ -170,7 +175,7 @@ public final class Connection implements ChannelInboundHandler {
     private boolean sendPieces(Exchange exchange, ByteBuf whole) {
         while (whole.isReadable()) {
             long room = Math.min(payloadBytesMax, Math.min(sendWindow, exchange.sendWindow));
-            if (room <= 0) {
+            if (room <= 0 || isCongested()) {
                 return false;
             }
             int piece = (int) Math.min(room, whole.readableBytes());
@@ -201,9 +206,32 @@ public final class Connection implements ChannelInboundHandler {
     private boolean trySend(Exchange exchange) {
         int length = GRPC_PREFIX_BYTES + exchange.requestLength();
         int streamWindow = exchange.streamId == 0 ? streamSendWindow : exchange.sendWindow;
-        if (length > sendWindow || length > streamWindow) {
+        if (length > sendWindow || length > streamWindow || isCongested()) {
             return false;
         }
+        try {
+            write(exchange, length);
+            return true;
+        } catch (OutOfMemoryError e) {
+            dropOutput(); // it may end inside a frame
+            abandon("the client is out of memory");
+            return false;
+        }
+    }
+
+    private boolean isCongested() {
+        return output != null && output.readableBytes() >= UNFLUSHED_BYTES_MAX
+                || !context().channel().isWritable();
+    }
+
+    private void dropOutput() {
+        if (output != null) {
+            output.release();
+            output = null;
+        }
+    }
+
+    private void write(Exchange exchange, int length) {
         ByteBuf out = output();
         if (exchange.streamId == 0) {
             startStream(exchange, out);
@@ -219,7 +247,6 @@ public final class Connection implements ChannelInboundHandler {
         sendWindow -= length;
         exchange.sendWindow -= length;
         flushSoon();
-        return true;
     }
 
     private void startStream(Exchange exchange, ByteBuf out) {
@@ -292,6 +319,7 @@ public final class Connection implements ChannelInboundHandler {
         if (out != null) {
             output = null;
             context().writeAndFlush(out, context().voidPromise());
+            sendWaiting();
         }
     }
 
@@ -349,7 +377,9 @@ public final class Connection implements ChannelInboundHandler {
     public void channelUnregistered(ChannelHandlerContext context) {}
 
     @Override
-    public void channelWritabilityChanged(ChannelHandlerContext context) {}
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        context.executor().execute(this::sendWaiting);
+    }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {}
@@ -360,10 +390,7 @@ public final class Connection implements ChannelInboundHandler {
         }
         open = false;
         reader.release();
-        if (output != null) {
-            output.release();
-            output = null;
-        }
+        dropOutput();
         ready.completeExceptionally(new ConnectException(closeReason));
         List<Exchange> orphans = new ArrayList<>(streams.values());
         waiting.stream().filter(exchange -> exchange.streamId == 0).forEach(orphans::add);

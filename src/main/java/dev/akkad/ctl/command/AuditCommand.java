@@ -47,6 +47,7 @@ final class AuditCommand {
 
     private final Session session;
     private final Map<Long, AuditResponse> responses = new HashMap<>();
+    private final List<Client> answering = new ArrayList<>();
     private final Set<Long> reached = new HashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
 
@@ -90,15 +91,13 @@ final class AuditCommand {
                         .flatMap(response -> response.getChangesList().stream())
                         .toList(),
                 known);
+        trail.settle(limit, this::countRevisions);
         boolean isJson = session.flags().text("write-out").equals("json");
         for (AuditChange change : trail.newestFirst(limit)) {
-            session.io()
-                    .out()
-                    .println(
-                            isJson
-                                    ? change.getLine()
-                                    : text(change)
-                                            + (trail.isUncertain(change) ? "; this key may not have existed" : ""));
+            if (isJson && trail.isUncertain(change)) {
+                session.warn("revision " + change.getRevision() + " is uncertain" + trail.doubt(change));
+            }
+            session.io().out().println(isJson ? change.getLine() : text(change) + trail.doubt(change));
         }
         long revision = state.lastRevision();
         Optional<AuditChange> last = trail.last()
@@ -112,9 +111,11 @@ final class AuditCommand {
                 && !trail.isUncertain(last.get())) {
             session.io()
                     .out()
-                    .println("to restore it: akkadctl undo --only-rev "
-                            + last.get().getRevision()
-                            + (revision > state.history().from() ? "" : " --from BACKUP") + " -- " + shellWord(key));
+                    .println("to restore it: "
+                            + undoCommand(
+                                    key,
+                                    last.get().getRevision(),
+                                    revision > state.history().from()));
         }
         session.flush();
         if (!missing.isEmpty()) {
@@ -127,6 +128,41 @@ final class AuditCommand {
                     "no audit log names the " + (state.isAbsent() ? "deletion" : "last change") + " of this key"
                             + (revision > 0 ? ", at revision " + revision : ""));
         }
+    }
+
+    /** {@code --yes} can be appended, unless the key needs {@code --} before it. */
+    private String undoCommand(ByteString key, long revision, boolean isInHistory) throws Failure {
+        List<String> arguments = new ArrayList<>(List.of("undo", "--exact", "--only-rev", Long.toString(revision)));
+        if (!isInHistory) {
+            arguments.addAll(List.of("--from", "BACKUP"));
+        }
+        List<String> endpoints = session.client().settings().addresses().stream()
+                .map(Address::text)
+                .toList();
+        boolean looksLikeFlag = key.startsWith(ByteString.copyFromUtf8("-"));
+        List<String> words = new AdviceCommands(session).words(endpoints, arguments);
+        words.removeIf(word -> word.startsWith("--command-timeout=")); // here it limits the search
+        return String.join(" ", words)
+                + (looksLikeFlag ? " -- " : " ")
+                + shellWord(key)
+                + (looksLikeFlag ? " # --yes goes before --" : "");
+    }
+
+    private long countRevisions(long after, long before) throws Failure, InterruptedException {
+        AuditRequest request = AuditRequest.newBuilder()
+                .setCountAfter(after)
+                .setCountBefore(before)
+                .build();
+        long count = 0;
+        for (Client member : answering) {
+            try {
+                count += member.call(ClientCalls.AUDIT, request, searchDeadline())
+                        .getCounted();
+            } catch (RpcException e) {
+                session.warn("cannot count the revisions in a log: " + e.text());
+            }
+        }
+        return count;
     }
 
     /** The logs can be read without a majority or over a limit, though the key cannot. */
@@ -181,6 +217,7 @@ final class AuditCommand {
             if (reached.add(id)) {
                 AuditResponse response = client.call(ClientCalls.AUDIT, request, searchDeadline());
                 responses.put(id, response);
+                answering.add(client);
                 if (response.getDropped() > 0) {
                     session.warn(address.text() + " has dropped " + response.getDropped() + " lines");
                 }

@@ -1,9 +1,10 @@
 package dev.akkad.ctl.command;
 
+import dev.akkad.ctl.cli.Failure;
 import dev.akkad.wire.pb.clientspb.AuditChange;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -13,12 +14,18 @@ import java.util.TreeMap;
 
 /**
  * The changes of one key, from the lines of all members. The deletion of an interval may have found the key gone. The
- * store's history settles that; before the last compaction, the first deletion after a put is the one.
+ * store's history settles that; before the last compaction, only logs that account for every revision since the put do.
  */
 final class AuditTrail {
     private final NavigableMap<Long, AuditChange> changes = new TreeMap<>();
-    private final Set<Long> uncertain = new HashSet<>();
+
+    /** By the revision of each uncertain deletion, that of the put before it; 0 = none is known. */
+    private final Map<Long, Long> uncertain = new HashMap<>();
+
     private final List<AuditChange> attempts = new ArrayList<>();
+
+    /** Deletions of intervals after the last change. They found the key only if an unlisted put had recreated it. */
+    private final List<AuditChange> repeated = new ArrayList<>();
 
     /** @param known the revisions at which the key is known to have changed */
     AuditTrail(List<AuditChange> lines, Set<Long> known) {
@@ -37,22 +44,60 @@ final class AuditTrail {
         for (AuditChange change : candidates.values()) {
             boolean isOwnDeletion = change.getEnd().isEmpty()
                     && (change.getOp().isEmpty() || !change.getLease().isEmpty());
-            if (known.contains(change.getRevision())
-                    || !change.getDeletion()
-                    || isOwnDeletion
-                    || previous != null && !previous.getDeletion()) {
+            if (known.contains(change.getRevision()) || !change.getDeletion() || isOwnDeletion) {
                 changes.put(change.getRevision(), change);
                 previous = change;
-            } else if (previous == null) {
+                repeated.clear();
+            } else if (previous == null || !previous.getDeletion()) {
                 changes.put(change.getRevision(), change);
-                uncertain.add(change.getRevision());
+                uncertain.put(change.getRevision(), previous == null ? 0 : previous.getRevision());
+                previous = previous == null ? null : change;
+            } else {
+                repeated.add(change);
             }
         }
     }
 
-    /** Whether no line shows that the key existed before this deletion. */
+    interface Logs {
+        /** How many revisions between these two have a line that lists all their keys. */
+        long count(long after, long before) throws Failure, InterruptedException;
+    }
+
+    /** Makes the newest deletions after a put certain where no revision in between is unaccounted for. */
+    void settle(long limit, Logs logs) throws Failure, InterruptedException {
+        if (!repeated.isEmpty()
+                && !isAccounted(
+                        changes.lastKey(), repeated.get(repeated.size() - 1).getRevision(), logs)) {
+            for (AuditChange change : repeated) {
+                changes.put(change.getRevision(), change);
+                uncertain.put(change.getRevision(), 0L);
+            }
+        }
+        for (long deleted : changes.descendingKeySet().stream().limit(limit).toList()) {
+            long put = uncertain.getOrDefault(deleted, 0L);
+            if (put > 0 && isAccounted(put, deleted, logs)) {
+                uncertain.remove(deleted);
+            }
+        }
+    }
+
+    private static boolean isAccounted(long after, long before, Logs logs) throws Failure, InterruptedException {
+        return before == after + 1 || logs.count(after, before) == before - after - 1;
+    }
+
     boolean isUncertain(AuditChange change) {
-        return uncertain.contains(change.getRevision());
+        return uncertain.containsKey(change.getRevision());
+    }
+
+    /** What to add to a change; empty if it is certain. */
+    String doubt(AuditChange change) {
+        Long put = uncertain.get(change.getRevision());
+        if (put == null) {
+            return "";
+        }
+        return put == 0
+                ? "; this key may not have existed"
+                : "; this key may have been gone already: the logs do not list every key changed since revision " + put;
     }
 
     Optional<AuditChange> last() {

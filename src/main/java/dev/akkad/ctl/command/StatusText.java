@@ -1,6 +1,6 @@
 package dev.akkad.ctl.command;
 
-import dev.akkad.ctl.print.Sizes;
+import dev.akkad.base.ByteCounts;
 import dev.akkad.wire.pb.verdictpb.VerdictResponse;
 import dev.akkad.wire.pb.verdictpb.VerdictResponse.Finding;
 import dev.akkad.wire.pb.verdictpb.VerdictResponse.Row;
@@ -107,7 +107,7 @@ final class StatusText {
                 row.getRole(),
                 row.getVersion().isEmpty() ? UNKNOWN : row.getVersion().split("\\+", 2)[0], // without build metadata
                 row.getUptimeSeconds() == 0 ? UNKNOWN : uptime(Duration.ofSeconds(row.getUptimeSeconds())),
-                row.getSizeBytes() == 0 ? UNKNOWN : Sizes.text(row.getSizeBytes()),
+                row.getSizeBytes() == 0 ? UNKNOWN : ByteCounts.text(row.getSizeBytes()),
                 row.hasEntriesBehind() ? Long.toString(row.getEntriesBehind()) : UNKNOWN);
     }
 

@@ -11,10 +11,12 @@ import dev.akkad.wire.pb.clientspb.ClientUsage;
 import dev.akkad.wire.pb.clientspb.PrefixUsage;
 import dev.akkad.wire.pb.clientspb.TopRequest;
 import dev.akkad.wire.pb.clientspb.TopResponse;
+import dev.akkad.wire.pb.etcdserverpb.Member;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +34,9 @@ final class TopClientsView {
 
     private final Session session;
     private final Map<Address, Client> members = new LinkedHashMap<>();
+
+    /** Advertised URLs that nobody asked for, by member. They may be out of reach from here. */
+    private final Map<Address, Long> discovered = new HashMap<>();
 
     /** The sum over the members. The doubles are per second, since the reports cover different times. */
     private static final class Total {
@@ -74,20 +79,44 @@ final class TopClientsView {
         }
     }
 
-    /** Prints the table. Returns whether every member has answered. */
+    /** A client may call any member. Without the list, the endpoints' own answers say what is wrong. */
+    void addOtherMembers() throws Failure, InterruptedException {
+        List<Member> all;
+        try {
+            all = MemberCommands.members(session, false).getMembersList();
+        } catch (Failure e) {
+            return;
+        }
+        for (Member member : all) {
+            for (String url : member.getClientURLsList()) {
+                Address address = Address.parse(url);
+                if (members.putIfAbsent(address, session.at(address).reportingTo(warning -> {})) == null) {
+                    discovered.put(address, member.getID());
+                }
+            }
+        }
+    }
+
+    /** Prints the table. Returns whether every member that was asked for has answered. */
     boolean show() throws Failure, InterruptedException {
         Map<Long, TopResponse> reports = new TreeMap<>(); // by id, because a member may have several addresses
         List<String> problems = new ArrayList<>();
+        boolean isComplete = true;
         for (Map.Entry<Address, Client> member : members.entrySet()) {
+            Long other = discovered.get(member.getKey());
+            if (other != null && reports.containsKey(other)) {
+                continue;
+            }
             try {
                 TopResponse report =
                         member.getValue().call(ClientCalls.TOP, TopRequest.getDefaultInstance(), session.deadline());
                 reports.put(report.getMemberId(), report);
             } catch (RpcException e) {
-                if (!e.isTransient() && e.code() != GrpcStatus.UNIMPLEMENTED) {
+                if (other == null && !e.isTransient() && e.code() != GrpcStatus.UNIMPLEMENTED) {
                     throw Session.failure(Failure.ERROR, e);
                 }
                 problems.add(problem(member.getKey(), e));
+                isComplete &= other != null;
             }
         }
         Io io = session.io();
@@ -101,7 +130,7 @@ final class TopClientsView {
         }
         session.flush();
         problems.forEach(session::warn);
-        return problems.isEmpty();
+        return isComplete;
     }
 
     /** Why a member did not answer a call of {@link ClientCalls}. */
@@ -126,7 +155,7 @@ final class TopClientsView {
         lines.add("last "
                 + reports.stream().mapToLong(TopResponse::getSeconds).max().orElseThrow() + " s on "
                 + reports.size() + (reports.size() == 1 ? " member" : " members")
-                + (session.flags().isSet("cluster") ? "" : " (--cluster asks all)") + ", heaviest first");
+                + ", heaviest first");
         lines.add(new Colours(session.io())
                 .bold(ROW.formatted(
                         "CALLS/S", "IN/S", "OUT/S", "ERRORS", "READ", "WATCH", "OVER", "DELAY", "CLIENT, PREFIXES")));

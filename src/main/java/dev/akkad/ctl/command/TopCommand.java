@@ -96,6 +96,9 @@ final class TopCommand {
 
     private static void showClients(Session session) throws Failure, InterruptedException {
         TopClientsView view = new TopClientsView(session, EndpointCommands.addresses(session, false));
+        if (!session.flags().isGiven("cluster")) {
+            view.addOtherMembers();
+        }
         long millis = session.flags().duration("interval").toMillis();
         try (QuitKey quit = new QuitKey(session.io())) {
             boolean isComplete = view.show();

@@ -17,6 +17,7 @@ import dev.akkad.store.DataDir;
 import dev.akkad.store.OfflineStore;
 import dev.akkad.store.SnapshotFile;
 import dev.akkad.store.TableStore;
+import dev.akkad.store.table.Salvage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -73,10 +74,15 @@ public final class SnapshotFiles {
             throw Failure.arguments("--cluster-version=" + version + " (expected: 3.5, 3.6 or 3.7)");
         }
         requireDataDir(directory);
+        SalvageReport report = new SalvageReport(job.io().err());
+        Salvage salvage = job.flags().isSet("salvage") ? new Salvage(report) : null;
         try (SnapshotTarget target = new SnapshotTarget(job.words().get(1), job.io());
-                OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory))) {
+                OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory, salvage))) {
             copy(offline, version.isEmpty() ? "" : version + ".0", target, new Progress(job.io(), "snapshot"));
             target.publish();
+            if (salvage != null) {
+                report.summarize();
+            }
             job.io()
                     .err()
                     .println("it holds the log up to index " + offline.index()

@@ -91,7 +91,8 @@ public final class UtlTree {
                                         Flag.text(
                                                 "cluster-version",
                                                 "",
-                                                "etcd version that will restore it, such as 3.6"))
+                                                "etcd version that will restore it, such as 3.6"),
+                                        Flag.bool("salvage", "leave out damaged records, and name them"))
                                 .examples("snapshot save default.etcd backup.db", "writes nothing to default.etcd"),
                         Command.<Job>of(
                                         "restore",

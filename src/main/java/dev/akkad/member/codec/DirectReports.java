@@ -24,8 +24,11 @@ final class DirectReports {
         out.number(r.clientCertificateExpiry()).number(r.peerCertificateExpiry());
         out.number(r.lastElectionTerm()).number(r.lastElectionAgeMillis());
         out.bool(r.filesAside()).bool(r.lacksJoinCredentials()).number(r.autopilotWaitMillis());
-        if (!r.autopilotWait().isEmpty()) { // an older release loads Jackson to skip a text
-            out.text(r.autopilotWait());
+        // Only when needed: an older release loads Jackson to skip a text.
+        if (!r.autopilotWait().isEmpty()
+                || (r.failedGuards() | r.roomBytes() | r.medianMicros() | r.p99Micros()) != 0) {
+            out.text(r.autopilotWait()).number(r.failedGuards()).number(r.roomBytes());
+            out.number(r.medianMicros()).number(r.p99Micros());
         }
         out.close().endKind();
     }
@@ -76,7 +79,11 @@ final class DirectReports {
                 in.hasField() && in.bool(),
                 in.hasField() && in.bool(),
                 laterNumber(in),
-                in.hasField() ? in.text() : "");
+                in.hasField() ? in.text() : "",
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in));
         in.endRecord();
         return report;
     }

@@ -35,6 +35,9 @@ import java.util.List;
  * @param filesAside whether {@code member.damaged} exists
  * @param lacksJoinCredentials whether authentication is on, and it has nothing to rejoin with
  * @param autopilotWait why its autopilot has waited for {@code autopilotWaitMillis}; empty = it is not waiting
+ * @param failedGuards a bit for each {@code Guard}
+ * @param roomBytes what its disk can take of a delete's tombstones; 0 = those of all keys
+ * @param medianMicros like {@code p99Micros}, of the calls since its previous report
  */
 public record MemberReport(
         String role,
@@ -80,7 +83,11 @@ public record MemberReport(
         @LaterField boolean filesAside,
         @LaterField boolean lacksJoinCredentials,
         @LaterField long autopilotWaitMillis,
-        @LaterField String autopilotWait) {
+        @LaterField String autopilotWait,
+        @LaterField long failedGuards,
+        @LaterField long roomBytes,
+        @LaterField long medianMicros,
+        @LaterField long p99Micros) {
     public static final String STARTING = "starting";
 
     /** Pings go once a second, so an answer older than this means that one was missed. */

@@ -23,6 +23,12 @@ final class LogTrimmer {
     /** A member without peers drops the stored entries from this size on. */
     static final long ALONE_BYTES_MAX = 8L << 20;
 
+    /** What stays for peers while disk space is low: one that returns may have no room for a snapshot. */
+    private static final long SHED_TO_BYTES = 4 << 20;
+
+    /** A member without peers gives up a log of this size for disk space. */
+    private static final long SHED_ALONE_BYTES = 1 << 20;
+
     private final MemberSettings.Limits limits;
     private final long absenceTicks;
     private final LongPredicate isReplica;
@@ -32,6 +38,7 @@ final class LogTrimmer {
     private long awaited;
     private long undeliverable;
     private long undeliverableToAny;
+    private boolean isShedding;
 
     LogTrimmer(MemberSettings.Limits limits, MemberSettings.Timing timing, LongPredicate isReplica) {
         this.isReplica = isReplica;
@@ -46,6 +53,18 @@ final class LogTrimmer {
 
     void durable(long durableIndex) {
         durable = Math.max(durable, durableIndex);
+    }
+
+    /** While disk space is low, the log is cut as far as the followers allow: without any, until nothing is left. */
+    void space(boolean isLow, Raft raft) {
+        isShedding = isLow
+                && (isAlone(raft)
+                        ? raft.logBytes() > SHED_ALONE_BYTES || isShedding && raft.firstIndex() <= raft.lastIndex()
+                        : raft.logBytes() > 2 * SHED_TO_BYTES);
+    }
+
+    private static boolean isAlone(Raft raft) {
+        return raft.membership().all().size() == 1;
     }
 
     /** A follower cannot take the entry at {@code index}. Once that is compacted, it is sent a snapshot instead. */
@@ -68,9 +87,7 @@ final class LogTrimmer {
         long upTo = durable > done ? Math.min(durable, wanted(raft, neededAfter)) : 0;
         if (upTo > done) {
             Milestones.savedSnapshot(upTo);
-        } else if (durable > done
-                && raft.logBytes() > ALONE_BYTES_MAX
-                && raft.membership().all().size() == 1) {
+        } else if (durable > done && raft.logBytes() > ALONE_BYTES_MAX && isAlone(raft)) {
             upTo = durable; // many times a second under load, so not logged
         } else {
             return 0;
@@ -102,8 +119,15 @@ final class LogTrimmer {
             long allowed =
                     unlessHeldBack(applied, isShortOfMemory ? pinned : Math.min(pinned, slowestMatch(raft)), base);
             if (allowed > upTo) {
-                upTo = Math.max(upTo, Math.min(allowed, beforeReserve(raft)));
+                upTo = Math.max(upTo, Math.min(allowed, beforeReserve(raft, limits.logBytesMax() / 2)));
             }
+        }
+        if (isShedding) {
+            upTo = Math.max(
+                    upTo,
+                    Math.min(
+                            Math.min(applied, isAlone(raft) ? applied : beforeReserve(raft, SHED_TO_BYTES)),
+                            Math.min(pinned, slowestMatch(raft))));
         }
         if (undeliverableToAny > base
                 && undeliverableToAny <= Math.min(applied, Math.min(neededAfter, slowestMatch(raft)))) {
@@ -135,10 +159,10 @@ final class LogTrimmer {
     }
 
     /** The index before the newest entries that are kept for followers. */
-    private long beforeReserve(Raft raft) {
+    private long beforeReserve(Raft raft, long bytesMax) {
         long index = raft.lastIndex();
         long lowest = Math.max(raft.firstIndex() - 1, index - limits.catchUpEntries());
-        long room = limits.logBytesMax() / 2;
+        long room = bytesMax;
         while (index > lowest && (room -= raft.sizeBytes(index)) >= 0) {
             index--;
         }

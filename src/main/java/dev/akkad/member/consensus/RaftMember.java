@@ -466,6 +466,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private void compactLog() {
         senders.review();
+        trimmer.space(machineState.spaceLow(), raft);
         trimmer.undeliverable(outbox.undeliverableExcept(replicas::contains));
         trimmer.undeliverableToAny(outbox.undeliverable());
         long neededAfter = senders.neededInMemoryAfter();

@@ -34,6 +34,7 @@ import dev.akkad.member.protocol.LeaseCommand.ListByExpiry;
 import dev.akkad.member.protocol.LeaseCommand.ListLeases;
 import dev.akkad.member.protocol.LeaseCommand.TimeToLive;
 import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.state.DeleteRoom;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.LeaderProof;
 import dev.akkad.member.state.MachineState;
@@ -46,6 +47,7 @@ import dev.akkad.wire.EntryCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -110,6 +112,11 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private final MemberEnvironment env;
     private final RaftState raftState;
     private final MachineState machineState;
+    private final DeleteRoom deleteRoom;
+
+    /** Expired leases that were logged as too large to revoke. */
+    private final Set<Long> lackingRoom = new HashSet<>();
+
     private final InFlight inFlight;
     private final LeaseReplies replies;
     private final LeaseForwarder forwarder;
@@ -149,6 +156,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         this.env = shared.env();
         this.raftState = shared.raftState();
         this.machineState = shared.machineState();
+        this.deleteRoom = shared.peerState().deleteRoom;
         this.inFlight = shared.inFlight();
         LeaseMessages messages = new LeaseMessages(env, shared.peerState());
         this.replies = new LeaseReplies(shared, messages);
@@ -474,7 +482,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         if (leads && raftState.leads() && standby.id() == machineState.standby().id()) {
             checkpoints.check();
             List<Bytes> revokes = new ArrayList<>();
-            for (long id : clock.expired(now(), REVOKES_MAX, this::isBeingRenewed)) {
+            for (long id : clock.expired(now(), REVOKES_MAX, lease -> isBeingRenewed(lease) || lacksRoom(lease))) {
                 unfinished.revoking(term, id);
                 revokes.add(EntryCodec.encode(env.nextId(), Principal.SELF, new Request.LeaseRevoke(id)));
             }
@@ -485,6 +493,27 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         }
         sleepIfIdle();
         return this;
+    }
+
+    private boolean lacksRoom(long leaseId) {
+        Machine machine = machineState.machine();
+        boolean lacks = machine != null
+                && deleteRoom.reserve(
+                                machine,
+                                new Request.LeaseRevoke(leaseId),
+                                env.clock().monotonicMillis())
+                        == null;
+        if (lacks && lackingRoom.add(leaseId)) {
+            getContext()
+                    .getLog()
+                    .warn(
+                            "lease {} has expired, but a disk has no space to record the deletion of its keys;"
+                                    + " delete them in parts, and compact in between",
+                            Long.toHexString(leaseId));
+        } else if (!lacks) {
+            lackingRoom.remove(leaseId);
+        }
+        return lacks;
     }
 
     private boolean isBeingRenewed(long leaseId) {

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +17,9 @@ public final class PortMeters {
      * @param failed ended with an error other than the client's own cancellation
      * @param timed requests that do not wait by design, as locks and streams do
      * @param nanos the sum of their durations
+     * @param latencies how many of them took how long
      */
-    public record Calls(long ended, long failed, long timed, long nanos) {}
+    public record Calls(long ended, long failed, long timed, long nanos, Latencies latencies) {}
 
     public enum Port {
         CLIENT,
@@ -29,6 +31,7 @@ public final class PortMeters {
     }
 
     private final Map<Port, Supplier<Optional<Validity>>> certificates = new ConcurrentHashMap<>();
+    private final Map<Guard, BooleanSupplier> guards = new ConcurrentHashMap<>();
     private volatile @Nullable Supplier<Calls> calls;
 
     public void bindCalls(Supplier<Calls> totals) {
@@ -37,7 +40,7 @@ public final class PortMeters {
 
     public Calls calls() {
         Supplier<Calls> totals = calls;
-        return totals == null ? new Calls(0, 0, 0, 0) : totals.get();
+        return totals == null ? new Calls(0, 0, 0, 0, Latencies.of(Latencies.distribution())) : totals.get();
     }
 
     public void bindCertificate(Port port, Supplier<Optional<Validity>> validity) {
@@ -48,5 +51,17 @@ public final class PortMeters {
     public Optional<Validity> certificate(Port port) {
         Supplier<Optional<Validity>> validity = certificates.get(port);
         return validity == null ? Optional.empty() : validity.get();
+    }
+
+    public void bindGuard(Guard guard, BooleanSupplier hasFailed) {
+        guards.put(guard, hasFailed);
+    }
+
+    /** A {@link Guard#bit} for each. */
+    public long failedGuards() {
+        return guards.entrySet().stream()
+                .filter(guard -> guard.getValue().getAsBoolean())
+                .mapToLong(guard -> guard.getKey().bit())
+                .sum();
     }
 }

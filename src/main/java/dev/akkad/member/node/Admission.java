@@ -1,6 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.Applied;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
@@ -8,6 +9,7 @@ import dev.akkad.machine.Principal;
 import dev.akkad.machine.Request;
 import dev.akkad.member.Reply;
 import dev.akkad.member.consensus.LogPressure;
+import dev.akkad.member.state.DeleteRoom;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
@@ -15,6 +17,7 @@ import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.wire.EntryCodec;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -29,6 +32,7 @@ final class Admission {
     private final MachineState machineState;
     private final InFlight inFlight;
     private final EntryCheck entries;
+    private final DeleteRoom deleteRoom;
     private final Runnable wakeRaft;
 
     /** @param wakeRaft tells the current RaftMember that proposals wait */
@@ -39,6 +43,7 @@ final class Admission {
         this.inFlight = member.inFlight();
         this.entries = new EntryCheck(
                 env.settings().memberId(), env.settings().limits().requestBytesMax(), member.peerState(), env.clock());
+        this.deleteRoom = member.peerState().deleteRoom;
         this.wakeRaft = wakeRaft;
         this.alarms = new Alarms(env.settings(), machineState, this::proposeUnchecked);
     }
@@ -49,7 +54,7 @@ final class Admission {
             refuse(reply, EtcdError.TOO_MANY_REQUESTS);
             return;
         }
-        if (machineState.spaceLow() && Machine.cost(request) > 0) {
+        if (machineState.spaceLow() && Machine.cost(request) > 0 && !deleteRoom.needsWrite(machine)) {
             alarms.raiseNoSpace();
             refuse(reply, EtcdError.NO_SPACE); // do not wait for the alarm, which a full disk may delay
             return;
@@ -65,8 +70,43 @@ final class Admission {
         Optional<EtcdError> refusal = entries.refusal(request, payload, machine::members, machineState.protocol());
         if (refusal.isPresent()) {
             refuse(reply, refusal.get());
+            return;
+        }
+        DeleteRoom.Reservation reserved =
+                deleteRoom.reserve(machine, request, env.clock().monotonicMillis());
+        if (reserved == null) {
+            refuse(
+                    reply,
+                    Objects.requireNonNullElse(machine.refusal(principal, request), EtcdError.NO_SPACE_TO_DELETE));
         } else {
-            enqueue(id, payload, reply);
+            enqueue(id, payload, reserved.equals(DeleteRoom.Reservation.NONE) ? reply : releasing(reserved, reply));
+        }
+    }
+
+    private static Reply<Outcome> releasing(DeleteRoom.Reservation reserved, Reply<Outcome> reply) {
+        return new Reply<>() {
+            @Override
+            public void complete(Outcome outcome) {
+                reserved.release();
+                reply.complete(outcome);
+            }
+
+            @Override
+            public void onApplied(Applied applied) {
+                reply.onApplied(applied);
+            }
+
+            @Override
+            public boolean isWanted() {
+                return reply.isWanted();
+            }
+        };
+    }
+
+    void onLowSpace() {
+        Machine machine = machineState.machine();
+        if (machine == null || !deleteRoom.needsWrite(machine)) {
+            alarms.raiseNoSpace();
         }
     }
 

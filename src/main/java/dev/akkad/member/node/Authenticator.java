@@ -9,20 +9,21 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.Outcome;
 import dev.akkad.machine.Principal;
 import dev.akkad.machine.Response;
+import dev.akkad.member.Clock;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.auth.Jwt;
 import dev.akkad.member.auth.Passwords;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
  * Handles all plain-text passwords: hashes them before they reach the log, or verifies them and issues a token.
  *
  * <p>bcrypt is slow by design. It runs on a small dispatcher of its own with a bounded queue, so a flood of login
- * attempts is refused and cannot use up the processor.
+ * attempts is refused and cannot use up the processor. Addresses and names take turns, and root has a turn of its own.
  */
 final class Authenticator {
     /** Limit of queued bcrypt tasks. At about 100 ms each, any further one would time out anyway. */
@@ -31,6 +32,7 @@ final class Authenticator {
     /** Limit of attempts at one login. It is repeated if users or roles changed while its password was verified. */
     private static final int TRIES_MAX = 10;
 
+    private static final String ROOT = "root";
     private static final int TOKEN_LETTERS = 16;
     private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
@@ -42,7 +44,9 @@ final class Authenticator {
     /** Verified in place of an unknown user's hash, so that timing does not reveal which users exist. */
     private final Bytes dummyHash;
 
-    private final AtomicInteger waiting = new AtomicInteger();
+    private final FairQueue<Work> waiting = new FairQueue<>(WAITING_MAX, group -> group.endsWith(" " + ROOT));
+
+    private record Work(Reply<Outcome> reply, Runnable bcrypt) {}
 
     /**
      * @param secrets a cryptographically secure generator
@@ -76,22 +80,23 @@ final class Authenticator {
             return;
         }
         int cost = identities.settings().bcryptCost();
-        runBcrypt(reply, () -> then.complete(Passwords.hash(password, cost, secrets)));
+        runBcrypt(ROOT, reply, () -> then.complete(timed(reply, () -> Passwords.hash(password, cost, secrets))));
     }
 
-    private void runBcrypt(Reply<Outcome> reply, Runnable work) {
-        if (waiting.incrementAndGet() > WAITING_MAX) {
-            waiting.decrementAndGet();
-            reply.complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
-            return;
-        }
-        hashing.execute(() -> {
-            try {
-                work.run();
-            } finally {
-                waiting.decrementAndGet();
-            }
-        });
+    private void runBcrypt(String name, Reply<Outcome> reply, Runnable bcrypt) {
+        String group = reply.origin() + (name.equals(ROOT) ? " " + ROOT : "");
+        waiting.add(group, name, new Work(reply, bcrypt))
+                .ifPresentOrElse(
+                        lost -> lost.reply().complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS)),
+                        () -> hashing.execute(() -> waiting.remove().bcrypt().run()));
+    }
+
+    private <T> T timed(Reply<Outcome> reply, Supplier<T> bcrypt) {
+        Clock clock = node.context().env().clock();
+        long beganNanos = clock.monotonicNanos();
+        T result = bcrypt.get();
+        reply.onRead(clock.monotonicNanos() - beganNanos);
+        return result;
     }
 
     void authenticate(String name, String password, Reply<Outcome> reply) {
@@ -152,8 +157,8 @@ final class Authenticator {
         } else if (user != null && user.noPassword()) {
             reply.complete(new Outcome.Refused(EtcdError.NO_PASSWORD_USER));
         } else {
-            runBcrypt(reply, () -> {
-                boolean matches = Passwords.match(password, user == null ? dummyHash : user.hash());
+            runBcrypt(name, reply, () -> {
+                boolean matches = timed(reply, () -> Passwords.match(password, user == null ? dummyHash : user.hash()));
                 // A user with an empty password can authenticate by certificate only.
                 if (matches && user != null && !password.isEmpty()) {
                     then.accept(machine, accounts, user);

@@ -234,4 +234,17 @@ final class AuthorizedMember implements Member {
     public MemberMeters meters() {
         return node.meters();
     }
+
+    @Override
+    public boolean permits(Request request) {
+        Machine machine = node.machine();
+        return machine == null
+                || machine.refusal(
+                                node.context()
+                                        .identities()
+                                        .of(caller, machine.accounts())
+                                        .principal(),
+                                request)
+                        != EtcdError.PERMISSION_DENIED;
+    }
 }

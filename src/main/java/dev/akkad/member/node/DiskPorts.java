@@ -1,5 +1,6 @@
 package dev.akkad.member.node;
 
+import dev.akkad.member.state.DeleteRoom;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
@@ -14,7 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A member's ports to its data directory. */
-public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreSource, MemberPorts.Upkeep, Closeable {
+public final class DiskPorts
+        implements MemberPorts.Incoming, MemberPorts.StoreSource, MemberPorts.Upkeep, DeleteRoom.Disk, Closeable {
     private final DataDir directory;
     private final LevelJournal journal;
     private final MemberContext member;
@@ -28,6 +30,7 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
         this.journal = journal;
         this.member = hosted.context();
         directory.space().keepRoomFor(this::owedBytes);
+        member.peerState().deleteRoom.bind(this);
     }
 
     /** A proposal is written twice: to the journal, and to the store. */
@@ -71,6 +74,21 @@ public final class DiskPorts implements MemberPorts.Incoming, MemberPorts.StoreS
     public void measure() throws IOException {
         directory.space().refresh();
         member.env().meters().autopilot().filesAside(directory.hasFilesAside());
+    }
+
+    @Override
+    public long roomBytes() {
+        return directory.space().roomBytes();
+    }
+
+    @Override
+    public boolean hasMargin() {
+        return directory.space().hasMargin();
+    }
+
+    @Override
+    public boolean isFull() {
+        return directory.space().isFull();
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.akkad.member.consensus.JournalMeter;
 import dev.akkad.member.journal.JournalLogs;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.DeleteRoom;
 import dev.akkad.member.state.LogTail;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.supervision.Supervision;
@@ -145,6 +146,16 @@ public final class HostedMember {
                 context.inFlight().pending.bytes(),
                 context.raftState().logBytes(),
                 store == null ? 0 : store.pendingBytes());
+    }
+
+    /** With what is not yet durable. */
+    public long storedBytes() {
+        CheckpointStore store = context.machineState().store();
+        return store == null ? 0 : store.sizeInUseBytes();
+    }
+
+    public void bindDisk(DeleteRoom.Disk disk) {
+        context.peerState().deleteRoom.bind(disk);
     }
 
     MemberContext context() {

@@ -125,6 +125,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final PeerRouter router;
     private final ReportExchange reports;
     private final Runnable noSpace;
+    private final Runnable lowSpace;
     private final SnapshotStreams snapshotStreams;
     private ActorRef<KeyspaceCommand> keyspace;
     private Optional<Long> adopting = Optional.empty();
@@ -154,6 +155,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.ports = ports;
         this.reports = node.exchange;
         this.noSpace = node.admission.alarms::raiseNoSpace;
+        this.lowSpace = node.admission::onLowSpace;
         this.supervision = supervision;
         ActorRef<GuardianCommand> self = context.getSelf();
         ports.upkeep()
@@ -240,7 +242,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         if (!ports.upkeep().equals(MemberPorts.Upkeep.NONE)) {
             supervision.spawn(context, "scrubber", Scrubber.create(env, ports.upkeep()), UPKEEP);
         }
-        supervision.spawn(context, "space", SpaceMonitor.create(machineState, ports.upkeep(), noSpace), BLOCKING);
+        supervision.spawn(context, "space", SpaceMonitor.create(machineState, ports.upkeep(), lowSpace), BLOCKING);
         if (env.settings().autopilot().enabled()) {
             supervision.spawn(
                     context,

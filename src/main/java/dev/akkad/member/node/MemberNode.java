@@ -3,6 +3,7 @@ package dev.akkad.member.node;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
+import dev.akkad.base.Bytes;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
@@ -580,5 +581,15 @@ public final class MemberNode implements Member {
 
     private static void refuse(Reply<Outcome> reply, EtcdError error) {
         reply.complete(new Outcome.Refused(error));
+    }
+
+    @Override
+    public boolean isSeat(Bytes key) {
+        Machine machine = machine();
+        return machine != null && machine.browser().isSeat(key);
+    }
+
+    MemberContext context() {
+        return member;
     }
 }

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemberReports {
 
     private static final int TEXT_CHARS_MAX = 500;
+    private static final long ROOM_STEP_BYTES = 16 << 20;
 
     private static final long STALLS_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long COUNT_KEPT_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
@@ -39,7 +40,9 @@ public final class MemberReports {
             List<Long> heard,
             String pageUrl,
             boolean stuck,
-            boolean leaderless) {}
+            boolean leaderless,
+            long failedGuards,
+            long roomSteps) {}
 
     private record Totals(long reads, PortMeters.Calls calls, long atNanos) {}
 
@@ -52,6 +55,12 @@ public final class MemberReports {
         long perSecond(ToLongFunction<Totals> total) {
             long count = increase(total);
             return count == 0 ? 0 : Math.max(1, Math.round(1e9 * count / increase(Totals::atNanos)));
+        }
+
+        long percentileMicros(double percent) {
+            return after.calls()
+                    .latencies()
+                    .percentileMicros(percent, before.calls().latencies());
         }
 
         long latencyMicros() {
@@ -98,7 +107,13 @@ public final class MemberReports {
                 waits.stuckMillis() >= MemberReport.STUCK_MILLIS
                         || waits.storeStuckMillis() >= MemberReport.STORE_STUCK_MILLIS,
                 leaderlessMillis()
-                        > member.env().settings().timing().electionTimeout().toMillis());
+                        > member.env().settings().timing().electionTimeout().toMillis(),
+                member.env().meters().ports().failedGuards(),
+                (roomBytes() + ROOM_STEP_BYTES - 1) / ROOM_STEP_BYTES);
+    }
+
+    private long roomBytes() {
+        return member.peerState().deleteRoom.reportedBytes(member.machineState().machine());
     }
 
     private long leaderlessMillis() {
@@ -112,7 +127,6 @@ public final class MemberReports {
     public MemberReport own() {
         Summary summary = summary();
         MemberEnvironment env = member.env();
-        boolean isWhole = member.opening().isOpen();
         MachineState machine = member.machineState();
         RaftView view = member.raftState().view();
         LogTail tail = member.raftState().tail();
@@ -135,7 +149,7 @@ public final class MemberReports {
                 tail.durable(),
                 tail.lastIndex(),
                 tail.lastTerms(),
-                isWhole ? machine.revision() : 0,
+                member.opening().isOpen() ? machine.revision() : 0,
                 store == null ? 0 : store.sizeBytes(),
                 env.settings().limits().quotaBytes(),
                 summary.diskFull(),
@@ -170,7 +184,11 @@ public final class MemberReports {
                 env.meters().autopilot().hasFilesAside(),
                 admissions.lacksCredentials(),
                 wait.millis(),
-                cut(wait.reason()));
+                cut(wait.reason()),
+                summary.failedGuards(),
+                roomBytes(),
+                load.percentileMicros(50),
+                load.percentileMicros(99));
     }
 
     private long expiryIfDue(PortMeters.Port port) {

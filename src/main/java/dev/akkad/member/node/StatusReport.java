@@ -40,12 +40,15 @@ final class StatusReport {
                         .stall()
                         .isSeen(view.leader(), member.env().clock().monotonicMillis()));
         CheckpointStore disk = machineState.store();
+        long counted = disk == null ? 0 : disk.sizeBytes();
+        CheckpointStore.Overhead overhead = disk == null ? new CheckpointStore.Overhead(0, 0) : disk.overhead();
         MemberStatus.Store store = new MemberStatus.Store(
                 machineState.revision(),
                 machineState.compactRevision(),
-                disk == null ? 1 : disk.sizeBytes(),
-                disk == null ? 0 : disk.sizeInUseBytes(),
-                settings.limits().quotaBytes());
+                disk == null ? 1 : counted + overhead.bytes(),
+                disk == null ? 0 : disk.sizeInUseBytes() + overhead.inUseBytes(),
+                settings.limits().quotaBytes(),
+                counted);
         return new MemberStatus(
                 settings.clusterId(),
                 settings.memberId(),

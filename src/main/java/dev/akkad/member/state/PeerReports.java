@@ -2,8 +2,10 @@ package dev.akkad.member.state;
 
 import dev.akkad.member.codec.MemberReport;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +51,17 @@ public final class PeerReports {
         return received.values().stream()
                 .mapToLong(each -> each.report().committed())
                 .reduce(0, Math::max);
+    }
+
+    /** The current reports that limit deletes. Nobody waits for a replica. */
+    synchronized List<Received> shortOfRoom(long nowMillis) {
+        List<Received> found = new ArrayList<>(0);
+        for (Received each : received.values()) {
+            if (each.report().roomBytes() > 0 && !each.report().replica() && each.isCurrent(nowMillis)) {
+                found.add(each);
+            }
+        }
+        return found;
     }
 
     /** Whether some peer reaches {@code member}, or did within {@code period}. False if reports are missing or old. */

@@ -11,6 +11,7 @@ public final class PeerState {
     public final Connections connections = new Connections();
 
     public final PeerReports reports = new PeerReports();
+    public final DeleteRoom deleteRoom = new DeleteRoom(reports);
 
     public final PeerProtocols protocols = new PeerProtocols();
     public final PeerHistories histories = new PeerHistories();

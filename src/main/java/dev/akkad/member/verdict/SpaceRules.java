@@ -1,5 +1,6 @@
 package dev.akkad.member.verdict;
 
+import dev.akkad.base.ByteCounts;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.StandbyState;
 import dev.akkad.member.codec.MemberReport;
@@ -68,19 +69,19 @@ final class SpaceRules {
 
     private static String usage(Sighting member) {
         MemberReport report = member.reported();
-        return member.name() + " stores " + Words.bytes(report.sizeBytes())
-                + (report.quotaBytes() > 0 ? "; its quota is " + Words.bytes(report.quotaBytes()) + "." : ".");
+        return member.name() + " stores " + ByteCounts.text(report.sizeBytes())
+                + (report.quotaBytes() > 0 ? "; its quota is " + ByteCounts.text(report.quotaBytes()) + "." : ".");
     }
 
     private String composition() {
         MemberReport own = seen.own();
         return "Live data: %s in %s. History: %s (%d %%). Compacted, not yet freed: %s."
                 .formatted(
-                        Words.bytes(own.liveBytes()),
+                        ByteCounts.text(own.liveBytes()),
                         Words.count(own.keys(), "key", "keys"),
-                        Words.bytes(own.historyBytes()),
+                        ByteCounts.text(own.historyBytes()),
                         100 * own.historyBytes() / Math.max(1, own.sizeBytes()),
-                        Words.bytes(Math.max(0, own.sizeBytes() - own.inUseBytes())));
+                        ByteCounts.text(Math.max(0, own.sizeBytes() - own.inUseBytes())));
     }
 
     private List<Advice> advice() {

@@ -24,6 +24,7 @@ public final class Verdicts {
                         new ProgressRules(seen).findings(),
                         new SpaceRules(seen).findings(),
                         new ExpiryRules(seen).findings(),
+                        new GuardRules(seen).findings(),
                         new AutopilotRules(seen).findings(),
                         List.of(corrupt(seen), cuttingOver(seen), notJudged(seen)))
                 .flatMap(List::stream)

@@ -5,7 +5,6 @@ import java.util.Locale;
 
 /** Numbers and lists in a sentence. */
 public final class Words {
-    private static final List<String> UNITS = List.of("bytes", "KiB", "MiB", "GiB", "TiB");
 
     private Words() {}
 
@@ -35,12 +34,6 @@ public final class Words {
     /** {@code m1 does}, {@code m1 and m2 do}. */
     static String subject(List<Sighting> members, String one, String many) {
         return names(members) + " " + (members.size() == 1 ? one : many);
-    }
-
-    public static String bytes(long bytes) {
-        int unit = Math.min(UNITS.size() - 1, (63 - Long.numberOfLeadingZeros(Math.max(1, bytes))) / 10);
-        return String.format(
-                Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", bytes / Math.pow(1024, unit), UNITS.get(unit));
     }
 
     /** {@code 1 entry}, {@code 2,000 entries}. */

@@ -179,7 +179,7 @@ final class Flags {
                 honoured("pre-vote", BOOL, "true", "Run a pre-vote before each election."),
                 honoured("auto-compaction-mode", TEXT, "periodic", "periodic or revision."),
                 honoured("auto-compaction-retention", TEXT, "0", "30m, 1 (hour), or revisions to keep; 0 = off."),
-                ignored("v2-deprecation", TEXT, "not-yet", "There is no v2 store."));
+                ignored("v2-deprecation", TEXT, "write-only", "There is no v2 store."));
     }
 
     private static List<Flag> security() {

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -33,6 +34,9 @@ public final class LimitsFile {
     private static final List<String> KEYS = List.of(
             "client", "prefix", "calls-per-second", "writes-per-second", "bytes-per-second", "watches", "dry-run");
     private static final Pattern NUMBER = Pattern.compile("\\+?(\\d{1,19}(\\.\\d*)?|\\.\\d+)([eE][-+]?\\d{1,2})?");
+    /** Typographic quotes, a list, a certificate's subject, or a network. */
+    private static final Pattern NO_NAME = Pattern.compile(".*[“”„‘’,].*|(?i)CN=.*|.*:.*/\\d+");
+
     private static final Pattern BARE_STAR = Pattern.compile("(?m)^[^#]*?client: *\\*\\s*([,}#]|$)");
 
     private final Map<String, ScalarNode> values = new HashMap<>();
@@ -71,17 +75,33 @@ public final class LimitsFile {
         return Files.readAllBytes(file);
     }
 
-    /** @throws IllegalArgumentException with the line and the reason */
-    public static List<LimitRule> parse(byte[] file) {
-        List<LimitRule> rules = new ArrayList<>();
+    /**
+     * @param warnings gets the line of each rule that is valid, but will hardly ever apply
+     * @throws IllegalArgumentException with the line and the reason
+     */
+    public static List<LimitRule> parse(byte[] file, Consumer<String> warnings) {
+        List<Node> nodes = new ArrayList<>();
         for (Node document : documents(file)) {
             if (document instanceof SequenceNode list) {
-                list.getValue().forEach(rule -> rules.add(new LimitsFile(rule).rule()));
+                nodes.addAll(list.getValue());
             } else if (!document.getTag().equals(Tag.NULL)) {
-                rules.add(new LimitsFile(document).rule());
+                nodes.add(document);
             }
         }
-        Checks.require(rules.size() <= RULES_MAX, "more than %d rules", RULES_MAX);
+        Checks.require(nodes.size() <= RULES_MAX, "more than %d rules", RULES_MAX);
+        List<LimitRule> rules = new ArrayList<>();
+        for (Node node : nodes) {
+            LimitRule rule = new LimitsFile(node).rule();
+            if (rule.isHiddenBy(rules)) {
+                warnings.accept(
+                        YamlText.line(node) + "an earlier rule takes the calls that this one is for; move it up");
+            }
+            if (NO_NAME.matcher(rule.client()).matches()) {
+                warnings.accept(YamlText.line(node) + "client: " + rule.client()
+                        + " is taken as one whole name, as top --clients shows them");
+            }
+            rules.add(rule);
+        }
         return rules;
     }
 

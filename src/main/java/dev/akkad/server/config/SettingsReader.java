@@ -30,7 +30,7 @@ public final class SettingsReader {
 
     /** Where etcd 3.7 has another default than the flag table, which follows etcd 3.5. */
     private static final Map<String, String> LATER_DEFAULTS =
-            Map.of("v2-deprecation", "write-only", "discovery-fallback", "exit", "backend-bbolt-freelist-type", "");
+            Map.of("discovery-fallback", "exit", "backend-bbolt-freelist-type", "");
 
     private final FlagValues values;
     private final boolean isFile;

@@ -8,6 +8,7 @@ import dev.akkad.store.level.LogBatches;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +74,27 @@ record Generation(long number, Path directory) {
         Path doomed = JournalFiles.temporary(directory);
         Directories.delete(doomed);
         if (Files.exists(directory)) {
-            Directories.delete(Files.move(directory, doomed));
+            try {
+                Files.move(directory, doomed, StandardCopyOption.ATOMIC_MOVE);
+            } catch (IOException e) {
+                // A directory of a container image's layer cannot be renamed. Without its log, a generation is unused.
+                for (Path log : logs()) {
+                    Files.delete(log);
+                }
+                deleteInPlace();
+            }
+            Directories.delete(doomed);
+        }
+    }
+
+    private void deleteInPlace() throws IOException {
+        try {
+            Directories.delete(directory);
+        } catch (IOException e) {
+            // Some overlays cannot remove such a directory either. An empty one does no harm.
+            if (!Directories.list(directory).isEmpty()) {
+                throw e;
+            }
         }
     }
 

@@ -113,13 +113,23 @@ final class GenerationKeeper {
         later(generation::delete);
     }
 
-    /** Deletes generations or moves them to the history. After a failure, the rest wait for the next call. */
+    /**
+     * Deletes generations or moves them to the history. One that fails waits for the next call, and so do later ones of
+     * a history, which must have no gap.
+     */
     void drop(List<Generation> generations) {
         later(() -> {
             dropped.addAll(generations);
-            while (!dropped.isEmpty()) {
-                history.take(dropped.element(), space);
-                dropped.remove();
+            for (Generation generation : List.copyOf(dropped)) {
+                try {
+                    history.take(generation, space);
+                    dropped.remove(generation);
+                } catch (IOException e) {
+                    if (history.isKept()) {
+                        throw e;
+                    }
+                    warn(e);
+                }
             }
         });
     }
@@ -133,9 +143,13 @@ final class GenerationKeeper {
             try {
                 chore.run();
             } catch (IOException e) {
-                LOG.warn("cannot clean up the journal in {}: {}", directory, e.toString());
+                warn(e);
             }
         });
+    }
+
+    private void warn(IOException failure) {
+        LOG.warn("cannot clean up the journal in {}: {}", directory, failure.toString());
     }
 
     /** Deletes the spare, and waits for all tasks. */

@@ -137,6 +137,13 @@ public final class Generations {
         }
     }
 
+    /** Ends the open generation, if that frees more than the next one takes. */
+    public void endUnlessSmall() {
+        if (open != null && spans.getLast().bytes() >= bytesMax / CARRIED_SHARE && keeper.hasSpare()) {
+            end(open);
+        }
+    }
+
     private boolean isDue(long bytes) {
         return bytes >= (writes >= MANY_WRITES || space.low() ? bytesMax / EARLY_END_SHARE : bytesMax);
     }

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,15 @@ public final class SpaceGuard {
             require(lowBytes >= stopBytes, "lowBytes: %d (expected: at least stopBytes, %d)", lowBytes, stopBytes);
             require(reserveBytes >= 0, "reserveBytes: %d (expected: not negative)", reserveBytes);
         }
+
+        public Marks times(double factor) {
+            return new Marks((long) (lowBytes * factor), (long) (stopBytes * factor), (int) (reserveBytes * factor));
+        }
+    }
+
+    public enum Writer {
+        JOURNAL,
+        STORE
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceGuard.class);
@@ -46,10 +57,15 @@ public final class SpaceGuard {
     private final LongSupplier usableBytes;
     private final Marks marks;
     private final Path reserve;
-    private long lastBytes;
-    private LongSupplier owedBytes = () -> 0;
+    private volatile long lastBytes;
+    private volatile LongSupplier owedBytes = () -> 0;
     /** Extra space needed by the largest refused write; reset once it is available. */
     private long wantedBytes;
+
+    /**
+     * Those whose last write the file system refused. It knows of inodes and quotas, which the free bytes do not show.
+     */
+    private final Set<Writer> refused = EnumSet.noneOf(Writer.class);
 
     private volatile boolean low;
     private volatile boolean isAmple;
@@ -89,10 +105,47 @@ public final class SpaceGuard {
 
     /** Like {@link #check}, for a write that the member waits for: space counts as low until it would pass. */
     public synchronized void checkAwaited(long bytes) throws IOException {
+        await(bytes * WRITERS);
+    }
+
+    /** The same for the store. It survives a full disk, so it only has to leave the journal its margin. */
+    public synchronized void checkCommit(long bytes) throws IOException {
+        await(bytes);
+    }
+
+    /** Space counts as low from a failure that the file system reports until that writer succeeds. */
+    public synchronized IOException failed(Writer writer, IOException failure) {
+        IOException known = NoSpaceException.ifFull(failure);
+        if (known instanceof NoSpaceException shortage && shortage.isOfDisk() && refused.add(writer)) {
+            read();
+        }
+        return known;
+    }
+
+    public synchronized void succeeded(Writer writer) {
+        refused.remove(writer);
+    }
+
+    /** What deletes may still write. It leaves room to compact, and to copy a table afterwards. */
+    public long roomBytes() {
+        return Math.max(0, lastBytes - owedBytes.getAsLong() - marks.stopBytes * 3 / 2);
+    }
+
+    /** Whether a small write still leaves room to compact. */
+    public boolean hasMargin() {
+        return lastBytes - owedBytes.getAsLong() > marks.stopBytes * 9 / 8;
+    }
+
+    public boolean isFull() {
+        return lastBytes < marks.stopBytes;
+    }
+
+    private void await(long bytes) throws IOException {
         try {
-            check(bytes);
+            read();
+            requireUsable(marks.stopBytes + bytes);
         } catch (NoSpaceException e) {
-            wantedBytes = Math.max(wantedBytes, bytes * WRITERS);
+            wantedBytes = Math.max(wantedBytes, bytes);
             read();
             throw e;
         }
@@ -158,13 +211,13 @@ public final class SpaceGuard {
         if (lastBytes >= marks.stopBytes + wantedBytes) {
             wantedBytes = 0;
         }
-        boolean nowLow = low ? !isRoomy() : lastBytes < lowBytes();
+        boolean nowLow = low ? !isRoomy() : lastBytes < lowBytes() || !refused.isEmpty();
         if (nowLow && !low) {
             LOG.warn("disk space is low: {} bytes usable (mark: {})", lastBytes, lowBytes());
             deleteReserve();
         }
         low = nowLow;
-        isAmple = lastBytes >= 2 * lowBytes();
+        isAmple = refused.isEmpty() && lastBytes >= 2 * lowBytes();
     }
 
     /** A missing directory also reports zero usable space. */
@@ -175,7 +228,7 @@ public final class SpaceGuard {
 
     /** Requires a margin above the mark, so that deleting the reserve file does not count as recovered space. */
     private boolean isRoomy() {
-        return lastBytes >= lowBytes() + 2L * marks.reserveBytes;
+        return refused.isEmpty() && lastBytes >= lowBytes() + 2L * marks.reserveBytes;
     }
 
     private long lowBytes() {

@@ -1,6 +1,10 @@
 package dev.akkad.store.table;
 
+import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionHead;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** The entries of an index. Like {@link Slots}, a longer one shares the array and fills it beyond this length. */
 final class IndexEntries {
@@ -16,8 +20,28 @@ final class IndexEntries {
 
     /** These entries and that of one more record, which it also adds to {@code slots}. */
     IndexEntries plus(Row row, Slots slots) {
-        byte[] entry = TableFormat.entry(row, slots.begin(slots.count()));
-        slots.add(row.revision(), TableFormat.blockBytes(row));
+        return plus(row.head(), TableFormat.blockBytes(row), slots);
+    }
+
+    /**
+     * The same for a damaged block, which must be marked as removed. Its revision is made up, between its neighbours'.
+     * A table may begin inside a revision, so the first block gets the highest that it can have.
+     *
+     * @param next the record after it; null = none
+     */
+    IndexEntries plusDamaged(long firstMain, @Nullable Row next, int blockBytes, Slots slots) {
+        long highestSub = next != null && next.revision().main() == firstMain
+                ? next.revision().sub() - 1
+                : Integer.MAX_VALUE;
+        Revision madeUp = slots.count() == 0
+                ? new Revision(firstMain, highestSub)
+                : TableUpkeep.after(slots.revision(slots.count() - 1));
+        return plus(new RevisionHead(madeUp, false, Bytes.EMPTY, 0, 0), blockBytes, slots);
+    }
+
+    private IndexEntries plus(RevisionHead head, int blockBytes, Slots slots) {
+        byte[] entry = TableFormat.entry(head, slots.begin(slots.count()), blockBytes);
+        slots.add(head.revision(), blockBytes);
         byte[] longer = bytes.length - length >= entry.length ? bytes : Arrays.copyOf(bytes, 2 * length + entry.length);
         System.arraycopy(entry, 0, longer, length, entry.length);
         return new IndexEntries(longer, length + entry.length);

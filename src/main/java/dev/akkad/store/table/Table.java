@@ -12,15 +12,22 @@ import org.jspecify.annotations.Nullable;
  * One table at one commit. Immutable: appending and removing make a new one over the same file.
  *
  * @param entries the index of the open table; null once it is sealed into the file
+ * @param indexBytes what follows the records in the file of a sealed table
  * @param removed the slots that compactions have removed
  * @param removedBytes their keys and values
  */
-record Table(TableFile file, Slots slots, @Nullable IndexEntries entries, BitSet removed, long removedBytes) {
+record Table(
+        TableFile file,
+        Slots slots,
+        @Nullable IndexEntries entries,
+        int indexBytes,
+        BitSet removed,
+        long removedBytes) {
     /** A scan reads this much at once. */
     static final int READ_BYTES = 256 << 10;
 
     static Table empty(TableFile file) {
-        return new Table(file, new Slots(), IndexEntries.NONE, new BitSet(), 0);
+        return new Table(file, new Slots(), IndexEntries.NONE, 0, new BitSet(), 0);
     }
 
     /** Reads and verifies the index of a sealed table, or all records of the open one. */
@@ -39,16 +46,30 @@ record Table(TableFile file, Slots slots, @Nullable IndexEntries entries, BitSet
             byte[] blocks = file.read(0, listing.bytes(), new byte[listing.bytes()]);
             for (int at = 0; at < blocks.length; at = slots.begin(slots.count())) {
                 Row row = TableFormat.row(blocks, at, blocks.length, false);
-                if (row == null) {
+                if (row != null) {
+                    entries = entries.plus(row, slots);
+                    continue;
+                }
+                // Nobody reads a removed record again, but the later slots must keep their numbers.
+                int end = TableFormat.nextIntact(blocks, at);
+                if (!listing.removed().get(slots.count()) || !TableFormat.isOneBlock(blocks, at, end)) {
                     throw file.damaged("bad block at byte " + at);
                 }
-                entries = entries.plus(row, slots);
+                entries = entries.plusDamaged(
+                        listing.first(), TableFormat.row(blocks, end, blocks.length, true), end - at, slots);
             }
         }
         if (slots.revision(0).main() != listing.first() || listing.removed().length() > slots.count()) {
             throw file.damaged("it does not hold the records that the catalog lists");
         }
-        return new Table(file, slots, entries, new BitSet(), 0).without(listing.removed());
+        return new Table(
+                        file,
+                        slots,
+                        entries,
+                        listing.isSealed() ? (int) (file.length() - listing.bytes()) : 0,
+                        new BitSet(),
+                        0)
+                .without(listing.removed());
     }
 
     private static IndexEntries readIndex(TableFile file, int recordBytes) throws IOException {
@@ -92,6 +113,16 @@ record Table(TableFile file, Slots slots, @Nullable IndexEntries entries, BitSet
         return bytes() - (long) slots.count() * TableFormat.BLOCK_OVERHEAD_BYTES - removedBytes;
     }
 
+    long overheadBytes() {
+        return (long) slots.count() * TableFormat.BLOCK_OVERHEAD_BYTES + indexBytes;
+    }
+
+    long liveOverheadBytes() {
+        return removedBytes == 0
+                ? overheadBytes()
+                : overheadBytes() * (slots.count() - removed.cardinality()) / slots.count();
+    }
+
     /** The slot of a record that is not removed, or -1. */
     int find(Revision revision) {
         int slot = slots.ceiling(revision);
@@ -107,7 +138,7 @@ record Table(TableFile file, Slots slots, @Nullable IndexEntries entries, BitSet
         BitSet all = new BitSet();
         all.or(removed);
         all.or(more);
-        return new Table(file, slots, entries, all, bytes);
+        return new Table(file, slots, entries, indexBytes, all, bytes);
     }
 
     Row row(int slot) throws IOException {

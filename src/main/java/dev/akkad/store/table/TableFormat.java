@@ -92,6 +92,40 @@ final class TableFormat {
         return new Row(revision(bytes, begin), tombstone, value);
     }
 
+    /** The record of one whole block, whatever its checksum says. */
+    static Row unverifiedRow(byte[] blocks, int begin, int end) {
+        boolean tombstone = blocks[begin + 1] > KEY_BYTES + Long.BYTES;
+        return new Row(
+                revision(blocks, begin),
+                tombstone,
+                copy(blocks, begin + KIND_AT + (tombstone ? 1 : 0) + Long.BYTES, end - TRAILER_BYTES));
+    }
+
+    /** Where the next intact block begins after the damaged one at {@code begin}, or the end of the blocks. */
+    static int nextIntact(byte[] blocks, int begin) {
+        int at = begin + 1;
+        while (at < blocks.length && (blocks[at] != 0 || row(blocks, at, blocks.length, true) == null)) {
+            at++;
+        }
+        return at;
+    }
+
+    /** Whether damaged bytes are certainly one block: by the length in its header, or by its checksum without that. */
+    static boolean isOneBlock(byte[] blocks, int begin, int end) {
+        int valueBytes = end - begin - BLOCK_OVERHEAD_BYTES - KEY_BYTES;
+        if (valueBytes < 0) {
+            return false;
+        }
+        for (int tombstone = 0; tombstone <= 1; tombstone++) {
+            byte[] repaired = Arrays.copyOfRange(blocks, begin, end);
+            putVarint(ByteBuffer.wrap(repaired).position(2), valueBytes - tombstone);
+            if (varint(blocks, begin + 2) == valueBytes - tombstone || isIntact(repaired, 0, repaired.length)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     static int blockBytes(Row row) {
         return BLOCK_OVERHEAD_BYTES
                 + KEY_BYTES
@@ -100,14 +134,13 @@ final class TableFormat {
     }
 
     /** The index entry of a record whose block starts at {@code begin}. */
-    static byte[] entry(Row row, int begin) {
-        RevisionHead head = row.head();
+    static byte[] entry(RevisionHead head, int begin, int blockBytes) {
         int keyBytes = HEAD_AT - KEY_AT + head.withoutValue().length() + Long.BYTES;
         ByteBuffer out = ByteBuffer.allocate(KEY_AT + keyBytes + HANDLE_BYTES).put((byte) 0);
-        putKey(putVarint(out, keyBytes).put((byte) HANDLE_BYTES), row.revision());
-        out.put((byte) (row.tombstone() ? 't' : 'p')).putInt(head.checksum());
+        putKey(putVarint(out, keyBytes).put((byte) HANDLE_BYTES), head.revision());
+        out.put((byte) (head.tombstone() ? 't' : 'p')).putInt(head.checksum());
         out.put(head.withoutValue().unsafeArray()).putLong(TAG);
-        return putHandle(out, begin, blockBytes(row)).array();
+        return putHandle(out, begin, blockBytes).array();
     }
 
     /** Where the index entry after the one at {@code at} begins. */

@@ -15,6 +15,8 @@ public final class TableSet {
     private final long bucketBytes;
     private final long liveBytes;
     private final long garbageBytes;
+    private final long overheadBytes;
+    private final long liveOverheadBytes;
     final List<Table> tables;
 
     TableSet(long index, long term, List<Table> tables, long bucketBytes) {
@@ -25,6 +27,9 @@ public final class TableSet {
         this.liveBytes =
                 bucketBytes + tables.stream().mapToLong(Table::liveBytes).sum();
         this.garbageBytes = tables.stream().mapToLong(Table::removedBytes).sum();
+        this.overheadBytes = tables.stream().mapToLong(Table::overheadBytes).sum();
+        this.liveOverheadBytes =
+                tables.stream().mapToLong(Table::liveOverheadBytes).sum();
     }
 
     public long index() {
@@ -43,6 +48,15 @@ public final class TableSet {
     /** The keys and values of the removed records that the tables still hold. */
     public long garbageBytes() {
         return garbageBytes;
+    }
+
+    /** The headers, checksums and indexes of all records. */
+    public long overheadBytes() {
+        return overheadBytes;
+    }
+
+    public long liveOverheadBytes() {
+        return liveOverheadBytes;
     }
 
     long bucketBytes() {

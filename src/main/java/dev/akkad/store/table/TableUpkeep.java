@@ -121,7 +121,7 @@ public final class TableUpkeep {
         return table.rows(from, to, buffer, rows);
     }
 
-    private static Revision after(Revision revision) {
+    static Revision after(Revision revision) {
         return new Revision(revision.main(), revision.sub() + 1);
     }
 

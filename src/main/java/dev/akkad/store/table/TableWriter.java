@@ -64,7 +64,13 @@ final class TableWriter implements Closeable {
         flush();
         channel.truncate(position); // a crash or a failed write may have left more
         sync();
-        return new Table(table.file(), slots, seals ? null : entries, table.removed(), table.removedBytes());
+        return new Table(
+                table.file(),
+                slots,
+                seals ? null : entries,
+                (int) (position - slots.begin(slots.count())),
+                table.removed(),
+                table.removedBytes());
     }
 
     private void putChecked(byte[] bytes, int length) throws IOException {

@@ -69,7 +69,12 @@ public final class Tables implements Closeable {
     /** The owner and the writers that have not left. */
     private int holders = 1;
 
-    private Tables(TableDirectory directory, TableSettings settings, Catalog catalog, Catalog.Edit state)
+    private Tables(
+            TableDirectory directory,
+            TableSettings settings,
+            Catalog catalog,
+            Catalog.Edit state,
+            @Nullable Salvage salvage)
             throws IOException {
         this.directory = directory;
         this.settings = settings;
@@ -80,13 +85,17 @@ public final class Tables implements Closeable {
             for (Map.Entry<Long, Catalog.Listing> listed : state.tables().entrySet()) {
                 TableFile file = directory.open(listed.getKey());
                 files.add(file);
-                tables.add(Table.open(file, listed.getValue()));
+                tables.add(
+                        salvage == null ? Table.open(file, listed.getValue()) : salvage.open(file, listed.getValue()));
+            }
+            tables.sort(Comparator.comparing(Table::first));
+            if (salvage != null) {
+                salvage.removeBroken(tables);
             }
         } catch (IOException | RuntimeException e) {
             files.forEach(TableFile::release);
             throw e;
         }
-        tables.sort(Comparator.comparing(Table::first));
         this.current = new TableSet(state.index(), state.term(), tables, change(state.buckets()));
     }
 
@@ -98,9 +107,14 @@ public final class Tables implements Closeable {
 
     /** Opens and verifies a store. Writes nothing, so that damaged files stay as they were found. */
     public static Tables open(Path directory, TableSettings settings) throws IOException {
+        return open(directory, settings, null);
+    }
+
+    /** @param salvage if not null, the store is only for reading, and lacks what that leaves out */
+    public static Tables open(Path directory, TableSettings settings, @Nullable Salvage salvage) throws IOException {
         Catalog catalog = new Catalog(directory, settings);
         Catalog.Edit state = catalog.read();
-        return new Tables(new TableDirectory(directory, state.tables().keySet()), settings, catalog, state);
+        return new Tables(new TableDirectory(directory, state.tables().keySet()), settings, catalog, state, salvage);
     }
 
     /**

@@ -23,7 +23,8 @@ final class ClientLimitsTest {
     private final ClientLimits limits = new ClientLimits(new QueueLimits(40, 10_000, 1, 1, 1, 1));
 
     private void rules(String... rules) {
-        limits.setRules(LimitsFile.parse(("[{" + String.join("},{", rules) + "}]").getBytes(StandardCharsets.UTF_8)));
+        limits.setRules(LimitsFile.parse(
+                ("[{" + String.join("},{", rules) + "}]").getBytes(StandardCharsets.UTF_8), warning -> {}));
     }
 
     private static Demand demand(String client, Kind kind, String prefix) {

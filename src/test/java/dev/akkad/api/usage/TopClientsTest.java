@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class TopClientsTest {
     private static final long SECOND = 1_000_000_000;
-    private static final Usage PUT = new Usage(1, 0, 100, 30, 0, 0, 0);
-    private static final Usage LIST = new Usage(1, 0, 30, 5_000_000, 9_000_000, 0, 0);
+    private static final Usage PUT = new Usage(1, 0, 100, 30, 0, 0, 0, 0);
+    private static final Usage LIST = new Usage(1, 0, 30, 5_000_000, 9_000_000, 0, 0, 0);
 
     private final TopClients top = new TopClients(0);
     private final UsageTable table = top.newTable();

@@ -119,7 +119,7 @@ final class AuditIT {
         three.etcdctl(0)
                 .akkadctl()
                 .run(found.get(4)
-                        .replace("to restore it: akkadctl undo", "undo --yes")
+                        .replaceFirst("to restore it: \\S+ akkadctl undo", "undo --yes")
                         .split(" ", -1))
                 .ok();
         assertThat(run(three, 0, "get /app/config --print-value-only").ok()).isEqualTo("blue");

@@ -42,8 +42,12 @@ public final class FullDisk {
     }
 
     public static SmallVolume volume(TestCluster cluster, Path directory) {
+        return volume(directory, VOLUME_MEBIBYTES);
+    }
+
+    static SmallVolume volume(Path directory, int mebibytes) {
         try {
-            return SmallVolume.mount(directory, VOLUME_MEBIBYTES);
+            return SmallVolume.mount(directory, mebibytes);
         } catch (IOException e) {
             return abort("this machine lets us mount nothing, some containers forbid it: " + e.getMessage());
         }

@@ -55,7 +55,7 @@ final class SpaceIT {
         long size = cluster.client(0).status().getDbSize();
         if (isAkkad) { // etcd counts only what it has committed, which it does every 100 ms
             assertThat(puts).as("puts of 1 KiB").isBetween(50, 64);
-            assertThat(size).isBetween(QUOTA - 2_048L, (long) QUOTA);
+            assertThat(size).as("with 28 bytes for each record").isBetween(QUOTA - 2_048L, QUOTA + 28L * puts);
         }
 
         note(seen, cluster, "alarm", "list");

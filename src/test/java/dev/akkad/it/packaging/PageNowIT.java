@@ -118,11 +118,11 @@ final class PageNowIT {
             Eventually.holds("requests, errors and latency are shown", () -> {
                 cluster.etcdctl(0).run("get", "k", "--rev=1000000");
                 return has(".tile", "Requests/s[1-9].*, [1-9]\\d* errors?")
-                        && has(".tile", "Mean latency[\\d.]+ m?s.*");
+                        && has(".tile", "Latency, p99[\\d.]+ m?s.*median [\\d.]+ m?s.*");
             });
 
             browser.click("Pause").shows("Resume");
-            assertThat(browser.texts(".chart .u-axis")).hasSize(2 * 6);
+            assertThat(browser.texts(".chart .u-axis")).hasSize(2 * 7);
             browser.hover(".chart:last-child .u-over");
             Eventually.holds(
                     "a tooltip has time and values",

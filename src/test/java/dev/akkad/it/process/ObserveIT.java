@@ -27,9 +27,12 @@ import dev.akkad.wire.pb.standbypb.StandbyMode;
 import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,6 +81,7 @@ final class ObserveIT {
     @Test
     void everyMetricOfTheDashboardAndTheRulesIsThereAndMoves() throws IOException {
         holdUpAutopilot();
+        failAGuardAndRefuseConnections();
         try (TestCluster withCertificate = TestCluster.create(1, "--peer-auto-tls")) {
             withCertificate.member(0).peersOverTls();
             fence(withCertificate.started());
@@ -98,6 +102,30 @@ final class ObserveIT {
                 return still().isEmpty();
             });
             assertThat(MonitoringFiles.labels()).hasSizeGreaterThan(60).allMatch(labels::has);
+        }
+    }
+
+    private void failAGuardAndRefuseConnections() throws IOException {
+        try (TestCluster cluster = TestCluster.create(1, "--audit-log=/dev/full")) {
+            ClusterMember member = cluster.member(0).tracedBy(List.of("prlimit", "--nofile=256"));
+            cluster.started().etcdctl().patient().run("put", "k", "").ok();
+            List<Socket> idle = new ArrayList<>();
+            while (idle.size() < 256) {
+                idle.add(new Socket(InetAddress.getLoopbackAddress(), member.clientPort()));
+            }
+            Eventually.holds(
+                    "both are logged",
+                    LIMIT,
+                    () -> member.log().contains("refusing client connections")
+                            && member.log().contains("cannot write the audit log"));
+            for (Socket socket : idle) {
+                socket.close();
+            }
+            Eventually.holds(
+                    "it accepts again",
+                    LIMIT,
+                    () -> cluster.etcdctl().run("get", "k").exit() == 0);
+            look(cluster);
         }
     }
 

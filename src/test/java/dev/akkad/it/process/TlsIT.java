@@ -224,7 +224,7 @@ final class TlsIT {
     void aKeyThatBoringSslCannotVerifyIsServedByTheJdk() {
         String url = url();
         Pki.Pair edwards = authority.issueWithKey("edwards", "Ed25519");
-        String change = "client TLS uses the JDK for 127.0.0.1 from now on";
+        String change = "the JDK for 127.0.0.1 for a";
         try (ClusterMember member =
                 TestCluster.single(Program.AKKAD, flags(url, "--trusted-ca-file=" + authority.certificate()))) {
             assertThat(etcdctl(Judges.etcdctl(), url, with(client, "put", "k", "v"))

@@ -11,6 +11,8 @@ import dev.akkad.base.Bytes;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,14 +30,14 @@ final class LimitsFileTest {
     void itReadsWhatEditorsSave(String text) {
         LimitRule rule = new LimitRule("batch", Bytes.EMPTY, UNLIMITED, UNLIMITED, 1024, 1000, false);
 
-        assertThat(LimitsFile.parse(text.getBytes(UTF_8))).containsExactly(rule);
-        assertThat(LimitsFile.parse(text.getBytes(StandardCharsets.UTF_16))).containsExactly(rule);
+        assertThat(parse(text.getBytes(UTF_8))).containsExactly(rule);
+        assertThat(parse(text.getBytes(StandardCharsets.UTF_16))).containsExactly(rule);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "# none today\n", "[]", "---\n"})
     void aFileMayHaveNoRules(String text) {
-        assertThat(LimitsFile.parse(text.getBytes(UTF_8))).isEmpty();
+        assertThat(parse(text.getBytes(UTF_8))).isEmpty();
     }
 
     @ParameterizedTest
@@ -55,17 +57,43 @@ final class LimitsFileTest {
             - {client: a                            | line 1:
             """)
     void aMistakeIsNamed(String text, String reason) {
-        assertThatThrownBy(() -> LimitsFile.parse(text.getBytes(UTF_8)))
+        assertThatThrownBy(() -> parse(text.getBytes(UTF_8)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(reason);
     }
 
     @Test
     void anAddressHasOneSpelling() {
-        assertThat(LimitsFile.parse("client: '0:0:0:0:0:0:0:1'".getBytes(UTF_8))
-                        .get(0)
-                        .client())
+        assertThat(parse("client: '0:0:0:0:0:0:0:1'".getBytes(UTF_8)).get(0).client())
                 .isEqualTo(Remote.of(new InetSocketAddress(NetUtil.LOCALHOST6, 1), null)
                         .name());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {client: "*", bytes-per-second: 50MiB}          | {client: batch, calls-per-second: 0}  | move it up
+            {client: batch}                                 | {client: batch, watches: 1}           | move it up
+            {prefix: /a/, writes-per-second: 9}             | {prefix: /a/b, writes-per-second: 1}  | move it up
+            {client: "*", bytes-per-second: 50MiB}          | {client: batch, watches: 1}           |
+            {client: "*", calls-per-second: 9, dry-run: on} | {client: batch, calls-per-second: 1}  |
+            {client: web}                                   | {client: "*", calls-per-second: 1}    |
+            {client: root}                                  | {client: “batch”}                     | one whole name
+            {client: root}                                  | {client: "batch, web"}                | one whole name
+            {client: root}                                  | {client: CN=batch}                    | one whole name
+            {client: root}                                  | {client: "fd00::/8"}                  | one whole name
+            """)
+    void aRuleThatCannotApplyIsReportedWithItsLine(String first, String second, String warning) {
+        List<String> warnings = new ArrayList<>();
+
+        assertThat(LimitsFile.parse(("- " + first + "\n- " + second).getBytes(UTF_8), warnings::add))
+                .hasSize(2);
+
+        assertThat(warnings)
+                .hasSize(warning == null ? 0 : 1)
+                .allMatch(text -> text.startsWith("line 2") && text.contains(warning));
+    }
+
+    private static List<LimitRule> parse(byte[] file) {
+        return LimitsFile.parse(file, warning -> {});
     }
 }

@@ -70,6 +70,28 @@ final class TablesTest {
     }
 
     @Test
+    void aDamagedFirstBlockOfARevisionThatSpansTwoTablesHidesNothing() throws IOException {
+        List<Row> rows = new ArrayList<>();
+        Bytes value = KeyValueCodec.encode(
+                new KeyValue(Bytes.utf8("k"), 2, 2, 1, Bytes.wrap(new byte[SMALL.tableBytes() / 2]), 0));
+        Bytes small = KeyValueCodec.encode(new KeyValue(Bytes.utf8("k"), 2, 2, 1, Bytes.EMPTY, 0));
+        for (int sub = 0; sub < 4; sub++) {
+            rows.add(new Row(new Revision(2, sub), false, sub < 2 ? value : small));
+        }
+        tables.write(tables, new Tables.Batch(1, 1, rows, List.of(new Revision(2, 2)), Map.of()));
+        Path open = tables.current().tables.get(1).file().path;
+        byte[] bytes = Files.readAllBytes(open);
+        bytes[20] ^= 1;
+        Files.write(open, bytes);
+
+        reopen();
+
+        for (Row row : rows) {
+            assertThat(tables.row(row.revision())).isEqualTo(row.revision().sub() == 2 ? null : row);
+        }
+    }
+
+    @Test
     void removalsDuringACopyAreNotUndoneByIt() throws IOException {
         AtomicBoolean isOver = new AtomicBoolean();
         CompletableFuture<Void> copying = CompletableFuture.runAsync(() -> {

@@ -1,0 +1,44 @@
+package dev.akkad.member.verdict;
+
+import dev.akkad.member.meter.Guard;
+import dev.akkad.member.verdict.Finding.Advice;
+import dev.akkad.member.verdict.Finding.Kind;
+import java.util.List;
+import java.util.Optional;
+
+/** Safeguards that have failed while the member goes on. */
+record GuardRules(Situation seen) {
+    List<Optional<Finding>> findings() {
+        return List.of(
+                finding(
+                        Kind.TLS_NOT_RELOADED,
+                        Guard.CLIENT_TLS.bit() | Guard.PEER_TLS.bit(),
+                        "A change of the TLS files is not in force on %s.",
+                        "%s cannot use a key, certificate, authority or revocation list, and keeps the previous one.",
+                        "Correct the file that the member's log names. It is reloaded without a restart."),
+                finding(
+                        Kind.AUDIT_FAILING,
+                        Guard.AUDIT_LOG.bit(),
+                        "Calls to %s go unrecorded.",
+                        "%s cannot write its audit log.",
+                        "Free or repair the disk of --audit-log. The newest 16 MiB of lines wait in memory."),
+                finding(
+                        Kind.LIMITS_REJECTED,
+                        Guard.CLIENT_LIMITS.bit(),
+                        "A change of the limits is not in force on %s.",
+                        "%s cannot use its --client-limits, and keeps the former rules.",
+                        "Correct the line that the member's log names. Until then, the member could not start again."));
+    }
+
+    private Optional<Finding> finding(Kind kind, long guards, String headline, String reason, String advice) {
+        List<Sighting> members = seen.reporting(report -> (report.failedGuards() & guards) != 0);
+        return members.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.about(
+                        members,
+                        kind,
+                        headline.replace("%s", Words.names(members)),
+                        member -> reason.replace("%s", member.name()),
+                        Advice.of(advice)));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.akkad.it.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.Group;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.ctl.backup.Hints;
+import dev.akkad.ctl.backup.Subject;
+import dev.akkad.it.cluster.TestCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What {@code akkadctl audit} says of a key whose history is compacted, and whether its advice works. */
+@Group.Monitoring
+@SharesTheMachine
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+final class AuditProofIT {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    private Subject subject;
+
+    @BeforeEach
+    void start() {
+        subject = new Subject(TestCluster.of(1, "--audit-log=" + directory.resolve("audit.jsonl"), "--bcrypt-cost=4"));
+    }
+
+    @AfterEach
+    void stop() {
+        subject.close();
+    }
+
+    /** The line of a revocation lists sixteen keys. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeletionIsCertainOnlyIfNoLineInBetweenOmitsKeys(boolean isRevoked) {
+        long lease = subject.grant(3600);
+        IntStream.range(10, 30).forEach(i -> subject.put("/svc/k" + i, "", lease));
+        if (isRevoked) {
+            subject.revoke(lease);
+        }
+        subject.put("/svc/own", "");
+        subject.deletePrefix("/svc/");
+        subject.compact(subject.put("other", ""));
+
+        String said = subject.akkadctl("audit", "/svc/k29").ok();
+
+        assertThat(said.contains("may have been gone already")).as(said).isEqualTo(isRevoked);
+        assertThat(said.contains("to restore it")).as(said).isEqualTo(!isRevoked);
+    }
+
+    @Test
+    void theAdviceRestoresThatKeyAloneOnThatClusterAsThatUser() {
+        List.of("/app/web", "/app/web-canary").forEach(key -> subject.put(key, "v"));
+        subject.deletePrefix("/app/");
+        for (String command : List.of("user add root:pw", "user grant-role root root", "auth enable")) {
+            subject.akkadctl((Object[]) command.split(" ", -1)).ok();
+        }
+        String advice =
+                subject.akkadctl("--user=root:pw", "audit", "/app/web").ok().split("to restore it:", -1)[1];
+
+        Hints.run(advice + " --yes", directory, "pw");
+
+        assertThat(subject.akkadctl("--user=root:pw", "get", "/app/", "--prefix", "--keys-only")
+                        .ok())
+                .isEqualTo("/app/web");
+    }
+}

@@ -1,0 +1,98 @@
+package dev.akkad.it.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.Eventually;
+import dev.akkad.Group;
+import dev.akkad.Pki;
+import dev.akkad.Ports;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.ctl.backup.Subject;
+import dev.akkad.ctl.backup.Tools;
+import dev.akkad.it.cluster.HttpPage;
+import dev.akkad.it.cluster.Shell;
+import dev.akkad.it.cluster.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A safeguard that fails says so, and takes no other with it. */
+@Group.Monitoring
+@SharesTheMachine
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+final class SafeguardsIT {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    @Test
+    void aBadKeyKeepsNoRevocationOut() throws IOException {
+        Pki pki = new Pki(directory, "ca");
+        Pki.Pair own = pki.issue("member");
+        Pki.Pair leaver = pki.issue("leaver");
+        Path list = pki.revoke(directory.resolve("revoked.pem"));
+        String url = "https://127.0.0.1:" + Ports.free(1).get(0);
+        TestCluster cluster = TestCluster.create(
+                1,
+                "--cert-file=" + own.certificate(),
+                "--key-file=" + own.key(),
+                "--trusted-ca-file=" + pki.certificate(),
+                "--client-cert-auth",
+                "--client-crl-file=" + list);
+        cluster.member(0).flags("--listen-client-urls=" + cluster.member(0).clientUrl() + "," + url);
+        cluster.startAll();
+        Supplier<Shell.Result> put = () -> Tools.akkadctl(
+                url,
+                "put",
+                "k",
+                "",
+                "--cacert",
+                pki.certificate(),
+                "--cert",
+                leaver.certificate(),
+                "--key",
+                leaver.key());
+        byte[] key = Files.readAllBytes(own.key());
+        Files.copy(leaver.key(), own.key(), StandardCopyOption.REPLACE_EXISTING);
+        put.get().ok();
+
+        pki.revoke(list, leaver);
+
+        assertThat(put.get().exit()).isNotZero();
+        awaitFinding(cluster, "TLS files rejected", "client_tls");
+        Files.write(own.key(), key);
+        Eventually.holds(
+                "the finding ends",
+                Subject.LIMIT,
+                () -> Tools.akkadctl(cluster.endpoints(), "status").exit() == 0);
+    }
+
+    @Test
+    void aFailingAuditLogAndRejectedLimitsAreFindingsOnEveryMember() throws IOException {
+        Path limits = Files.writeString(directory.resolve("limits.yaml"), "");
+        TestCluster cluster = TestCluster.create(3);
+        cluster.member(0).flags("--audit-log=/dev/full", "--client-limits=" + limits);
+        cluster.started().etcdctl(0).patient().run("put", "k", "").ok();
+
+        Files.writeString(limits, "- {client: batch, cals-per-second: 1}");
+
+        awaitFinding(cluster, "Audit log fails", "audit_log");
+        awaitFinding(cluster, "Limits rejected", "client_limits");
+    }
+
+    private static void awaitFinding(TestCluster cluster, String title, String guard) {
+        String judge = cluster.member(cluster.size() - 1).endpoint();
+        Eventually.holds(
+                title,
+                Subject.LIMIT,
+                () -> Tools.akkadctl(judge, "status").stdout().contains(title));
+        assertThat(HttpPage.get(cluster.member(0).clientUrl() + "/metrics").body())
+                .contains("akkad_guard_failing{guard=\"" + guard + "\"} 1");
+    }
+}
