@@ -66,7 +66,7 @@ final class EncryptedRepositoryTest {
 
     @Test
     void anObjectThatEndsWithAWholeChunkIsNotTakenForComplete() throws IOException {
-        byte[] value = new byte[200_000];
+        byte[] value = new byte[5_000_000];
         new Random(1).nextBytes(value);
         List<Change> changes = List.of(change(2, ByteString.copyFrom(value)));
         writer.append(1, ORIGIN, changes);
@@ -75,7 +75,7 @@ final class EncryptedRepositoryTest {
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
         int payload = text.indexOf('\n', text.indexOf("\n--- ") + 1) + 1 + 16;
 
-        Files.writeString(file, text.substring(0, payload + 2 * SEALED_CHUNK_BYTES), StandardCharsets.ISO_8859_1);
+        Files.writeString(file, text.substring(0, payload + 60 * SEALED_CHUNK_BYTES), StandardCharsets.ISO_8859_1);
 
         assertThatThrownBy(() -> reader.changes(NAME)).isInstanceOf(DamagedException.class);
     }

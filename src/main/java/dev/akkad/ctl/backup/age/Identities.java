@@ -112,10 +112,10 @@ public final class Identities {
             }
             throw new GeneralSecurityException("its age header is wrong", e);
         }
-        return new Payload(
+        return new Prefetch(new Payload(
                 key,
                 new SequenceInputStream(
-                        new ByteArrayInputStream(start.array(), start.position(), start.remaining()), in));
+                        new ByteArrayInputStream(start.array(), start.position(), start.remaining()), in)));
     }
 
     private FileKey fileKey(Iterable<RecipientStanza> stanzas, AtomicBoolean fits) throws GeneralSecurityException {
