@@ -53,7 +53,7 @@ final class BenchFeatureRowsIT {
 
     @Test
     void restore() {
-        String out = succeeds("--rows=restore --stored-keys=100");
+        String out = succeeds("--rows=restore --stored-keys=100 --rounds=1");
 
         for (String figure : List.of(
                 "restore on a heap of 160 MiB, s",
@@ -106,7 +106,10 @@ final class BenchFeatureRowsIT {
     @Test
     void aWrongHashFailsItsRowButNotTheNext(@TempDir Path programs) throws IOException {
         Files.createSymbolicLink(programs.resolve("akkad"), AKKAD);
-        Path wrong = Files.writeString(programs.resolve("akkadutl"), "#!/bin/sh\necho 1, 2, 3\n");
+        Path wrong = Files.writeString(programs.resolve("akkadutl"), """
+                #!/bin/sh
+                if [ "$1" = hashkv ]; then echo 1, 2, 3; else exec '%s' "$@"; fi
+                """.formatted(AKKAD.resolveSibling("akkadutl")));
         assertThat(wrong.toFile().setExecutable(true)).isTrue();
 
         Ran ran = run(

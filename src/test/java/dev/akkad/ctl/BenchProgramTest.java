@@ -66,7 +66,7 @@ class BenchProgramTest {
                         + " fixed-rate, reopen), large (large-catch-up, large-speed, large-defrag, large-start),"
                         + " backup, restore, follow, follow-into-etcd, follow-delete, audit, flood)",
                 "compare --rows backup --members 1 | --members is only for other rows than backup",
-                "compare --rows restore,follow --rounds 2 | --rounds is only for other rows than restore, follow",
+                "compare --rows restore,follow --rate 2 | --rate is only for other rows than restore, follow",
                 "compare --rows follow --servers etcd | --servers is only for other rows than follow",
                 "compare --rows large,flood --members 3 | --members is only for rows that also run etcd",
                 "compare --rows audit --keep file | --keep is only for rows with a number",

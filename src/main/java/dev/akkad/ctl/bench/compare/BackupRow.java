@@ -27,6 +27,7 @@ final class BackupRow {
 
     private static final int ROUNDS = 3;
     private static final long SAMPLE_MILLIS = 1_000;
+    private static final String COMPLETE_UNTIL = "akkad_backup_last_success_timestamp_seconds";
 
     private final RowRun rowRun;
     private final FeatureOptions options;
@@ -90,9 +91,7 @@ final class BackupRow {
         own.windowEnds();
         long snapshots = snapshots(backup) - snapshotsBefore;
 
-        // A backup records a compaction with the changes that follow it.
-        load.fill(0, 1);
-        awaitStored(backup, metrics);
+        awaitCompactionStored(backup, metrics);
         backup.kill();
         Path file = rowRun.file("restored.db");
         rowRun.tool(rowRun.program("akkadutl"), "", List.of("backup", "restore", target.toString(), file.toString()))
@@ -173,8 +172,16 @@ final class BackupRow {
 
     private void sampleLag(Tool backup, String metrics) throws IOException {
         backup.checkRunning("the backup is incomplete");
-        double complete = MetricsPage.value(metrics, "akkad_backup_last_success_timestamp_seconds");
+        double complete = MetricsPage.value(metrics, COMPLETE_UNTIL);
         lagSecondsMax = Math.max(lagSecondsMax, System.currentTimeMillis() / 1e3 - complete);
+    }
+
+    /** A backup asks for the compact revision once a second, and records it with the changes that follow. */
+    private void awaitCompactionStored(Tool backup, String metrics) throws IOException, InterruptedException {
+        double now = System.currentTimeMillis() / 1e3;
+        backup.await("asking the cluster again", () -> MetricsPage.value(metrics, COMPLETE_UNTIL) > now);
+        load.fill(0, 1);
+        awaitStored(backup, metrics);
     }
 
     private void awaitStored(Tool backup, String metrics) throws IOException, InterruptedException {

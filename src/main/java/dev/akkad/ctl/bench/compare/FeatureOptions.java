@@ -43,7 +43,7 @@ record FeatureOptions(
     private static List<String> takenBy(StorageRow row) {
         return switch (row) {
             case BACKUP -> List.of("servers", "rounds", "seconds", "warmup-seconds", "compact-seconds", "rate", "keys");
-            case RESTORE -> List.of("servers", "stored-keys");
+            case RESTORE -> List.of("servers", "rounds", "stored-keys");
             case FOLLOW, FOLLOW_INTO_ETCD -> List.of("members", "seconds", "keys");
             case FOLLOW_DELETE -> List.of("members", "servers", "stored-keys");
             case AUDIT -> List.of("servers", "rounds", "seconds", "warmup-seconds", "compact-seconds", "keys");

@@ -23,7 +23,28 @@ final class RestoreRow {
 
     private static final int PAGE_BYTES = 4096;
 
-    private RestoreRow() {}
+    private static final int ROUNDS = 5;
+
+    private final RowRun rowRun;
+    private final StorageOptions options;
+    private final long heapMebibytes;
+    private final String plain;
+    private final String encrypted;
+    private final Path identity;
+    private final Path restored;
+
+    /** @param hash the member's; @param snapshotSeconds of its processor time */
+    private record Source(String hash, double snapshotSeconds) {}
+
+    private RestoreRow(RowRun rowRun) {
+        this.rowRun = rowRun;
+        this.options = rowRun.options().storage();
+        this.heapMebibytes = Math.max(HEAP_MEBIBYTES_MIN, (storedBytes(options) >> 20) / HEAP_PART);
+        this.plain = rowRun.file("backup").toString();
+        this.encrypted = rowRun.file("encrypted").toString();
+        this.identity = rowRun.file("backup.key");
+        this.restored = rowRun.file("restored.db");
+    }
 
     static long bytesNeeded(FeatureOptions options) {
         return COPIES * storedBytes(options.storage());
@@ -34,65 +55,70 @@ final class RestoreRow {
     }
 
     static void measure(RowRun rowRun, Product server) throws IOException, InterruptedException {
-        StorageOptions options = rowRun.options().storage();
-        long heapMebibytes = Math.max(HEAP_MEBIBYTES_MIN, (storedBytes(options) >> 20) / HEAP_PART);
-        String heap = "-Xmx" + heapMebibytes + "m";
-        String target = rowRun.file("backup").toString();
-        Cluster cluster = rowRun.start(server, 1);
+        RestoreRow row = new RestoreRow(rowRun);
+        Source source = row.backUp(rowRun.start(server, 1));
+        String what = row.options.storedKeys() + " keys of " + row.options.smallValue() + " bytes";
+        for (int round = 0; round < rowRun.options().rounds(ROUNDS); round++) {
+            rowRun.add(server, 1, what, row.round(round, source));
+        }
+    }
+
+    private Source backUp(Cluster cluster) throws IOException, InterruptedException {
         Target member = cluster.endpoints().get(0);
         StorageLoad load = rowRun.load(cluster, options.smallValue());
-        List<String> backUp = List.of("--endpoints=" + member, "backup", "run", target, "--once");
-        String sealed = rowRun.file("encrypted").toString();
-        String identity = rowRun.file("backup.key").toString();
-        rowRun.tool(rowRun.program("akkadutl"), heap, List.of("backup", "keygen", identity))
-                .finish();
-        List<String> encrypt = List.of(
-                "--endpoints=" + member, "backup", "run", sealed, "--once", "--encrypt-to=" + recipient(identity));
+        run("akkadutl", "backup", "keygen", identity.toString());
+        String recipient = Files.readAllLines(identity).get(0).substring("# public key: ".length());
+        String[] backUp = {"--endpoints=" + member, "backup", "run", plain, "--once"};
+        String[] encrypt = {"--endpoints=" + member, "backup", "run", encrypted, "--once", "--encrypt-to=" + recipient};
 
         load.fill(0, options.storedKeys());
         ProcessorProbe snapshot = new ProcessorProbe(cluster.pids());
         snapshot.windowBegins();
-        rowRun.tool(rowRun.program("akkadctl"), heap, backUp).finish();
+        run("akkadctl", backUp);
         snapshot.windowEnds();
-        rowRun.tool(rowRun.program("akkadctl"), heap, encrypt).finish();
+        run("akkadctl", encrypt);
         Members.compact(member, Members.revision(member), RowRun.SECONDS_MAX);
         load.fill(0, Math.max(1, options.storedKeys() / CHANGED_PART));
-        rowRun.tool(rowRun.program("akkadctl"), heap, backUp).finish();
-        rowRun.tool(rowRun.program("akkadctl"), heap, encrypt).finish();
+        run("akkadctl", backUp);
+        run("akkadctl", encrypt);
         String hash = Members.hash(member, RowRun.SECONDS_MAX);
         // The restore gets the memory and the disk for itself, as after the loss of a cluster.
         cluster.discard();
-
-        Path file = rowRun.file("restored.db");
-        double restore = seconds(
-                rowRun.tool(rowRun.program("akkadutl"), heap, List.of("backup", "restore", target, file.toString())));
-        // First, so that dd reads from the page cache and measures only the writing.
-        rowRun.checkRestored(file, hash);
-        double copy = seconds(rowRun.tool(
-                Path.of("dd"), "", List.of("if=" + file, "of=" + rowRun.file("copy.db"), "bs=1M", "conv=fsync")));
-        long bytes = Files.size(file);
-        Files.delete(rowRun.file("copy.db"));
-        Files.delete(file);
-        double decrypt = seconds(rowRun.tool(
-                rowRun.program("akkadutl"),
-                heap,
-                List.of("backup", "restore", sealed, file.toString(), "--identity=" + identity)));
-        rowRun.checkRestored(file, hash);
-        rowRun.add(
-                server,
-                1,
-                options.storedKeys() + " keys of " + options.smallValue() + " bytes",
-                List.of(
-                        new Figure("restored file, MB", bytes / 1e6),
-                        new Figure("restore on a heap of " + heapMebibytes + " MiB, s", restore),
-                        new Figure("the same from an encrypted backup, s", decrypt),
-                        new Figure("copying the file with dd, s", copy),
-                        new Figure("SHA-256 of as many bytes, s", sha256Seconds(bytes)),
-                        new Figure("processor time of the member for the snapshot, s", snapshot.sum())));
+        return new Source(hash, snapshot.sum());
     }
 
-    private static String recipient(String identity) throws IOException {
-        return Files.readAllLines(Path.of(identity)).get(0).substring("# public key: ".length());
+    /** The two restores take turns at going first, because the disk is slower after a large write. */
+    private List<Figure> round(int round, Source source) throws IOException, InterruptedException {
+        double plainSeconds = 0;
+        double encryptedSeconds = 0;
+        for (int turn = round; turn < round + 2; turn++) {
+            Files.deleteIfExists(restored);
+            if (turn % 2 == 0) {
+                plainSeconds = run("akkadutl", "backup", "restore", plain, restored.toString());
+            } else {
+                encryptedSeconds =
+                        run("akkadutl", "backup", "restore", encrypted, restored.toString(), "--identity=" + identity);
+            }
+            // This also brings the file into the page cache, so that dd measures only the writing.
+            rowRun.checkRestored(restored, source.hash());
+        }
+        Path copy = rowRun.file("copy.db");
+        double copySeconds =
+                seconds(rowRun.tool(Path.of("dd"), "", List.of("if=" + restored, "of=" + copy, "bs=1M", "conv=fsync")));
+        Files.delete(copy);
+        long bytes = Files.size(restored);
+        return List.of(
+                new Figure("restored file, MB", bytes / 1e6),
+                new Figure("restore on a heap of " + heapMebibytes + " MiB, s", plainSeconds),
+                new Figure("the same from an encrypted backup, s", encryptedSeconds),
+                new Figure("copying the file with dd, s", copySeconds),
+                new Figure("SHA-256 of as many bytes, s", sha256Seconds(bytes)),
+                new Figure("processor time of the member for the snapshot, s", source.snapshotSeconds()));
+    }
+
+    /** Returns the seconds that it took. */
+    private double run(String program, String... arguments) throws IOException, InterruptedException {
+        return seconds(rowRun.tool(rowRun.program(program), "-Xmx" + heapMebibytes + "m", List.of(arguments)));
     }
 
     private static double seconds(Tool tool) throws IOException, InterruptedException {
