@@ -2,9 +2,11 @@ package dev.akkad.ctl.backup;
 
 import dev.akkad.ctl.backup.Name.Kind;
 import dev.akkad.store.level.DamagedException;
+import dev.akkad.wire.pb.backuppb.Header;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.NavigableMap;
 import java.util.Optional;
 
 /**
@@ -18,12 +20,41 @@ final class Losses {
 
     /** In the generations from that of {@code first} on. */
     static void find(Repository repository, Catalog catalog, Name first, Findings findings) throws IOException {
-        long oldest = Math.max(
-                first.generation(),
-                catalog.newest(Kind.PRUNED).map(Name::generation).orElse(0L));
-        for (long generation = oldest; generation <= catalog.newestGeneration(); generation++) {
+        // A generation that is gone has left no object that could be the first.
+        long from = first.equals(catalog.all().first()) ? 1 : first.generation();
+        for (long generation = Math.max(from, oldestKept(catalog));
+                generation <= catalog.newestGeneration();
+                generation++) {
             long current = generation;
             findings.check(Name.start(generation + 1), () -> check(repository, catalog, current, first));
+        }
+        for (Name pin : catalog.all(Kind.PINNED).tailSet(first, true)) {
+            findings.check(pin, () -> checkPin(repository, catalog, pin));
+        }
+    }
+
+    private static long oldestKept(Catalog catalog) {
+        return catalog.newest(Kind.PRUNED).map(Name::generation).orElse(1L);
+    }
+
+    /** Whether all its objects are gone, and not by retention. */
+    static boolean isMissing(Catalog catalog, long generation) {
+        return generation >= oldestKept(catalog)
+                && catalog.all()
+                        .subSet(Name.start(generation), Name.start(generation + 1))
+                        .isEmpty();
+    }
+
+    private static void checkPin(Repository repository, Catalog catalog, Name pin) throws IOException {
+        long reached = catalog.all().contains(pin.snapshot()) ? pin.revision() : 0;
+        for (Name changes : catalog.changesAfter(pin.snapshot(), pin.pinned())) {
+            if (reached > 0 && changes.revision() <= reached + 1) {
+                reached = Math.max(reached, repository.header(changes).getRevision());
+            }
+        }
+        if (reached < pin.pinned()) {
+            throw new DamagedException("the pinned revision %d of generation %d cannot be restored"
+                    .formatted(pin.pinned(), pin.generation()));
         }
     }
 
@@ -33,10 +64,8 @@ final class Losses {
                 .findFirst();
         Optional<Name> snapshot =
                 catalog.all(Kind.SNAPSHOT, generation).stream().findFirst();
-        if (catalog.all()
-                .subSet(Name.start(generation), Name.start(generation + 1))
-                .isEmpty()) {
-            throw new DamagedException("generation " + generation + " is missing");
+        if (isMissing(catalog, generation)) {
+            throw new DamagedException(missing(generation));
         }
         if (snapshot.isEmpty() && (changes.isPresent() || generation == catalog.newestGeneration())) {
             throw new DamagedException(withoutSnapshot(generation));
@@ -54,6 +83,31 @@ final class Losses {
                                 snapshot.get().revision() - 1));
             }
         }
+    }
+
+    /** Finds the changes that continue neither the ones before them nor a snapshot. */
+    static void findHoles(Catalog catalog, NavigableMap<Name, Header> headers, Findings findings) throws IOException {
+        for (Name changes : catalog.all(Kind.CHANGES)) {
+            Name snapshot = catalog.all(Kind.SNAPSHOT, changes.generation()).lower(changes);
+            Name earlier = catalog.all(Kind.CHANGES, changes.generation()).lower(changes);
+            // Null if that object is damaged or archived, and was named as such.
+            Header before = earlier == null ? Header.getDefaultInstance() : headers.get(earlier);
+            if (snapshot != null && before != null && !catalog.isPruned(changes)) {
+                long reached = Math.max(snapshot.revision(), before.getRevision());
+                findings.check(changes, () -> requireReached(changes.generation(), reached, changes.revision() - 1));
+            }
+        }
+    }
+
+    static void requireReached(long generation, long reached, long revision) throws DamagedException {
+        if (reached < revision) {
+            throw new DamagedException("generation %d lacks the changes of revisions %d to %d"
+                    .formatted(generation, reached + 1, revision));
+        }
+    }
+
+    static String missing(long generation) {
+        return "generation " + generation + " is missing";
     }
 
     static String withoutSnapshot(long generation) {

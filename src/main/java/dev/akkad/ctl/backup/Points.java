@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Finds the revision that a restore asks for. It refuses rather than guesses. */
 public final class Points {
@@ -39,6 +40,20 @@ public final class Points {
         if (generation == 0) {
             requireClearChoice();
         }
+        Point end = last();
+        for (Name pin : catalog.all(Kind.PINNED, end.snapshot().generation())) {
+            if (pin.pinned() > end.revision()) {
+                throw new IOException(
+                        ("generation %d reached revision %d, as a pin shows, but its last changes are missing;"
+                                        + " --rev %d restores the rest")
+                                .formatted(pin.generation(), pin.pinned(), end.revision()));
+            }
+        }
+        return end;
+    }
+
+    /** Where the objects end, whether or not later ones were lost. */
+    Point last() throws IOException {
         return end(snapshots.last());
     }
 
@@ -51,9 +66,11 @@ public final class Points {
         requireOneCluster();
         long first = catalog.all(Kind.SNAPSHOT, newest).first().revision();
         long last = knownEnd(snapshots.last());
-        for (Name earlier = snapshots.lower(Name.start(newest));
-                earlier != null;
-                earlier = snapshots.lower(Name.start(earlier.generation()))) {
+        if (Losses.isMissing(catalog, newest - 1)) {
+            throw new IOException(Losses.missing(newest - 1) + ", and may have been ahead; "
+                    + describe(snapshots.last()) + ", and needs --generation");
+        }
+        for (Name earlier : tips().headSet(Name.start(newest), false).descendingSet()) {
             long end = knownEnd(earlier);
             // A cluster that came back empty overtakes a short history soon, but it began far behind.
             if (last < end || first < end / 2) {
@@ -93,7 +110,12 @@ public final class Points {
         }
     }
 
+    /** @param snapshot one of the {@link #tips} */
     private String describe(Name snapshot) throws IOException {
+        if (snapshot.kind() != Kind.SNAPSHOT) {
+            return "generation %d reached revision %d, and has no snapshot"
+                    .formatted(snapshot.generation(), knownEnd(snapshot));
+        }
         Instant time = snapshot.time();
         Optional<Name> changes = catalog.newest(Kind.CHANGES, snapshot.generation());
         if (changes.isPresent()
@@ -107,13 +129,20 @@ public final class Points {
     /** The highest revision of all generations: clients may have seen it. */
     public long highest() throws IOException {
         long highest = 0;
-        NavigableSet<Name> all = catalog.all();
-        for (Name name = all.last(); name != null; name = all.lower(Name.start(name.generation()))) {
-            highest = Math.max(
-                    highest,
-                    knownEnd(catalog.newest(Kind.SNAPSHOT, name.generation()).orElse(name)));
+        for (Name tip : tips()) {
+            highest = Math.max(highest, knownEnd(tip));
         }
         return highest;
+    }
+
+    /** Of each generation its newest snapshot or, if it has none, its last object. */
+    private NavigableSet<Name> tips() {
+        NavigableSet<Name> tips = new TreeSet<>();
+        NavigableSet<Name> all = catalog.all();
+        for (Name name = all.last(); name != null; name = all.lower(Name.start(name.generation()))) {
+            tips.add(catalog.newest(Kind.SNAPSHOT, name.generation()).orElse(name));
+        }
+        return tips;
     }
 
     private long knownEnd(Name snapshot) throws IOException {
@@ -167,7 +196,7 @@ public final class Points {
     }
 
     private boolean reaches(long generation, long revision) throws IOException {
-        return new Points(repository, catalog, generation).newest().revision() >= revision;
+        return new Points(repository, catalog, generation).last().revision() >= revision;
     }
 
     /**
@@ -186,7 +215,8 @@ public final class Points {
         if (search.isClockWrong || search.currentUntil < time.toEpochMilli() && !wasIdle) {
             throw new IOException("the backup cannot tell the revision at " + time + ": "
                     + (search.isClockWrong ? "its clock was wrong" : search.doubt) + " after revision "
-                    + search.revision + " at " + Instant.ofEpochMilli(search.currentUntil) + "; use --rev");
+                    + search.revision + " at " + Instant.ofEpochMilli(search.currentUntil)
+                    + "; name a revision instead");
         }
         return new Point(snapshot, search.revision);
     }
@@ -228,7 +258,7 @@ public final class Points {
         /** Until when {@link #revision} is known to have been the cluster's. */
         private long currentUntil;
 
-        private String doubt = "it has no changes";
+        private String doubt = "so far it has no changes";
 
         /** Whether {@link #revision} is stamped before an earlier one, or the next is stamped in the future. */
         private boolean isClockWrong;

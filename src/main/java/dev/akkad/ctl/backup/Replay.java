@@ -96,7 +96,7 @@ public record Replay(Repository repository, Catalog catalog, Workspace workspace
         List<Name> names = catalog.changesAfter(snapshot, last);
         try (ReadAhead<List<Change>> objects = ReadAhead.changes(repository, names, checksSha256)) {
             for (Name name : names) {
-                requireReached(history, snapshot, name.revision() - 1);
+                Losses.requireReached(snapshot.generation(), history.revision(), name.revision() - 1);
                 for (Change change : objects.next()) {
                     if (change.getRevision() == history.revision() + 1 && change.getRevision() <= last) {
                         history.append(change);
@@ -107,13 +107,6 @@ public record Replay(Repository repository, Catalog catalog, Workspace workspace
                         "fetching changes", history.revision() - snapshot.revision(), last - snapshot.revision());
             }
         }
-        requireReached(history, snapshot, last);
-    }
-
-    private static void requireReached(History history, Name snapshot, long revision) throws DamagedException {
-        if (history.revision() < revision) {
-            throw new DamagedException("generation " + snapshot.generation() + " lacks the changes of revisions "
-                    + (history.revision() + 1) + " to " + revision);
-        }
+        Losses.requireReached(snapshot.generation(), history.revision(), last);
     }
 }

@@ -53,16 +53,20 @@ public record Spans(List<Span> spans, List<String> damage, List<String> archived
     public static Spans of(Repository repository, Catalog catalog, Workspace workspace) throws IOException {
         Findings damage = new Findings();
         Losses.find(repository, catalog, catalog.all().first(), damage);
-        return of(repository, catalog, workspace, damage);
+        NavigableMap<Name, Header> headers = headers(repository, catalog, workspace, damage);
+        Losses.findHoles(catalog, headers, damage);
+        return new Spans(join(catalog, headers), damage.confirmed(repository, catalog), damage.archived());
     }
 
     /** Of some of the objects, so that the others are not taken for lost. */
     public static Spans ofPart(Repository repository, Catalog part, Workspace workspace) throws IOException {
-        return of(repository, part, workspace, new Findings());
+        Findings damage = new Findings();
+        NavigableMap<Name, Header> headers = headers(repository, part, workspace, damage);
+        return new Spans(join(part, headers), damage.confirmed(repository, part), damage.archived());
     }
 
-    private static Spans of(Repository repository, Catalog catalog, Workspace workspace, Findings damage)
-            throws IOException {
+    private static NavigableMap<Name, Header> headers(
+            Repository repository, Catalog catalog, Workspace workspace, Findings damage) throws IOException {
         List<Name> names = catalog.all().stream()
                 .filter(name -> name.kind() == Kind.SNAPSHOT || name.kind() == Kind.CHANGES)
                 .toList();
@@ -73,7 +77,7 @@ public record Spans(List<Span> spans, List<String> damage, List<String> archived
                 workspace.progress("listing", headers.size(), names.size());
             }
         }
-        return new Spans(join(catalog, headers), damage.confirmed(repository, catalog), damage.archived());
+        return headers;
     }
 
     private static List<Span> join(Catalog catalog, NavigableMap<Name, Header> headers) {

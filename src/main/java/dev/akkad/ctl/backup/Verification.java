@@ -77,7 +77,7 @@ public final class Verification {
             Name next = catalog.all(Kind.SNAPSHOT, snapshot.generation()).higher(snapshot);
             if (next == null) {
                 long last = new Points(repository, catalog, snapshot.generation())
-                        .newest()
+                        .last()
                         .revision();
                 replay.extend(history, snapshot, last, true, intact::add);
             } else if (!repository.header(next).getFollowsGap()) {

@@ -126,6 +126,11 @@ final class BackupRestore {
         if (given.contains("config-file") && given.size() + more.size() > 1) {
             throw Failure.arguments("--config-file excludes the member's other flags, which it would ignore");
         }
+        for (String word : more) {
+            if (word.matches("--(rev|time|generation|identity|bump-revision)(=.*)?")) {
+                throw Failure.arguments(word + " must stand before --, which begins the member's flags");
+            }
+        }
         if (flags.number("bump-revision") < 0) {
             throw Failure.arguments("--bump-revision must not be negative");
         }
@@ -175,6 +180,8 @@ final class BackupRestore {
                     .println(("the other members must restore the same; if the backup goes on meanwhile,"
                                     + " add --generation %d --rev %d --bump-revision %d")
                             .formatted(point.snapshot().generation(), point.revision(), bump));
+        } else {
+            job.io().err().println("this is a cluster of one; for more members, restore with their --initial-cluster");
         }
         return report();
     }

@@ -6,7 +6,7 @@ import dev.akkad.store.level.DamagedException;
 public final class ArchivedException extends DamagedException {
     private static final long serialVersionUID = 1L;
 
-    ArchivedException(String url) {
+    public ArchivedException(String url) {
         super(url + " is archived, and must be restored in the storage before it can be read");
     }
 }

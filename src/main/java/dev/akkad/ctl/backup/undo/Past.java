@@ -39,6 +39,9 @@ final class Past implements Closeable {
     /** The operator has accepted that, so other content is no news. */
     private boolean hasOtherId;
 
+    private boolean hasChosenGeneration;
+    private boolean hasMatch;
+
     Past(Session session, Scope scope, Workspace workspace) {
         this.session = session;
         this.scope = scope;
@@ -54,11 +57,23 @@ final class Past implements Closeable {
         }
         try (Storage storage = Targets.open(flags.text("from"), flags, workspace::log)) {
             Repository repository = Repository.forReading(storage, flags);
-            Points.Point point = new Points(repository, repository.restorableCatalog(), generation).at(time);
+            Catalog catalog = repository.restorableCatalog();
+            Points.Point point = new Points(repository, catalog, generation).at(time);
+            hasChosenGeneration = generation == 0 && catalog.all().first().generation() < catalog.newestGeneration();
             generation = point.snapshot().generation();
             workspace.log("at %s the revision was %d, of generation %d".formatted(time, point.revision(), generation));
             return point.revision();
         }
+    }
+
+    /** The flags that name this revision as the time did. */
+    String flagsFor(long revision) {
+        return "--to-rev " + revision + (hasChosenGeneration ? " --generation " + generation : "");
+    }
+
+    /** Whether any state that was read has a key of the scope. */
+    boolean hasMatch() {
+        return hasMatch;
     }
 
     /** Prefers the backup: after a restore, the cluster may have another revision of that number. */
@@ -123,6 +138,7 @@ final class Past implements Closeable {
 
     private void add(KeyValue kv, State state) throws IOException {
         if (scope.contains(kv.getKey())) {
+            hasMatch = true;
             state.add(kv);
         }
     }

@@ -109,7 +109,7 @@ final class Scope {
         return prefix.isEmpty() || prefix.endsWith(SLASH) || siblings.isEmpty()
                 ? Optional.empty()
                 : Optional.of(("%d of the changes are of keys that merely begin with %s, such as %s;"
-                                + " --exact or a final / leaves them alone")
+                                + " --exact reverts only that key, and a final / only the keys below it")
                         .formatted(
                                 siblings.size(),
                                 GoText.quote(prefix.toByteArray()),

@@ -79,6 +79,12 @@ public final class UndoCommand {
             }
             past.read(target, before);
             workspace.close();
+            if (!past.hasMatch()) {
+                workspace.log("warning: no key matches, then or now"
+                        + (flags.isGiven("namespace")
+                                ? "; with --namespace, the argument is the API server's prefix"
+                                : ""));
+            }
             List<Step> steps = Plan.of(before, isBounded ? after : now, now, flags.isSet("with-leases"));
             String bound = isBounded ? "" : "--until-rev " + current + " ";
             if (flags.isSet("yes") && !isBounded && !steps.isEmpty()) {
@@ -93,7 +99,7 @@ public final class UndoCommand {
             // A time such as "15m ago" means another revision by the time the command is repeated.
             summarize(
                     flags.isGiven("to-time")
-                            ? "replace --to-time by --to-rev " + target + ", and add " + bound + "--yes"
+                            ? "replace --to-time by " + past.flagsFor(target) + ", and add " + bound + "--yes"
                             : "add " + bound + "--yes");
         }
     }

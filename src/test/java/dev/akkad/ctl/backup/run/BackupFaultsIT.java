@@ -7,8 +7,10 @@ import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.ctl.backup.Spans;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.Tools;
+import dev.akkad.ctl.backup.storage.DirectoryStorage;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Shell;
@@ -25,12 +27,16 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A running backup whose storage, cluster or process fails. */
 @AlsoOnEtcd
@@ -277,6 +283,46 @@ final class BackupFaultsIT {
             }
 
             assertThat(subject.assertRestorable()).singleElement().asString().startsWith("generation 1:");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start.gz", "full-", "changes-", ".gz"})
+    void archivedObjectsBlockNeitherNewBackupsNorTheList(String part) throws IOException {
+        try (Subject subject = new Subject(TestCluster.of(1))) {
+            subject.backUpOnce();
+            subject.put("old", "");
+            subject.backUpOnce();
+            Set<String> archived = new DirectoryStorage(subject.target())
+                    .list().keySet().stream()
+                            .filter(name -> name.contains(part))
+                            .collect(Collectors.toSet());
+
+            try (RunningBackup backup = new RunningBackup(subject, subject.target(), SOON, SOON, archived)) {
+                backup.awaitLog("stored a snapshot");
+                long revision = subject.put("new", "");
+                backup.awaitCaughtUp();
+
+                Spans listed = backup.list();
+                assertThat(listed.damage()).isEmpty();
+                assertThat(listed.spans()).last().extracting(Spans.Span::last).isEqualTo(revision);
+            }
+        }
+    }
+
+    /** etcd and akkad send it in fragments. */
+    @Test
+    void aRevisionOfManyDeletionsIsStored() {
+        try (Subject subject = new Subject(TestCluster.of(1))) {
+            subject.putMany("k/", Integer.getInteger("akkad.backup.deletions", 50_000));
+            try (RunningBackup backup = new RunningBackup(subject)) {
+                backup.awaitCaughtUp();
+
+                subject.deletePrefix("k/");
+
+                backup.awaitCaughtUp();
+                assertThat(subject.assertRestorable()).hasSize(1);
+            }
         }
     }
 }

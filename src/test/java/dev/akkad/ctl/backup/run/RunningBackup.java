@@ -3,8 +3,10 @@ package dev.akkad.ctl.backup.run;
 import dev.akkad.Eventually;
 import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.backup.Retention;
+import dev.akkad.ctl.backup.Spans;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.backup.TestWorkspace;
+import dev.akkad.ctl.backup.storage.ArchivedException;
 import dev.akkad.ctl.backup.storage.DirectoryStorage;
 import dev.akkad.ctl.backup.storage.Storage;
 import dev.akkad.ctl.cli.Failure;
@@ -15,12 +17,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** {@code backup run} on threads of this JVM, to a directory whose uploads can fail or hang. */
 public final class RunningBackup implements AutoCloseable {
     private final Subject subject;
+    private final Set<String> archived;
+    private final Repository repository;
     private final TestWorkspace workspace;
     private final Client client;
     private final Run run;
@@ -42,6 +47,11 @@ public final class RunningBackup implements AutoCloseable {
     }
 
     RunningBackup(Subject subject, Path target, Duration changesInterval, Duration fullInterval) {
+        this(subject, target, changesInterval, fullInterval, Set.of());
+    }
+
+    /** @param archived the objects that can be listed, but not read */
+    RunningBackup(Subject subject, Path target, Duration changesInterval, Duration fullInterval, Set<String> archived) {
         Settings settings = new Settings(
                 changesInterval,
                 fullInterval,
@@ -54,7 +64,9 @@ public final class RunningBackup implements AutoCloseable {
         this.subject = subject;
         this.workspace = new TestWorkspace(subject.cluster().directory());
         this.client = subject.newClient();
-        this.run = new Run(settings, new Repository(new FaultyStorage(target)), workspace);
+        this.archived = archived;
+        this.repository = new Repository(new FaultyStorage(target));
+        this.run = new Run(settings, repository, workspace);
         thread.start();
     }
 
@@ -68,6 +80,10 @@ public final class RunningBackup implements AutoCloseable {
         } catch (Failure | InterruptedException e) {
             workspace.log("Error: " + e.getMessage());
         }
+    }
+
+    Spans list() throws IOException {
+        return Spans.of(repository, repository.catalog(), workspace);
     }
 
     void fault(Fault next) {
@@ -135,12 +151,20 @@ public final class RunningBackup implements AutoCloseable {
 
         @Override
         public InputStream open(String name) throws IOException {
+            requireOnline(name);
             return real.open(name);
         }
 
         @Override
         public byte[] head(String name, int bytes) throws IOException {
+            requireOnline(name);
             return real.head(name, bytes);
+        }
+
+        private void requireOnline(String name) throws ArchivedException {
+            if (archived.contains(name)) {
+                throw new ArchivedException(name);
+            }
         }
 
         @Override

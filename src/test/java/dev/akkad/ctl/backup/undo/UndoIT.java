@@ -242,6 +242,19 @@ final class UndoIT {
     }
 
     @Test
+    void aMistypedNamespaceIsNotTakenForOneWithoutChanges() {
+        long before = subject.put("/registry/secrets/shop/key", "");
+        subject.put("/registry/secrets/other/key", "");
+
+        assertThat(subject.akkadctl("undo", "--namespace=shpo", "--to-rev", before)
+                        .stderr())
+                .contains("no key matches");
+        assertThat(subject.akkadctl("undo", "--namespace=shop", "--to-rev", before)
+                        .stderr())
+                .doesNotContain("no key matches");
+    }
+
+    @Test
     void aKeyThatIsRefusedDoesNotStopTheRest() {
         String longKey = "app/" + "b".repeat(1000); // the guard repeats it, so that the transaction exceeds the limit
         subject.put("app/a", "");
