@@ -28,17 +28,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A record is {length 4, CRC32C of its offset and length 4, edit, CRC32C of the edit 4}. An edit consists of varints
  * and of byte strings after their length: {format 2, index, term, count, that many {table, first revision, length,
- * sealed, {slots kept, slots removed}…, 0, 0}, count, that many {key, present, value}}.
+ * sealed, {slots kept, slots removed}…, records or 0, 0}, count, that many {key, present, value}}.
  */
 final class Catalog {
     /**
      * @param first the revision of a table's first record, which tells it from another table of the same length
      * @param bytes of its records; 0 = it is deleted
+     * @param records how many slots it has; 0 = unknown, because a release up to c37a5dea wrote the listing
      * @param removed slots, beside those of earlier edits
      */
-    record Listing(long first, int bytes, boolean isSealed, BitSet removed) {
+    record Listing(long first, int bytes, int records, boolean isSealed, BitSet removed) {
         static Listing of(Table table, BitSet removed) {
-            return new Listing(table.first().main(), table.bytes(), table.isSealed(), removed);
+            return new Listing(
+                    table.first().main(), table.bytes(), table.slots().count(), table.isSealed(), removed);
         }
     }
 
@@ -137,7 +139,7 @@ final class Catalog {
             file.seek(bytes);
             file.write(record);
             if (settings.sync()) {
-                file.getFD().sync();
+                file.getChannel().force(true); // unlike the descriptor's sync, it names a full disk
             }
             file.seek(0);
             file.write(mark(Math.toIntExact(bytes + record.length)));
@@ -168,7 +170,7 @@ final class Catalog {
                 end = listing.removed().nextClearBit(begin);
                 write(out, kept, end - begin);
             }
-            write(out, 0, 0);
+            write(out, listing.records(), 0);
         }
         write(out, edit.buckets().size());
         for (Map.Entry<Bytes, @Nullable Bytes> record : edit.buckets().entrySet()) {
@@ -197,12 +199,7 @@ final class Catalog {
         for (int count = in.readUInt32(); count > 0; count--) {
             long number = in.readUInt64();
             Listing before = state.tables().remove(number);
-            Listing listing = new Listing(
-                    in.readUInt64(), in.readUInt32(), in.readBool(), before == null ? new BitSet() : before.removed());
-            int begin = in.readUInt32();
-            for (int length; (length = in.readUInt32()) > 0; begin += length + in.readUInt32()) {
-                listing.removed().set(begin, begin + length);
-            }
+            Listing listing = decodeListing(in, before == null ? new BitSet() : before.removed());
             if (listing.bytes() > 0) {
                 state.tables().put(number, listing);
             }
@@ -214,6 +211,21 @@ final class Catalog {
             state.buckets().compute(key, (same, before) -> isPresent ? value : null);
         }
         return next;
+    }
+
+    private static Listing decodeListing(CodedInputStream in, BitSet removed) throws IOException {
+        long first = in.readUInt64();
+        int bytes = in.readUInt32();
+        boolean isSealed = in.readBool();
+        for (int end = 0; ; ) {
+            int kept = in.readUInt32();
+            int length = in.readUInt32();
+            if (length == 0) {
+                return new Listing(first, bytes, kept, isSealed, removed);
+            }
+            removed.set(end + kept, end + kept + length);
+            end += kept + length;
+        }
     }
 
     private static int headerChecksum(long at, int length) {

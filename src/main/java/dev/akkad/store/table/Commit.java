@@ -97,7 +97,7 @@ final class Commit {
             if (isGone.test(table)) {
                 all.remove();
                 retired.add(table.file());
-                listings.put(table.file().number, new Catalog.Listing(0, 0, true, new BitSet()));
+                listings.put(table.file().number, new Catalog.Listing(0, 0, 0, true, new BitSet()));
             }
         }
     }

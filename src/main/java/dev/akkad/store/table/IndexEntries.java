@@ -24,19 +24,24 @@ final class IndexEntries {
     }
 
     /**
-     * The same for a damaged block, which must be marked as removed. Its revision is made up, between its neighbours'.
-     * A table may begin inside a revision, so the first block gets the highest that it can have.
+     * The same for damaged blocks, which must be marked as removed. Their revisions are made up, between their
+     * neighbours'. A table may begin inside a revision, so its first blocks get the highest that they can have.
      *
-     * @param next the record after it; null = none
+     * @param next the record after them; null = none
      */
-    IndexEntries plusDamaged(long firstMain, @Nullable Row next, int blockBytes, Slots slots) {
+    IndexEntries plusDamaged(long firstMain, @Nullable Row next, int count, int allBytes, Slots slots) {
         long highestSub = next != null && next.revision().main() == firstMain
                 ? next.revision().sub() - 1
                 : Integer.MAX_VALUE;
-        Revision madeUp = slots.count() == 0
-                ? new Revision(firstMain, highestSub)
-                : TableUpkeep.after(slots.revision(slots.count() - 1));
-        return plus(new RevisionHead(madeUp, false, Bytes.EMPTY, 0, 0), blockBytes, slots);
+        IndexEntries longer = this;
+        for (int i = 0; i < count; i++) {
+            Revision madeUp = slots.count() == 0
+                    ? new Revision(firstMain, highestSub - (count - 1))
+                    : TableUpkeep.after(slots.revision(slots.count() - 1));
+            int blockBytes = allBytes / count + (i == 0 ? allBytes % count : 0);
+            longer = longer.plus(new RevisionHead(madeUp, false, Bytes.EMPTY, 0, 0), blockBytes, slots);
+        }
+        return longer;
     }
 
     private IndexEntries plus(RevisionHead head, int blockBytes, Slots slots) {

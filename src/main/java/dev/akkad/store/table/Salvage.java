@@ -77,7 +77,7 @@ public final class Salvage {
                 entries = entries.plus(claimed, slots); // removeBroken finds it damaged, and names it
                 continue;
             }
-            entries = entries.plusDamaged(listing.first(), next, end - at, slots);
+            entries = entries.plusDamaged(listing.first(), next, 1, end - at, slots);
             if (!isOne || !removed.get(slot)) {
                 listener.unreadable(file.path, slots.revision(slot).main());
             }

@@ -126,6 +126,19 @@ final class TableFormat {
         return false;
     }
 
+    /** The blocks from {@code begin} on; {@code Integer.MAX_VALUE} if damage hides their number. */
+    static int countBlocks(byte[] blocks, int begin) {
+        int count = 0;
+        for (int at = begin, end; at < blocks.length; at = end, count++) {
+            Row row = row(blocks, at, blocks.length, true);
+            end = row == null ? nextIntact(blocks, at) : at + blockBytes(row);
+            if (row == null && !isOneBlock(blocks, at, end)) {
+                return Integer.MAX_VALUE;
+            }
+        }
+        return count;
+    }
+
     static int blockBytes(Row row) {
         return BLOCK_OVERHEAD_BYTES
                 + KEY_BYTES

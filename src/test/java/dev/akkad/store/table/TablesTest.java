@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +24,15 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class TablesTest {
     private static final TableSettings SMALL = new TableSettings(32 * 1024, false);
@@ -66,6 +70,38 @@ final class TablesTest {
                 reopen();
             }
             assertHoldsModel();
+        }
+    }
+
+    /** Of ten records in the open table, the even ones and those from {@code from} to {@code to} are compacted. */
+    @ParameterizedTest
+    @CsvSource({"0, 3, 0, true", "3, 6, 3, true", "7, 10, 7, true", "4, 6, 3, false"})
+    void zeroesOverSeveralRecordsStopAStartOnlyIfOneIsLive(int from, int to, int zeroedFrom, boolean opens)
+            throws IOException {
+        Bytes value = KeyValueCodec.encode(new KeyValue(Bytes.utf8("k"), 2, 2, 1, Bytes.EMPTY, 0));
+        List<Row> rows = IntStream.range(0, 10)
+                .mapToObj(i -> new Row(new Revision(2 + i / 3, i % 3), false, value))
+                .toList();
+        List<Revision> removed = IntStream.range(0, 10)
+                .filter(i -> i % 2 == 0 || i >= from && i < to)
+                .mapToObj(i -> rows.get(i).revision())
+                .toList();
+        tables.write(tables, new Tables.Batch(1, 1, rows, List.of(), Map.of()));
+        tables.write(tables, new Tables.Batch(2, 1, List.of(), removed, Map.of()));
+        Table open = tables.current().tables.get(0);
+        assertThat(open.isSealed()).isFalse();
+        byte[] bytes = Files.readAllBytes(open.file().path);
+        Arrays.fill(bytes, open.slots().begin(zeroedFrom), open.slots().begin(to), (byte) 0);
+        Files.write(open.file().path, bytes);
+
+        if (!opens) {
+            assertThatThrownBy(this::reopen).hasMessageContaining("bad block");
+            return;
+        }
+        reopen();
+
+        for (Row row : rows) {
+            assertThat(tables.row(row.revision())).isEqualTo(removed.contains(row.revision()) ? null : row);
         }
     }
 
