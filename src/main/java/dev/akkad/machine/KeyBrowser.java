@@ -8,9 +8,11 @@ import dev.akkad.mvcc.KeyVersion;
 import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.RevisionHead;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Reads keys and leases for people. Any thread may use it; a compaction that overtakes a call makes its result
@@ -93,6 +95,23 @@ public final class KeyBrowser {
         return TOMBSTONE_BYTES * keyspace.liveKeys() + 2 * keyspace.liveBytes();
     }
 
+    public static boolean mayDelete(Request request) {
+        return request instanceof Request.Txn txn
+                ? mayDelete(txn.success()) || mayDelete(txn.failure())
+                : request instanceof Request.DeleteRange
+                        || request instanceof Request.LeaseRevoke
+                        || request instanceof StandbyRequest.Replay;
+    }
+
+    private static boolean mayDelete(List<Request.Op> branch) {
+        for (Request.Op op : branch) {
+            if (mayDelete(op)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** What the tombstones of a request would take on disk now. Counting stops above {@code bytesMax}. */
     public long tombstoneBytes(Request request, long bytesMax) {
         if (request instanceof Request.DeleteRange delete) {
@@ -104,11 +123,24 @@ public final class KeyBrowser {
         if (request instanceof Request.Txn txn) {
             return Math.max(tombstoneBytes(txn.success(), bytesMax), tombstoneBytes(txn.failure(), bytesMax));
         }
-        return request instanceof Request.LeaseRevoke revoke
-                ? leases().keys(revoke.id()).stream()
-                        .mapToLong(KeyBrowser::tombstoneBytes)
-                        .sum()
-                : 0;
+        if (request instanceof StandbyRequest.Replay replay) {
+            long bytes = 0;
+            for (StandbyRequest.Replayed revision : replay.revisions()) {
+                bytes += tombstoneBytes(revision.ops(), bytesMax - bytes);
+                bytes += leaseTombstoneBytes(revision.revokedLease(), bytesMax - bytes);
+            }
+            return bytes;
+        }
+        return request instanceof Request.LeaseRevoke revoke ? leaseTombstoneBytes(revoke.id(), bytesMax) : 0;
+    }
+
+    private long leaseTombstoneBytes(long leaseId, long bytesMax) {
+        Set<Bytes> keys = leases.keysView(leaseId);
+        long bytes = TOMBSTONE_BYTES * keys.size();
+        for (Iterator<Bytes> each = keys.iterator(); each.hasNext() && bytes <= bytesMax; ) {
+            bytes += tombstoneBytes(each.next()) - TOMBSTONE_BYTES;
+        }
+        return bytes;
     }
 
     private long tombstoneBytes(List<Request.Op> branch, long bytesMax) {

@@ -2,6 +2,7 @@ package dev.akkad.sim;
 
 import dev.akkad.member.state.DeleteRoom;
 import dev.akkad.store.level.NoSpaceException;
+import dev.akkad.store.level.SpaceGuard;
 import dev.akkad.store.memory.DiskFaults;
 import java.io.IOException;
 import java.util.EnumMap;
@@ -34,6 +35,7 @@ final class DiskTrouble implements DiskFaults, DeleteRoom.Disk {
     private @Nullable Runnable duringRead;
     private long stalledUntil;
     private long capacityBytes = Long.MAX_VALUE;
+    private SpaceGuard.Marks marks = SpaceGuard.Marks.DEFAULT;
     private LongSupplier usedBytes = () -> 0;
     private boolean isStoreStuck;
     private boolean toBlame;
@@ -78,11 +80,12 @@ final class DiskTrouble implements DiskFaults, DeleteRoom.Disk {
     }
 
     /**
-     * From now on the running process fills the disk by itself. The marks are those of a real volume of 256 MiB, in
-     * proportion.
+     * From now on the running process fills the disk by itself. The marks are those of a real volume of 1 GiB, in
+     * proportion: that holds more keys than it has room for tombstones.
      */
     void limit(long bytes) {
         capacityBytes = bytes;
+        marks = SpaceGuard.Marks.DEFAULT.times((double) bytes / (1 << 30));
         usedBytes = () -> Objects.requireNonNull(member.process()).hosted().storedBytes();
     }
 
@@ -92,17 +95,17 @@ final class DiskTrouble implements DiskFaults, DeleteRoom.Disk {
 
     @Override
     public long roomBytes() {
-        return Math.max(0, freeBytes() - capacityBytes / 16 * 3);
+        return marks.roomBytes(freeBytes());
     }
 
     @Override
-    public boolean hasMargin() {
-        return freeBytes() > capacityBytes / 64 * 9;
+    public long headroomBytes() {
+        return marks.headroomBytes();
     }
 
     @Override
     public boolean isFull() {
-        return freeBytes() < capacityBytes / 8;
+        return freeBytes() < marks.stopBytes();
     }
 
     /** The store refuses writes, although no lack of space is reported. */
@@ -169,7 +172,7 @@ final class DiskTrouble implements DiskFaults, DeleteRoom.Disk {
 
     /** Whether free space is too low for the data to grow. */
     boolean isLow() {
-        return !full.isEmpty() || freeBytes() < capacityBytes / 8 * 5;
+        return !full.isEmpty() || freeBytes() < marks.lowBytes();
     }
 
     @Override

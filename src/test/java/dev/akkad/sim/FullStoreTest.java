@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +29,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(Quiet.class)
 @Slow
 final class FullStoreTest {
+    private static final long CAPACITY = 4 << 20;
+    private static final int KEY_BYTES = 4000;
+    private static final Outcome NO_ROOM = new Outcome.Refused(EtcdError.NO_SPACE_TO_DELETE);
+
     private static void play(Consumer<Stage> script) {
         play(Scenario.GUARDS.options(1).with(Setting.MEMBERS, 1).with(Setting.COMPACTION_BATCH, 1000), script);
     }
@@ -102,36 +106,147 @@ final class FullStoreTest {
     void disksThatWritesHaveFilledAreEmptiedByDeletingInParts(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         long capacity = random.nextLong(1 << 20, 4 << 20);
-        String padding = "k".repeat(random.nextInt(2000, 8000));
+        int keyBytes = random.nextInt(2000, 8000);
         play(Scenario.GUARDS.options(seed), stage -> {
-            SimMember leader = stage.leader();
-            List<SimMember> all =
-                    Stream.concat(Stream.of(leader), stage.followers().stream()).toList();
-            all.forEach(member -> member.trouble().limit(capacity));
-            List<Bytes> keys = new ArrayList<>();
-            for (int i = 0; outcome(stage, leader, Stage.put(key(i, padding), 1, 0)) instanceof Outcome.Done; i++) {
-                keys.add(Bytes.utf8(key(i, padding)));
-            }
-            Request everything = new Request.DeleteRange(KeyRange.prefixed(Bytes.utf8("data/")), false);
-            assertThat(outcome(stage, leader, everything)).isEqualTo(new Outcome.Refused(EtcdError.NO_SPACE_TO_DELETE));
+            stage.world.members().forEach(member -> member.trouble().limit(capacity));
+            List<Bytes> keys = fill(stage, keyBytes, () -> 0);
 
-            for (Request delete : List.of(
-                    new Request.DeleteRange(new KeyRange(keys.get(0), keys.get(keys.size() / 3)), false),
-                    new Request.DeleteRange(new KeyRange(keys.get(0), keys.get(keys.size() * 2 / 3)), false),
-                    everything)) {
-                stage.ask(leader, new Request.Compact(stage.ask(leader, delete).revision(), true));
-            }
-            stage.pass(Duration.ofSeconds(2));
-            all.forEach(member -> stage.ask(
-                    leader,
-                    new Request.Alarm(Request.Alarm.Action.DEACTIVATE, member.id(), Request.AlarmType.NOSPACE)));
+            assertThat(outcome(stage, stage.leader(), deleteOf(keys))).isEqualTo(NO_ROOM);
 
-            all.forEach(member -> stage.ask(member, Stage.put("after", 1, 0)));
+            assertRecovers(stage, keys);
         });
     }
 
-    private static String key(int number, String padding) {
-        return "data/%05d%s".formatted(number, padding);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20})
+    void membersWithRoomDoNotFillASmallPeerWithDeletes(int keysAtATime) {
+        play(Scenario.GUARDS.options(1), stage -> {
+            stage.followers().get(0).trouble().limit(CAPACITY);
+            List<Bytes> keys = fill(stage, KEY_BYTES, () -> 0);
+
+            for (int from = 0; from + keysAtATime <= keys.size(); from += keysAtATime) {
+                outcome(stage, stage.leader(), deleteOf(keys.subList(from, from + keysAtATime)));
+            }
+
+            assertRecovers(stage, keys);
+        });
+    }
+
+    @Test
+    void deletesThatFitOnlyAloneDoNotPassTogetherAtDifferentMembers() {
+        play(Scenario.GUARDS.options(1), stage -> {
+            List<SimMember> members = stage.world.members();
+            members.forEach(member -> member.trouble().limit(CAPACITY));
+            List<Bytes> keys = fill(stage, KEY_BYTES, () -> 0);
+
+            int part = 50; // nine tenths of what fits
+            for (int i = 0; i < 3; i++) {
+                stage.send(members.get(i), new Question.Submit(deleteOf(keys.subList(i * part, (i + 1) * part))));
+            }
+
+            assertRecovers(stage, keys);
+        });
+    }
+
+    @Test
+    void manySmallLeasesThatExpireTogetherDoNotFillTheDisk() {
+        play(Scenario.GUARDS.options(1).with(Setting.MEMBERS, 1), stage -> {
+            SimMember member = stage.leader();
+            member.trouble().limit(CAPACITY);
+            int leases = 100;
+            IntStream.rangeClosed(1, leases).forEach(id -> stage.ask(member, new Request.LeaseGrant(id, 30)));
+            long[] puts = {0};
+            List<Bytes> keys = fill(stage, KEY_BYTES, () -> 1 + puts[0]++ % leases);
+
+            stage.pass(Duration.ofSeconds(40));
+
+            assertRecovers(stage, keys);
+        });
+    }
+
+    /** They are admitted only so that the revision moves, which it cannot under an alarm or by a grant. */
+    @Test
+    void writesThatCannotFreeTheNewestTombstonesAreNotProposed() {
+        play(Scenario.GUARDS.options(1).with(Setting.MEMBERS, 1), stage -> {
+            SimMember member = stage.leader();
+            member.trouble().limit(CAPACITY);
+            List<Bytes> keys = fill(stage, KEY_BYTES, () -> 0);
+            stage.ask(
+                    member,
+                    new Request.Compact(
+                            stage.ask(member, deleteOf(keys.subList(0, 1))).revision(), true));
+            member.trouble().limit(CAPACITY - CAPACITY / 32);
+            Outcome refused = new Outcome.Refused(EtcdError.NO_SPACE);
+            long applied = member.node().status().raft().applied();
+
+            assertThat(outcome(stage, member, Stage.put("k", 1, 0))).isEqualTo(refused);
+            assertThat(member.node().status().raft().applied()).isEqualTo(applied);
+
+            disarm(stage);
+            assertThat(outcome(stage, member, new Request.LeaseGrant(1, 30))).isEqualTo(refused);
+            assertThat(outcome(stage, member, Stage.put("k", 1, 0))).isInstanceOf(Outcome.Done.class);
+            assertThat(outcome(stage, member, Stage.put("k", 1, 0))).isEqualTo(refused);
+        });
+    }
+
+    private static List<Bytes> fill(Stage stage, int keyBytes, LongSupplier leases) {
+        List<Bytes> keys = new ArrayList<>();
+        while (true) {
+            String key = "data/%05d%s".formatted(keys.size(), "k".repeat(keyBytes));
+            if (!(outcome(stage, stage.leader(), Stage.put(key, 1, leases.getAsLong())) instanceof Outcome.Done)) {
+                shareReports(stage);
+                return keys;
+            }
+            keys.add(Bytes.utf8(key));
+        }
+    }
+
+    /** By the manual's remedy, and with no disk ever full. */
+    private static void assertRecovers(Stage stage, List<Bytes> keys) {
+        stage.pass(Duration.ofSeconds(2));
+        assertThat(stage.world.members()).noneMatch(member -> member.trouble().isFull());
+        compact(stage);
+        deleteInParts(stage, keys);
+        disarm(stage);
+        stage.world.members().forEach(member -> stage.ask(member, Stage.put("after", 1, 0)));
+    }
+
+    private static void deleteInParts(Stage stage, List<Bytes> keys) {
+        if (outcome(stage, stage.leader(), deleteOf(keys)).equals(NO_ROOM)) {
+            assertThat(keys.size()).as("keys of a delete that was refused").isGreaterThan(1);
+            deleteInParts(stage, keys.subList(0, keys.size() / 2));
+            deleteInParts(stage, keys.subList(keys.size() / 2, keys.size()));
+        } else {
+            compact(stage);
+        }
+    }
+
+    private static void compact(Stage stage) {
+        long revision = stage.ask(stage.leader(), deleteOf(List.of(Bytes.utf8("absent"))))
+                .revision();
+        outcome(stage, stage.leader(), new Request.Compact(revision, true));
+        shareReports(stage);
+    }
+
+    /** A simulated member sends its report only on request. */
+    private static void shareReports(Stage stage) {
+        stage.pass(Duration.ofSeconds(1));
+        for (SimMember member : stage.world.members()) {
+            stage.on(member, member.node().diagnosis()::survey);
+        }
+        stage.pass(Duration.ofSeconds(1));
+    }
+
+    private static void disarm(Stage stage) {
+        for (Response.AlarmMember alarm : stage.leader().node().status().alarms()) {
+            stage.ask(
+                    stage.leader(), new Request.Alarm(Request.Alarm.Action.DEACTIVATE, alarm.memberId(), alarm.type()));
+        }
+    }
+
+    private static Request deleteOf(List<Bytes> keys) {
+        Bytes end = Bytes.utf8(keys.get(keys.size() - 1).utf8() + "\0");
+        return new Request.DeleteRange(new KeyRange(keys.get(0), end), false);
     }
 
     private static Outcome outcome(Stage stage, SimMember member, Request request) {

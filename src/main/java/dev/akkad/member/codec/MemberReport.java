@@ -36,7 +36,7 @@ import java.util.List;
  * @param lacksJoinCredentials whether authentication is on, and it has nothing to rejoin with
  * @param autopilotWait why its autopilot has waited for {@code autopilotWaitMillis}; empty = it is not waiting
  * @param failedGuards a bit for each {@code Guard}
- * @param roomBytes what its disk can take of a delete's tombstones; 0 = those of all keys
+ * @param roomBytes what its disk can take of tombstones; 0 = it limits no delete
  * @param medianMicros like {@code p99Micros}, of the calls since its previous report
  */
 public record MemberReport(

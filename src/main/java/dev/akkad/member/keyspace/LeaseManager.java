@@ -498,11 +498,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private boolean lacksRoom(long leaseId) {
         Machine machine = machineState.machine();
         boolean lacks = machine != null
-                && deleteRoom.reserve(
-                                machine,
-                                new Request.LeaseRevoke(leaseId),
-                                env.clock().monotonicMillis())
-                        == null;
+                && !deleteRoom.reserveExpiry(machine, leaseId, env.clock().monotonicMillis());
         if (lacks && lackingRoom.add(leaseId)) {
             getContext()
                     .getLog()

@@ -17,7 +17,6 @@ import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.wire.EntryCodec;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -54,8 +53,8 @@ final class Admission {
             refuse(reply, EtcdError.TOO_MANY_REQUESTS);
             return;
         }
-        if (machineState.spaceLow() && Machine.cost(request) > 0 && !deleteRoom.needsWrite(machine)) {
-            alarms.raiseNoSpace();
+        if (machineState.spaceLow() && Machine.cost(request) > 0 && !passesLowSpace(machine, request)) {
+            onLowSpace();
             refuse(reply, EtcdError.NO_SPACE); // do not wait for the alarm, which a full disk may delay
             return;
         }
@@ -72,35 +71,36 @@ final class Admission {
             refuse(reply, refusal.get());
             return;
         }
-        DeleteRoom.Reservation reserved =
-                deleteRoom.reserve(machine, request, env.clock().monotonicMillis());
-        if (reserved == null) {
-            refuse(
-                    reply,
-                    Objects.requireNonNullElse(machine.refusal(principal, request), EtcdError.NO_SPACE_TO_DELETE));
+        Runnable release =
+                deleteRoom.reserve(machine, principal, request, env.clock().monotonicMillis());
+        if (release == null) {
+            refuse(reply, EtcdError.NO_SPACE_TO_DELETE);
         } else {
-            enqueue(id, payload, reserved.equals(DeleteRoom.Reservation.NONE) ? reply : releasing(reserved, reply));
+            enqueue(id, payload, release.equals(DeleteRoom.UNRESERVED) ? reply : new Releasing(reply, release));
         }
     }
 
-    private static Reply<Outcome> releasing(DeleteRoom.Reservation reserved, Reply<Outcome> reply) {
-        return new Reply<>() {
-            @Override
-            public void complete(Outcome outcome) {
-                reserved.release();
-                reply.complete(outcome);
-            }
+    /** Not at a time-out, after which the entry may still commit. */
+    private record Releasing(Reply<Outcome> reply, Runnable release) implements Reply<Outcome> {
+        @Override
+        public void onApplied(Applied applied) {
+            release.run();
+            reply.onApplied(applied);
+        }
 
-            @Override
-            public void onApplied(Applied applied) {
-                reply.onApplied(applied);
-            }
+        @Override
+        public void complete(Outcome outcome) {
+            reply.complete(outcome);
+        }
 
-            @Override
-            public boolean isWanted() {
-                return reply.isWanted();
-            }
-        };
+        @Override
+        public boolean isWanted() {
+            return reply.isWanted();
+        }
+    }
+
+    private boolean passesLowSpace(Machine machine, Request request) {
+        return deleteRoom.needsWrite(machine) && deleteRoom.canAdvanceRevision(machine, request);
     }
 
     void onLowSpace() {

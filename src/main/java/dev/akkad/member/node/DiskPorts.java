@@ -82,8 +82,8 @@ public final class DiskPorts
     }
 
     @Override
-    public boolean hasMargin() {
-        return directory.space().hasMargin();
+    public long headroomBytes() {
+        return directory.space().marks().headroomBytes();
     }
 
     @Override

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class MemberReports {
 
     private static final int TEXT_CHARS_MAX = 500;
-    private static final long ROOM_STEP_BYTES = 16 << 20;
 
     private static final long STALLS_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long COUNT_KEPT_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
@@ -42,7 +41,7 @@ public final class MemberReports {
             boolean stuck,
             boolean leaderless,
             long failedGuards,
-            long roomSteps) {}
+            long roughRoomBytes) {}
 
     private record Totals(long reads, PortMeters.Calls calls, long atNanos) {}
 
@@ -109,7 +108,12 @@ public final class MemberReports {
                 leaderlessMillis()
                         > member.env().settings().timing().electionTimeout().toMillis(),
                 member.env().meters().ports().failedGuards(),
-                (roomBytes() + ROOM_STEP_BYTES - 1) / ROOM_STEP_BYTES);
+                roughly(roomBytes()));
+    }
+
+    /** Within a quarter, which is less than the share of one of three members. */
+    private static long roughly(long bytes) {
+        return bytes - bytes % Math.max(1, Long.highestOneBit(bytes) / 4);
     }
 
     private long roomBytes() {

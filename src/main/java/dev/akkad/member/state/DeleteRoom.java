@@ -2,10 +2,8 @@ package dev.akkad.member.state;
 
 import dev.akkad.machine.KeyBrowser;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.Principal;
 import dev.akkad.machine.Request;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,54 +11,26 @@ import org.jspecify.annotations.Nullable;
  * compaction that frees the space. Thread-safe.
  */
 public final class DeleteRoom {
-    /** A smaller delete may use the margin of this member's disk, and is not worth remembering. */
+    /** What {@link #reserve} returns for a request that needs no room, or fits whatever else is deleted. */
+    public static final Runnable UNRESERVED = () -> {};
+
+    /** Up to this size a delete may use the headroom, so that locks are released when larger deletes are refused. */
     private static final long SMALL_BYTES = 64 << 10;
-
-    /** A smaller one fits into the margin of any peer that is not full, and one full peer must not stop it. */
-    private static final long LARGE_BYTES = 4 << 20;
-
-    /**
-     * By then a proposal has been applied or lost. A client that leaves gets no answer that would release its bytes.
-     */
-    private static final long IN_FLIGHT_MILLIS = 10_000;
 
     /** This member's disk. */
     public interface Disk {
+        /** What deletes may still write, and leave room to compact. */
         long roomBytes();
 
-        /** Whether a small delete still leaves room to compact. */
-        boolean hasMargin();
+        /** The part of the room that a large delete must leave. */
+        long headroomBytes();
 
-        /**
-         * Whether all writes wait. Only another program gets it so far, and a small delete then waits like the rest.
-         */
+        /** Whether all writes wait. Deletes do not get it so far, and refusing them would not bring it back. */
         boolean isFull();
     }
 
-    /** A delete that was admitted. */
-    public static final class Reservation {
-        /** Of a delete that needs no release. */
-        public static final Reservation NONE = new Reservation(0, 0);
-
-        private final long bytes;
-        private final long atMillis;
-        private volatile boolean isApplied;
-
-        private Reservation(long bytes, long atMillis) {
-            this.bytes = bytes;
-            this.atMillis = atMillis;
-        }
-
-        /** From now on the disk's own figure includes it. */
-        public void release() {
-            isApplied = true;
-        }
-    }
-
     private final PeerReports peers;
-
-    /** Until every current report of a peer is newer. */
-    private final Queue<Reservation> recent = new ConcurrentLinkedQueue<>();
+    private final Reservations reservations = new Reservations();
 
     private volatile @Nullable Disk disk;
 
@@ -72,67 +42,90 @@ public final class DeleteRoom {
         disk = own;
     }
 
-    /** For the member's report; 0 = enough for any delete. */
+    /** For the member's report; 0 = this member limits no delete. */
     public long reportedBytes(@Nullable Machine machine) {
         Disk own = disk;
         return own == null
                         || machine == null
-                        || own.roomBytes() >= machine.browser().allTombstonesBytes()
+                        || own.isFull()
+                        || own.roomBytes() - own.headroomBytes()
+                                >= machine.browser().allTombstonesBytes()
                 ? 0
                 : Math.max(1, own.roomBytes());
     }
 
-    /** Null if the request does not fit. */
-    public @Nullable Reservation reserve(Machine machine, Request request, long nowMillis) {
+    /**
+     * For a client's request. Members admit deletes without knowing of each other's, so each has an equal share of the
+     * room.
+     *
+     * @return what to run when the request is applied; null if it does not fit
+     */
+    public @Nullable Runnable reserve(Machine machine, Principal principal, Request request, long nowMillis) {
         Disk own = disk;
-        if (own == null || request instanceof Request.Put) {
-            return Reservation.NONE;
+        if (own == null || !KeyBrowser.mayDelete(request) || fitsAll(own, machine, nowMillis)) {
+            return UNRESERVED;
         }
-        KeyBrowser keys = machine.browser();
-        long room = room(own, nowMillis);
-        long bytes = keys.allTombstonesBytes() <= room ? 0 : keys.tombstoneBytes(request, Math.max(SMALL_BYTES, room));
-        if (bytes <= SMALL_BYTES) {
-            return bytes == 0 || own.hasMargin() || own.isFull() ? Reservation.NONE : null;
-        }
-        return reserve(own, bytes, nowMillis);
+        // A denied request is refused when it is applied, and must not take the room of others until then.
+        return machine.refusal(principal, request) != null
+                ? UNRESERVED
+                : reserve(own, machine, request, Math.max(1, machine.members().size()), nowMillis);
     }
 
-    private synchronized @Nullable Reservation reserve(Disk own, long bytes, long nowMillis) {
-        if (bytes > room(own, nowMillis)) {
-            return null;
+    /** Returns whether it fits. Only the leader proposes an expiry, which cannot be split, so it gets all the room. */
+    public boolean reserveExpiry(Machine machine, long leaseId, long nowMillis) {
+        Disk own = disk;
+        return own == null
+                || fitsAll(own, machine, nowMillis)
+                || reserve(own, machine, new Request.LeaseRevoke(leaseId), 1, nowMillis) != null;
+    }
+
+    private boolean fitsAll(Disk own, Machine machine, long nowMillis) {
+        return machine.browser().allTombstonesBytes() <= room(own, false, 1, nowMillis);
+    }
+
+    /** Counting may visit a million keys, so it holds no lock. */
+    private @Nullable Runnable reserve(Disk own, Machine machine, Request request, int shares, long nowMillis) {
+        long bytesMax = Math.max(SMALL_BYTES, room(own, false, shares, nowMillis));
+        long bytes = machine.browser().tombstoneBytes(request, bytesMax);
+        return bytes == 0 ? UNRESERVED : take(own, bytes, shares, nowMillis);
+    }
+
+    private synchronized @Nullable Runnable take(Disk own, long bytes, int shares, long nowMillis) {
+        boolean isSmall = bytes <= SMALL_BYTES;
+        return bytes <= room(own, isSmall, shares, nowMillis) || isSmall && own.isFull()
+                ? reservations.add(bytes, nowMillis)
+                : null;
+    }
+
+    /** On the fullest disk. */
+    private long room(Disk own, boolean isSmall, int shares, long nowMillis) {
+        long kept = isSmall ? 0 : own.headroomBytes();
+        long room = (own.roomBytes() - kept) / shares - reservations.unknownAt(nowMillis);
+        for (PeerReports.Received peer : peers.shortOfRoom(nowMillis)) {
+            room = Math.min(
+                    room, (peer.report().roomBytes() - kept) / shares - reservations.unknownAt(peer.atMillis()));
         }
-        Reservation reservation = new Reservation(bytes, nowMillis);
-        recent.add(reservation);
-        return reservation;
+        return room;
     }
 
     /**
      * A compaction keeps the tombstones of its own revision, as in etcd. If that is the newest, only another write lets
-     * the next compaction free them, so one must pass although space is low.
+     * the next compaction free them, so the alarm must wait for one although space is low.
      */
     public boolean needsWrite(Machine machine) {
         Disk own = disk;
         return own != null
                 && machine.compactRevision() == machine.revision()
                 && machine.indexedKeys() > machine.liveKeys()
-                && own.hasMargin();
+                && own.roomBytes() > 0;
     }
 
-    private long room(Disk own, long nowMillis) {
-        recent.removeIf(each -> nowMillis - each.atMillis > PeerReports.CURRENT_MILLIS + IN_FLIGHT_MILLIS);
-        long room = own.roomBytes() - bytes(each -> !each.isApplied && nowMillis - each.atMillis < IN_FLIGHT_MILLIS);
-        for (PeerReports.Received peer : peers.shortOfRoom(nowMillis)) {
-            long unreported = bytes(each -> each.atMillis > peer.atMillis() - (each.isApplied ? 0 : IN_FLIGHT_MILLIS));
-            room = Math.min(room, Math.max(LARGE_BYTES, peer.report().roomBytes() - unreported));
-        }
-        return room;
-    }
-
-    private long bytes(Predicate<Reservation> counts) {
-        long bytes = 0;
-        for (Reservation each : recent) {
-            bytes += counts.test(each) ? each.bytes : 0;
-        }
-        return bytes;
+    /** Whether a request can be that write. The disk's room already excludes the others that are in flight. */
+    public boolean canAdvanceRevision(Machine machine, Request request) {
+        Disk own = disk;
+        return own != null
+                && !(request instanceof Request.LeaseGrant)
+                && machine.alarms().isEmpty()
+                && 2 * Machine.cost(request) <= own.roomBytes(); // in the journal, and in the store
     }
 }

@@ -15,6 +15,9 @@ final class SpaceRules {
     private static final double NEAR_QUOTA = 0.8;
     private static final double AT_QUOTA = 0.95;
 
+    /** If akkad can free less, something else has filled the disk. */
+    private static final long WORTH_BYTES = 4 << 20;
+
     private final Situation seen;
     private final List<Long> alarmed;
     private final List<Sighting> fullDisks;
@@ -116,8 +119,14 @@ final class SpaceRules {
                 && fullDisks.isEmpty()
                 && hasHistory()
                 && seen.own().historyBytes() > live;
-        if (!full.isEmpty() || isMostlyHistory) {
+        boolean freesDisk =
+                fullDisks.stream().anyMatch(member -> member.reported().sizeBytes() - live >= WORTH_BYTES);
+        if (!fullDisks.isEmpty() && !freesDisk && live >= WORTH_BYTES) {
+            advice.add(Advice.of("Or delete keys, in parts if need be. The verdict then shows the next commands."));
+        }
+        if (!full.isEmpty() || isMostlyHistory || freesDisk) {
             advice.addAll(reclaim(isMostlyHistory
+                    || freesDisk
                     || full.stream()
                             .anyMatch(report -> isNearQuota(
                                     report.complete() ? report.inUseBytes() : report.sizeBytes(), report))));

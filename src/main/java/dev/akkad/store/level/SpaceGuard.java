@@ -43,6 +43,16 @@ public final class SpaceGuard {
         public Marks times(double factor) {
             return new Marks((long) (lowBytes * factor), (long) (stopBytes * factor), (int) (reserveBytes * factor));
         }
+
+        /** What deletes may write of this much free space. The rest is for the compaction that follows. */
+        public long roomBytes(long freeBytes) {
+            return Math.max(0, freeBytes - stopBytes * 9 / 8);
+        }
+
+        /** The part of that room that a large delete leaves, so that a table can be copied afterwards. */
+        public long headroomBytes() {
+            return stopBytes * 3 / 8;
+        }
     }
 
     public enum Writer {
@@ -69,6 +79,7 @@ public final class SpaceGuard {
 
     private volatile boolean low;
     private volatile boolean isAmple;
+    private volatile boolean isRefused;
 
     public SpaceGuard(LongSupplier usableBytes, Marks marks, Path reserve) {
         this.usableBytes = usableBytes;
@@ -117,6 +128,7 @@ public final class SpaceGuard {
     public synchronized IOException failed(Writer writer, IOException failure) {
         IOException known = NoSpaceException.ifFull(failure);
         if (known instanceof NoSpaceException shortage && shortage.isOfDisk() && refused.add(writer)) {
+            isRefused = true;
             read();
         }
         return known;
@@ -124,20 +136,20 @@ public final class SpaceGuard {
 
     public synchronized void succeeded(Writer writer) {
         refused.remove(writer);
+        isRefused = !refused.isEmpty();
     }
 
-    /** What deletes may still write. It leaves room to compact, and to copy a table afterwards. */
+    public Marks marks() {
+        return marks;
+    }
+
+    /** See {@link Marks#roomBytes}. */
     public long roomBytes() {
-        return Math.max(0, lastBytes - owedBytes.getAsLong() - marks.stopBytes * 3 / 2);
-    }
-
-    /** Whether a small write still leaves room to compact. */
-    public boolean hasMargin() {
-        return lastBytes - owedBytes.getAsLong() > marks.stopBytes * 9 / 8;
+        return isRefused ? 0 : marks.roomBytes(lastBytes - owedBytes.getAsLong());
     }
 
     public boolean isFull() {
-        return lastBytes < marks.stopBytes;
+        return isRefused || lastBytes < marks.stopBytes;
     }
 
     private void await(long bytes) throws IOException {

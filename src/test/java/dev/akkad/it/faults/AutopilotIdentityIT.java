@@ -12,6 +12,7 @@ import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.ctl.backup.Hints;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Changes;
 import dev.akkad.it.cluster.ClusterMember;
@@ -213,7 +214,13 @@ final class AutopilotIdentityIT {
         awaitFinding(cluster, "m3 asks to join: autopilot is paused");
         assertThat(cluster.etcdctl(0).patient().run("member", "list").ok()).contains(Long.toHexString(old));
         assertThat(cluster.member(1).metric("akkad_autopilot_paused")).isOne();
-        assertThat(akkadctl(cluster, 1, "autopilot", "resume").ok()).contains("autopilot is on");
+        String resume = akkadctl(cluster, 1, "status")
+                .stdout()
+                .lines()
+                .filter(line -> line.endsWith("autopilot resume"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(Hints.run(resume, cluster.directory(), "")).contains("autopilot is on");
 
         awaitPromotion(moved);
         assertThat(id(cluster, 2)).isNotEqualTo(old);

@@ -12,15 +12,19 @@ import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
+import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +32,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -36,8 +41,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each seed draws a small volume, a limit on descriptors and a workload, and runs until the member refuses. The
- * manual's remedy must then lead back to a member that takes writes, and has every acknowledged one that was not
+ * Each seed draws small volumes, a limit on descriptors and a workload, and runs until the cluster refuses. The
+ * manual's remedy must then lead back to a cluster that takes writes, and has every acknowledged one that was not
  * deleted.
  */
 @Group.Exhaustion
@@ -49,6 +54,8 @@ final class ExhaustionIT {
     private static final String DATA = "data/";
     private static final int OPERATIONS_MAX = 128;
     private static final int REQUEST_BYTES = 600_000;
+    /** The remedy spares one key in so many. */
+    private static final int KEPT_PART = 16;
 
     /** @param keys so many are overwritten in turn */
     record Draw(
@@ -59,7 +66,8 @@ final class ExhaustionIT {
             int valueBytes,
             int keys,
             boolean isLeased,
-            String driver) {
+            String driver,
+            int members) {
         static Draw of(long seed) {
             SplittableRandom random = new SplittableRandom(seed);
             return new Draw(
@@ -70,7 +78,14 @@ final class ExhaustionIT {
                     1 << random.nextInt(20),
                     random.nextInt(3) == 0 ? 1 << random.nextInt(16) : Integer.MAX_VALUE,
                     random.nextInt(4) == 0,
-                    random.nextBoolean() ? "native" : "java");
+                    random.nextBoolean() ? "native" : "java",
+                    random.nextInt(6) == 0 ? 3 : 1);
+        }
+
+        ByteString value(int number) {
+            byte[] bytes = new byte[valueBytes];
+            new SplittableRandom(number).nextBytes(bytes);
+            return ByteString.copyFrom(bytes);
         }
 
         String key(int number) {
@@ -87,34 +102,135 @@ final class ExhaustionIT {
     @ParameterizedTest
     @MethodSource("draws")
     void theManualsRemedyLeadsBack(Draw draw) throws IOException {
+        List<SmallVolume> volumes = new ArrayList<>();
+        try (TestCluster cluster = TestCluster.create(draw.members())) {
+            for (int i = 0; i < draw.members(); i++) {
+                // The volumes differ, and the client talks to the largest.
+                SmallVolume volume = FullDisk.volume(
+                        cluster.member(i).dataDirectory(), draw.mebibytes() + 8 * (draw.members() - 1 - i));
+                volumes.add(volume);
+                FullDisk.under(cluster.member(i), volume, draw.driver())
+                        .tracedBy(Stream.concat(
+                                        volume.entering().stream(),
+                                        Stream.of("prlimit", "--nofile=" + draw.descriptors()))
+                                .toList());
+            }
+            try (Subject subject = new Subject(cluster.started())) {
+                exhaustAndRecover(subject, draw);
+            }
+        } finally {
+            volumes.forEach(SmallVolume::close);
+        }
+    }
+
+    private static void exhaustAndRecover(Subject subject, Draw draw) throws IOException {
+        long lease = draw.isLeased() ? subject.grant(3600) : 0;
+        int written = fillBesideIdleConnections(subject, draw, lease);
+        int keys = Math.min(written, draw.keys());
+        assertStored(subject, draw, written, 0);
+
+        int deleted = keys - keys / KEPT_PART;
+        subject.compact(subject.revision());
+        delete(subject, draw, 0, deleted);
+        remedy(subject);
+
+        assertThat(subject.akkadctl("alarm", "list").ok()).isEmpty();
+        TestCluster cluster = subject.cluster();
+        cluster.member(0).kill();
+        cluster.start(0);
+        assertStored(subject, draw, written, deleted);
+        cluster.awaitSameHash(Subject.LIMIT);
+    }
+
+    /** The keys from the number {@code first} on, and no others, have their last acknowledged values. */
+    private static void assertStored(Subject subject, Draw draw, int written, int first) {
+        int keys = Math.min(written, draw.keys());
+        assertThat(count(subject)).isEqualTo(keys - first);
+        int page = Math.max(1, 4 * REQUEST_BYTES / (draw.keyBytes() + draw.valueBytes() + 32));
+        for (int number = first; number < keys; ) {
+            RangeRequest.Builder range = RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8(draw.key(number)))
+                    .setRangeEnd(ByteString.copyFromUtf8(draw.key(Math.min(keys, number + page) - 1) + "\0"));
+            for (KeyValue kv : subject.call(KvCalls.RANGE, range).getKvsList()) {
+                int last = number + (written - 1 - number) / draw.keys() * draw.keys();
+                assertThat(kv.getKey().toStringUtf8()).isEqualTo(draw.key(number++));
+                assertThat(kv.getValue().equals(draw.value(last)))
+                        .as("the value of put %d", last)
+                        .isTrue();
+            }
+        }
+    }
+
+    /** Each peer would keep a sixteenth of its heap in the journal, which is more than the volume can spare. */
+    @Test
+    void theJournalOfAClusterGivesUpItsSpace() throws IOException {
+        theManualsRemedyLeadsBack(new Draw(0, 32, 1024, 16, 1 << 19, 1, false, "java", 3));
+    }
+
+    @Test
+    void aVolumeWithoutInodesRaisesTheAlarmAndLosesNothing() {
+        Draw draw = new Draw(0, 448, 0, 16, 1 << 19, Integer.MAX_VALUE, false, "java", 1);
         try (TestCluster cluster = TestCluster.create(1);
                 SmallVolume volume = mount(cluster, draw.mebibytes())) {
-            ClusterMember member = FullDisk.under(cluster.member(0), volume, draw.driver());
-            member.tracedBy(
-                    Stream.concat(volume.entering().stream(), Stream.of("prlimit", "--nofile=" + draw.descriptors()))
-                            .toList());
+            FullDisk.under(cluster.member(0), volume, draw.driver());
             try (Subject subject = new Subject(cluster.started())) {
-                subject.put("kept", "before");
-                long lease = draw.isLeased() ? subject.grant(3600) : 0;
-                int written = fillBesideIdleConnections(subject, draw, lease);
-                assertThat(count(subject)).isEqualTo(Math.min(written, draw.keys()));
+                volume.leaveInodes(false);
 
-                subject.compact(subject.revision());
-                delete(subject, draw, 0, Math.min(written, draw.keys()));
+                int written = fill(subject, draw, 0);
 
+                assertThat(volume.usableBytes()).as("far above the low mark").isGreaterThan(200 * FullDisk.MIB);
+                assertStored(subject, draw, written, 0);
+                volume.leaveInodes(true);
                 remedy(subject);
-
-                assertThat(subject.akkadctl("alarm", "list").ok()).isEmpty();
-                member.kill();
+                cluster.member(0).kill();
                 cluster.start(0);
-                assertThat(subject.keys()).isEqualTo(Map.of("kept", "before", "after", ""));
+                assertStored(subject, draw, written, 0);
             }
         }
     }
 
     @Test
+    void aFileThatCannotBeOpenedIsOpenedLater() {
+        try (TestCluster cluster = TestCluster.of(1);
+                Subject subject = new Subject(cluster)) {
+            ClusterMember member = cluster.member(0);
+            subject.put("before", "");
+            limitDescriptors(member, 8);
+
+            subject.put("meanwhile", "");
+            Eventually.holds(
+                    "the store waits", Subject.LIMIT, () -> member.log().contains("Too many open files"));
+            limitDescriptors(member, 1024);
+
+            compactAndDefragment(subject);
+            assertThat(subject.keys()).containsOnlyKeys("before", "meanwhile");
+        }
+    }
+
+    @Test
+    void theReportedSizeIsThatOfTheFilesAlsoForTinyValues() throws IOException {
+        try (TestCluster cluster = TestCluster.of(1);
+                Subject subject = new Subject(cluster)) {
+            subject.putMany("/registry/leases/", 50_000);
+            compactAndDefragment(subject);
+
+            try (Stream<Path> files = Files.walk(cluster.member(0).dataDirectory())) {
+                long onDisk = files.filter(file -> file.toString().endsWith(".sst"))
+                        .mapToLong(file -> file.toFile().length())
+                        .sum();
+                assertThat(cluster.client(0).status().getDbSize()).isCloseTo(onDisk, Percentage.withPercentage(2));
+            }
+        }
+    }
+
+    private static void limitDescriptors(ClusterMember member, int count) {
+        Shell.run(Subject.LIMIT, Map.of(), List.of("prlimit", "--pid=" + member.pid(), "--nofile=" + count + ":"))
+                .ok();
+    }
+
+    @Test
     void anExpiryThatDoesNotFitWaitsUntilItsKeysAreFewer() {
-        Draw draw = new Draw(0, 128, 0, 1024, 1, Integer.MAX_VALUE, true, "java");
+        Draw draw = new Draw(0, 128, 0, 1024, 1, Integer.MAX_VALUE, true, "java", 1);
         try (TestCluster cluster = TestCluster.create(1);
                 SmallVolume volume = mount(cluster, draw.mebibytes())) {
             FullDisk.under(cluster.member(0), volume, draw.driver());
@@ -149,7 +265,7 @@ final class ExhaustionIT {
     /** The members with room must not commit a delete that the small one cannot store. */
     @Test
     void oneSmallVolumeAmongThreeComesBack() {
-        Draw draw = new Draw(0, 128, 0, 1024, 1, Integer.MAX_VALUE, false, "java");
+        Draw draw = new Draw(0, 128, 0, 1024, 1, Integer.MAX_VALUE, false, "java", 3);
         try (TestCluster cluster = TestCluster.create(3);
                 SmallVolume volume = FullDisk.volume(cluster.member(2).dataDirectory(), draw.mebibytes())) {
             FullDisk.under(cluster.member(2), volume, draw.driver());
@@ -232,14 +348,13 @@ final class ExhaustionIT {
         int batch = Math.max(
                 1,
                 Math.min(Math.min(OPERATIONS_MAX, draw.keys()), REQUEST_BYTES / (draw.keyBytes() + draw.valueBytes())));
-        ByteString value = ByteString.copyFrom(new byte[draw.valueBytes()]);
         for (int written = 0; ; written += batch) {
             TxnRequest.Builder txn = TxnRequest.newBuilder();
             for (int i = written; i < written + batch; i++) {
                 txn.addSuccessBuilder()
                         .getRequestPutBuilder()
                         .setKey(ByteString.copyFromUtf8(draw.key(i)))
-                        .setValue(value)
+                        .setValue(draw.value(i))
                         .setLease(lease);
             }
             if (!passes(() -> subject.call(KvCalls.TXN, txn), EtcdError.NO_SPACE)) {

@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -128,6 +129,15 @@ public final class SmallVolume implements AutoCloseable {
             // Another process took the remaining space meanwhile.
             assertThat(usableBytes()).as("%s", e).isLessThan(CHUNK_BYTES);
         }
+    }
+
+    /** Another program takes the last inode, or gives them back. */
+    void leaveInodes(boolean any) {
+        String count = any ? "100000" : "$(df --output=iused \"$0\" | tail -n 1)";
+        List<String> command = new ArrayList<>(entering());
+        command.addAll(
+                List.of("sh", "-c", "mount -o remount,nr_inodes=$((" + count + ")) \"$0\"", mountPoint.toString()));
+        Shell.run(Duration.ofMinutes(1), Map.of(), command).ok();
     }
 
     /** Gives back what {@link #leave} took. */

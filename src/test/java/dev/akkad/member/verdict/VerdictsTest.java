@@ -309,4 +309,16 @@ final class VerdictsTest {
         otherHistories.put(3L, 0xb2L);
         says(Kind.OTHER_HISTORY, "m1 has history a1", "m3 has history b2");
     }
+
+    @Test
+    void aFullDiskIsFreedByWhatTakesItsSpace() {
+        m1.set("diskFull", true).set("quotaBytes", 1 << 30).set("sizeBytes", 1000);
+        assertThat(commands()).as("another program").isEmpty();
+
+        m1.set("sizeBytes", 90 << 20).set("inUseBytes", 90 << 20).set("liveBytes", 90 << 20);
+        says(Kind.NO_SPACE, "Or delete keys");
+
+        m1.set("liveBytes", 0);
+        assertThat(commands()).containsExactly("here akkadctl compaction 10", "here akkadctl defrag --cluster");
+    }
 }
