@@ -130,7 +130,7 @@ final class PortVerticle extends VerticleBase {
             HttpServer server = server(bind.listen().has(Option.NO_HTTP) ? HttpPages::grpcOnly : pages, bind)
                     .connectionHandler(
                             bind.listen().has(Option.NO_GRPC)
-                                    ? PortVerticle::onPageConnection
+                                    ? connection -> onHttpConnection(loop, connection)
                                     : connection -> onConnection(loop, router, bind.listen(), connection));
             clientServers.add(server);
             servers.add(server.listen(bind.address()));
@@ -224,6 +224,14 @@ final class PortVerticle extends VerticleBase {
                 ConnectionLimiter.expectRequests(context.pipeline());
                 context.pipeline().addFirst(loop.drain().untilShutdown());
             }
+        }
+    }
+
+    private static void onHttpConnection(Loop loop, HttpConnection connection) {
+        onPageConnection(connection);
+        if (connection instanceof ConnectionBase base
+                && !(base.channelHandlerContext().handler() instanceof Http2ConnectionHandler)) {
+            base.channelHandlerContext().pipeline().addFirst(loop.drain().untilShutdown());
         }
     }
 

@@ -26,4 +26,9 @@ public interface Reply<T> {
     default String origin() {
         return "";
     }
+
+    /** Tells the connections of one origin apart; empty = unknown. */
+    default String connection() {
+        return "";
+    }
 }

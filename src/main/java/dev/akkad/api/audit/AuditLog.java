@@ -1,5 +1,6 @@
 package dev.akkad.api.audit;
 
+import com.google.protobuf.ByteString;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
@@ -155,7 +156,9 @@ public final class AuditLog implements AutoCloseable {
             if (request.getCountAfter() > 0) {
                 RevisionCount count = new RevisionCount(request, isWanted);
                 storage.read(count::read);
-                return AuditResponse.newBuilder().setCounted(count.count()).build();
+                return AuditResponse.newBuilder()
+                        .setListedRevisions(ByteString.copyFrom(count.bits()))
+                        .build();
             }
             AuditSearch search = new AuditSearch(request, isWanted);
             storage.read(search::read);

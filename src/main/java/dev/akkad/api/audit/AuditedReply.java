@@ -53,6 +53,11 @@ final class AuditedReply implements Reply<Outcome> {
     }
 
     @Override
+    public String connection() {
+        return reply.connection();
+    }
+
+    @Override
     public void onRead(long nanos) {
         reply.onRead(nanos);
     }

@@ -12,11 +12,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Counts the revisions between two whose lines list every key. If all members together have all, none hides a change.
+ * Finds the revisions between two whose lines list every key. If all members together have all, none hides a change.
  */
 final class RevisionCount {
     /** More would take longer to read than anybody waits. */
-    private static final int SPAN_MAX = 1 << 27;
+    private static final int SPAN_MAX = 1 << 24;
 
     private static final Pattern REVISION = Pattern.compile(",\"revision\":(\\d{1,18})");
     private static final Pattern WRITES = Pattern.compile(",\"writes-total\":(\\d{1,18})");
@@ -55,7 +55,8 @@ final class RevisionCount {
         return found.find() ? Long.parseLong(found.group(1)) : 0;
     }
 
-    long count() {
-        return seen.cardinality();
+    /** Bit n stands for the revision n after the first of the two. */
+    byte[] bits() {
+        return seen.toByteArray();
     }
 }

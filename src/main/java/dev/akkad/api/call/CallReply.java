@@ -44,6 +44,11 @@ final class CallReply<T> implements Reply<Outcome> {
     }
 
     @Override
+    public String connection() {
+        return call.record().remote();
+    }
+
+    @Override
     public void complete(Outcome outcome) {
         Inbox inbox = call.loop().inbox();
         long bytes = isRange && outcome instanceof Outcome.Done done && done.response() instanceof Response.Range range

@@ -2,6 +2,8 @@ package dev.akkad.ctl.command;
 
 import dev.akkad.base.Shell;
 import dev.akkad.ctl.cli.Environment;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.client.Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,6 +22,15 @@ public final class AdviceCommands {
 
     public AdviceCommands(Session session) {
         this.session = session;
+    }
+
+    /** For this call's own endpoints. */
+    public List<String> words(List<String> arguments) throws Failure {
+        return words(
+                session.client().settings().addresses().stream()
+                        .map(Address::text)
+                        .toList(),
+                arguments);
     }
 
     public List<String> words(List<String> endpoints, List<String> arguments) {

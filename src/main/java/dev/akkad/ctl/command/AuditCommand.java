@@ -21,6 +21,7 @@ import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -136,11 +137,9 @@ final class AuditCommand {
         if (!isInHistory) {
             arguments.addAll(List.of("--from", "BACKUP"));
         }
-        List<String> endpoints = session.client().settings().addresses().stream()
-                .map(Address::text)
-                .toList();
+
         boolean looksLikeFlag = key.startsWith(ByteString.copyFromUtf8("-"));
-        List<String> words = new AdviceCommands(session).words(endpoints, arguments);
+        List<String> words = new AdviceCommands(session).words(arguments);
         words.removeIf(word -> word.startsWith("--command-timeout=")); // here it limits the search
         return String.join(" ", words)
                 + (looksLikeFlag ? " -- " : " ")
@@ -153,16 +152,21 @@ final class AuditCommand {
                 .setCountAfter(after)
                 .setCountBefore(before)
                 .build();
-        long count = 0;
+        BitSet listed = new BitSet();
         for (Client member : answering) {
             try {
-                count += member.call(ClientCalls.AUDIT, request, searchDeadline())
-                        .getCounted();
+                BitSet own = BitSet.valueOf(member.call(ClientCalls.AUDIT, request, searchDeadline())
+                        .getListedRevisions()
+                        .toByteArray());
+                if (listed.intersects(own)) {
+                    return 0; // a restored cluster has repeated revisions, so some lines are of another history
+                }
+                listed.or(own);
             } catch (RpcException e) {
                 session.warn("cannot count the revisions in a log: " + e.text());
             }
         }
-        return count;
+        return listed.cardinality();
     }
 
     /** The logs can be read without a majority or over a limit, though the key cannot. */

@@ -179,9 +179,11 @@ final class CheckCommands {
                         .build());
         if (found.getKvsCount() > 0) {
             throw new Failure(
-                    Failure.INVALID_INPUT,
-                    "prefix " + GoText.quote(prefix) + " has keys. Delete with 'etcdctl del --prefix " + prefix
-                            + "' first");
+                            Failure.INVALID_INPUT,
+                            "prefix " + GoText.quote(prefix) + " has keys. Delete with 'etcdctl del --prefix " + prefix
+                                    + "' first")
+                    .withHint("akkadctl: if nobody needs those keys, this deletes them at the same endpoints:\n  "
+                            + String.join(" ", new AdviceCommands(session).words(List.of("del", "--prefix", prefix))));
         }
     }
 

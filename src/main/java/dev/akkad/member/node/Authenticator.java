@@ -23,7 +23,8 @@ import java.util.random.RandomGenerator;
  * Handles all plain-text passwords: hashes them before they reach the log, or verifies them and issues a token.
  *
  * <p>bcrypt is slow by design. It runs on a small dispatcher of its own with a bounded queue, so a flood of login
- * attempts is refused and cannot use up the processor. Addresses and names take turns, and root has a turn of its own.
+ * attempts is refused and cannot use up the processor. Addresses and names take turns, and root has a turn of its own,
+ * which its connections share.
  */
 final class Authenticator {
     /** Limit of queued bcrypt tasks. At about 100 ms each, any further one would time out anyway. */
@@ -84,8 +85,9 @@ final class Authenticator {
     }
 
     private void runBcrypt(String name, Reply<Outcome> reply, Runnable bcrypt) {
-        String group = reply.origin() + (name.equals(ROOT) ? " " + ROOT : "");
-        waiting.add(group, name, new Work(reply, bcrypt))
+        boolean isRoot = name.equals(ROOT);
+        String group = reply.origin() + (isRoot ? " " + ROOT : "");
+        waiting.add(group, isRoot ? reply.connection() : name, new Work(reply, bcrypt))
                 .ifPresentOrElse(
                         lost -> lost.reply().complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS)),
                         () -> hashing.execute(() -> waiting.remove().bcrypt().run()));

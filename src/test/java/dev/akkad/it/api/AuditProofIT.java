@@ -75,4 +75,27 @@ final class AuditProofIT {
                         .ok())
                 .isEqualTo("/app/web");
     }
+
+    @Test
+    void theAdviceOfCheckPerfDeletesItsPrefixOnThatCluster() {
+        List.of("my perf/k", "my").forEach(key -> subject.put(key, "v"));
+
+        Hints.run(subject.akkadctl("check", "perf", "--prefix=my perf/").stderr(), directory, "");
+
+        assertThat(subject.keys()).containsOnlyKeys("my");
+    }
+
+    @Test
+    void theAdviceForACompactedDeletionWorksWithABackup() {
+        subject.put("k", "old");
+        subject.backUpOnce();
+        subject.akkadctl("del", "k").ok();
+        subject.backUpOnce();
+        subject.compact(subject.put("other", ""));
+        String advice = subject.akkadctl("audit", "k").ok().split("to restore it:", -1)[1];
+
+        Hints.run(advice.replace("BACKUP", subject.target().toString()) + " --yes", directory, "");
+
+        assertThat(subject.keys()).containsOnlyKeys("k", "other");
+    }
 }

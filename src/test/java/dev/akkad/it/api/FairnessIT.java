@@ -2,18 +2,26 @@ package dev.akkad.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.MoreExecutors;
+import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.it.cluster.AsProcesses;
+import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.Etcdctl;
+import dev.akkad.it.cluster.Jetcd;
 import dev.akkad.it.cluster.TestCluster;
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthenticateRequest;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,6 +80,22 @@ final class FairnessIT {
     }
 
     @Test
+    void aBlockedJetcdStillUnlocksAndRevokes() throws IOException {
+        try (Client client = Jetcd.client(subject.cluster(), 0)) {
+            long lease = Jetcd.lease(client, 3600);
+            ByteSequence seat = Jetcd.await(client.getLockClient().lock(Jetcd.bytes("job"), lease))
+                    .getKey();
+            Jetcd.await(client.getLockClient().lock(Jetcd.bytes("other"), lease));
+            limit("{client: 127.0.0.1, writes-per-second: 0}");
+
+            Jetcd.await(client.getLockClient().unlock(seat));
+            assertThat(subject.keys()).hasSize(1);
+            Jetcd.await(client.getLeaseClient().revoke(lease));
+            assertThat(subject.keys()).isEmpty();
+        }
+    }
+
+    @Test
     void deniedCallsUseNoSharedAllowance() throws IOException {
         enableAuth("stranger");
         limit("{prefix: /app/, writes-per-second: 0.001}");
@@ -116,24 +140,58 @@ final class FairnessIT {
                 .endsWith(" cron");
     }
 
+    /** Each member sees a third of the writer's calls. */
     @Test
-    void aFloodOfLoginsDoesNotLockRootOut() throws Exception {
-        enableAuth("cron");
-        HttpClient http =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        URI login = URI.create(subject.cluster().member(0).clientUrl() + "/v3/auth/authenticate");
-        CompletableFuture<Void> full = new CompletableFuture<>();
-        for (int i = 0; i < 120; i++) {
-            var unused = http.sendAsync(
-                            HttpRequest.newBuilder(login)
-                                    .POST(HttpRequest.BodyPublishers.ofString("{\"name\":\"user" + i + "\"}"))
-                                    .build(),
-                            HttpResponse.BodyHandlers.ofString())
-                    .thenApply(response -> response.body().contains("too many requests") && full.complete(null));
-        }
-        full.get(1, TimeUnit.MINUTES);
+    void writesAreChargedOverTheWholeCluster() {
+        try (TestCluster cluster = TestCluster.of(3, "--bcrypt-cost=4", "--unsafe-no-fsync")) {
+            for (String command :
+                    List.of("user add root:pw", "user add writer:pw", "user grant-role writer root", "auth enable")) {
+                cluster.etcdctl().akkadctl().run(command.split(" ", -1)).ok();
+            }
+            for (int member = 0; member < 3; member++) {
+                try (Bulk writer = new Bulk(cluster.member(member).endpoint(), "writer", "pw")) {
+                    IntStream.range(0, 1000).forEach(i -> writer.put("k", ByteString.copyFrom(new byte[1000])));
+                    writer.await();
+                }
+            }
 
-        subject.akkadctl("--user=root:pw", "get", "k").ok();
+            List<String> top = cluster.etcdctl(0)
+                    .akkadctl()
+                    .run("--user=root:pw", "top", "--clients")
+                    .lines();
+
+            assertThat(top.get(2)).as("%s", top).endsWith(" writer");
+            assertThat(top.get(0)).as("%s", top).contains("3 members");
+        }
+    }
+
+    /** From root's own address, and over one connection, as a client with an old password would. */
+    @ParameterizedTest
+    @ValueSource(strings = {"user%d", "root"})
+    void aFloodOfLoginsDoesNotLockRootOut(String name) throws Exception {
+        enableAuth("cron");
+        ManagedChannel channel = NettyChannelBuilder.forTarget(
+                        "dns:///" + subject.cluster().member(0).endpoint())
+                .usePlaintext()
+                .build();
+        try {
+            CompletableFuture<Void> full = new CompletableFuture<>();
+            for (int i = 0; i < 120; i++) {
+                var unused = Futures.catching(
+                        AuthGrpc.newFutureStub(channel)
+                                .authenticate(AuthenticateRequest.newBuilder()
+                                        .setName(name.formatted(i))
+                                        .build()),
+                        StatusRuntimeException.class,
+                        refusal -> refusal.toString().contains("too many requests") && full.complete(null),
+                        MoreExecutors.directExecutor());
+            }
+            full.get(1, TimeUnit.MINUTES);
+
+            subject.akkadctl("--user=root:pw", "get", "k").ok();
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     private void enableAuth(String user) {

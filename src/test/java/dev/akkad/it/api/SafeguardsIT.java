@@ -16,12 +16,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A safeguard that fails says so, and takes no other with it. */
 @Group.Monitoring
@@ -31,46 +33,76 @@ final class SafeguardsIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    @Test
-    void aBadKeyKeepsNoRevocationOut() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aBadKeyOrAuthorityKeepsNoRevocationOut(boolean isKey) throws IOException {
         Pki pki = new Pki(directory, "ca");
         Pki.Pair own = pki.issue("member");
         Pki.Pair leaver = pki.issue("leaver");
+        Path trusted = Files.copy(pki.certificate(), directory.resolve("trusted.pem"));
         Path list = pki.revoke(directory.resolve("revoked.pem"));
         String url = "https://127.0.0.1:" + Ports.free(1).get(0);
+        TestCluster cluster = start(url, own, trusted, list);
+        Path bad = isKey ? own.key() : trusted;
+        byte[] good = Files.readAllBytes(bad);
+        Files.copy(leaver.key(), bad, StandardCopyOption.REPLACE_EXISTING);
+        put(url, pki, leaver).ok();
+
+        pki.revoke(list, leaver);
+
+        assertThat(put(url, pki, leaver).exit()).isNotZero();
+        awaitFinding(cluster, "TLS files rejected", "client_tls");
+        Files.write(bad, good);
+        Eventually.holds(
+                "the finding ends",
+                Subject.LIMIT,
+                () -> Tools.akkadctl(cluster.endpoints(), "status").exit() == 0);
+    }
+
+    @Test
+    void aBadRevocationListKeepsNoNewAuthorityOut() throws IOException {
+        Pki old = new Pki(directory, "old");
+        Pki next = new Pki(directory, "next");
+        Pki.Pair own = old.issue("member");
+        Pki.Pair client = next.issue("client");
+        Path trusted = Files.copy(old.certificate(), directory.resolve("trusted.pem"));
+        Path list = old.revoke(directory.resolve("revoked.pem"));
+        String url = "https://127.0.0.1:" + Ports.free(1).get(0);
+        TestCluster cluster = start(url, own, trusted, list);
+        assertThat(put(url, old, client).exit()).isNotZero();
+
+        Files.writeString(list, "half written");
+        Files.write(trusted, Files.readAllBytes(next.certificate()), StandardOpenOption.APPEND);
+
+        put(url, old, client).ok();
+        awaitFinding(cluster, "TLS files rejected", "client_tls");
+    }
+
+    private static TestCluster start(String url, Pki.Pair own, Path trusted, Path list) {
         TestCluster cluster = TestCluster.create(
                 1,
                 "--cert-file=" + own.certificate(),
                 "--key-file=" + own.key(),
-                "--trusted-ca-file=" + pki.certificate(),
+                "--trusted-ca-file=" + trusted,
                 "--client-cert-auth",
                 "--client-crl-file=" + list);
         cluster.member(0).flags("--listen-client-urls=" + cluster.member(0).clientUrl() + "," + url);
         cluster.startAll();
-        Supplier<Shell.Result> put = () -> Tools.akkadctl(
+        return cluster;
+    }
+
+    private static Shell.Result put(String url, Pki authority, Pki.Pair client) {
+        return Tools.akkadctl(
                 url,
                 "put",
                 "k",
                 "",
                 "--cacert",
-                pki.certificate(),
+                authority.certificate(),
                 "--cert",
-                leaver.certificate(),
+                client.certificate(),
                 "--key",
-                leaver.key());
-        byte[] key = Files.readAllBytes(own.key());
-        Files.copy(leaver.key(), own.key(), StandardCopyOption.REPLACE_EXISTING);
-        put.get().ok();
-
-        pki.revoke(list, leaver);
-
-        assertThat(put.get().exit()).isNotZero();
-        awaitFinding(cluster, "TLS files rejected", "client_tls");
-        Files.write(own.key(), key);
-        Eventually.holds(
-                "the finding ends",
-                Subject.LIMIT,
-                () -> Tools.akkadctl(cluster.endpoints(), "status").exit() == 0);
+                client.key());
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
 import dev.akkad.Group;
+import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.api.call.Frames;
 import dev.akkad.ctl.backup.Subject;
@@ -35,13 +36,18 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A call ends with a whole response, or visibly without one. */
 @Group.Limits
@@ -183,6 +189,58 @@ final class WholeCallsIT {
             return socket.isConnected();
         } catch (IOException e) {
             return false;
+        }
+    }
+
+    /** Clients keep their connections, and a follower needs the leader for each answer. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStoppingFollowerAnswersEveryWriteThatTookEffect(boolean isHttpOnly) throws InterruptedException {
+        List<Integer> ports = Ports.free(3);
+        try (TestCluster three = TestCluster.create(3, "--unsafe-no-fsync")) {
+            if (isHttpOnly) {
+                IntStream.range(0, 3)
+                        .forEach(i ->
+                                three.member(i).flags("--listen-client-http-urls=http://127.0.0.1:" + ports.get(i)));
+            }
+            int follower = three.started().follower();
+            String url = isHttpOnly
+                    ? "http://127.0.0.1:" + ports.get(follower)
+                    : three.member(follower).clientUrl();
+            Set<String> answered = ConcurrentHashMap.newKeySet();
+            List<Thread> writers = IntStream.range(0, 16)
+                    .mapToObj(i -> new Thread(() -> putUntilFailure(url, i + "/", answered)))
+                    .toList();
+            writers.forEach(Thread::start);
+            Eventually.holds("the writers are under way", Subject.LIMIT, () -> answered.size() > 500);
+
+            Shell.signal("TERM", three.member(follower).pid());
+            for (Thread writer : writers) {
+                writer.join();
+            }
+
+            try (Subject subject = new Subject(three)) {
+                assertThat(subject.keys().keySet()).isEqualTo(answered);
+            }
+        }
+    }
+
+    private static void putUntilFailure(String url, String prefix, Set<String> answered) {
+        HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        try {
+            for (int i = 0; ; i++) {
+                String key = Base64.getEncoder().encodeToString((prefix + i).getBytes(StandardCharsets.UTF_8));
+                HttpRequest put = HttpRequest.newBuilder(URI.create(url + "/v3/kv/put"))
+                        .POST(HttpRequest.BodyPublishers.ofString("{\"key\":\"" + key + "\"}"))
+                        .build();
+                if (http.send(put, HttpResponse.BodyHandlers.discarding()).statusCode() != 200) {
+                    return;
+                }
+                answered.add(prefix + i);
+            }
+        } catch (IOException | InterruptedException e) {
+            // The member has stopped.
         }
     }
 }

@@ -7,6 +7,8 @@ import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
@@ -15,7 +17,9 @@ import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -28,12 +32,26 @@ public final class Bulk implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final ManagedChannel channel;
+    private final Metadata headers = new Metadata();
     private final Semaphore room = new Semaphore(UNDER_WAY_MAX);
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
     /** @param endpoint {@code host:port} */
+    public Bulk(String endpoint, String user, String password) {
+        this(endpoint);
+        AuthenticateRequest login = AuthenticateRequest.newBuilder()
+                .setName(user)
+                .setPassword(password)
+                .build();
+        headers.put(
+                Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
+                AuthGrpc.newBlockingStub(channel).authenticate(login).getToken());
+    }
+
+    /** @param endpoint {@code host:port} */
     public Bulk(String endpoint) {
         channel = NettyChannelBuilder.forTarget("dns:///" + endpoint)
+                .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .usePlaintext()
                 .disableRetry()
                 .build();

@@ -13,7 +13,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The screen Leases on every member of a cluster, in a browser. */
 @SharesTheMachine
@@ -27,15 +28,16 @@ final class PageLeasesIT {
         return "http://127.0.0.1:" + ports.get(index);
     }
 
-    @Test
-    void everyMemberOrdersLeasesByTimeLeftAndListsAllLocks() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void everyMemberOrdersLeasesByTimeLeftAndListsAllLocks(Viewer viewer) throws IOException {
         try (TestCluster cluster = TestCluster.create(3, "--unsafe-no-fsync");
                 Browser browser = new Browser()) {
             IntStream.range(0, 3).forEach(i -> cluster.member(i).flags("--listen-page-url=" + page(i)));
-            List<String> soonestFirst = grant(cluster.started());
+            List<String> soonestFirst = grant(cluster.started(), viewer);
 
             for (int i = 0; i < 3; i++) {
-                browser.open(page(i) + "/#/leases").shows("124 leases");
+                viewer.enter(browser, page(i)).open(page(i) + "/#/leases").shows("124 leases");
                 lists(browser, soonestFirst.subList(0, 50));
                 assertThat(browser.texts("[aria-label=Locks] tbody tr"))
                         .singleElement()
@@ -62,8 +64,8 @@ final class PageLeasesIT {
     }
 
     /** The later a lease is granted, the sooner it expires. Locks and elections are on the second page either way. */
-    private static List<String> grant(TestCluster cluster) {
-        try (Bulk bulk = new Bulk(cluster.member(0).endpoint())) {
+    private static List<String> grant(TestCluster cluster, Viewer viewer) {
+        try (Bulk bulk = viewer.connect(cluster.member(0).endpoint())) {
             List<Long> ids = new ArrayList<>();
             for (long hours = 124; hours > 0; hours--) {
                 ids.add(0, bulk.grant(hours * 3600));

@@ -10,6 +10,7 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
+import dev.akkad.it.cluster.Labs;
 import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.util.List;
@@ -28,8 +29,9 @@ final class PageRootIT {
     @Test
     void everyScreenShowsWhatItDoesWithoutAuthentication() throws IOException {
         List<Integer> ports = Ports.free(3);
-        try (TestCluster cluster = TestCluster.create(3, "--unsafe-no-fsync", "--bcrypt-cost=4");
+        try (Labs labs = Labs.create(3, "--unsafe-no-fsync", "--bcrypt-cost=4");
                 Browser browser = new Browser()) {
+            TestCluster cluster = labs.cluster();
             IntStream.range(0, 3)
                     .forEach(i -> cluster.member(i).flags("--listen-page-url=http://127.0.0.1:" + ports.get(i)));
             int follower = cluster.started().follower();
@@ -37,12 +39,7 @@ final class PageRootIT {
             String page = "http://127.0.0.1:" + ports.get(follower);
             Eventually.holds("the page listens", () -> catchThrowable(() -> HttpPage.get(page)) == null);
             try (Etcdctl.Running watch = cluster.etcdctl(follower).start("--user=root:secret", "watch", "web")) {
-                browser.open(page + "/#/").shows("Log in").evaluate("document.querySelector('[name=user]').focus()");
-                browser.type("root")
-                        .press("Tab")
-                        .type("secret")
-                        .press("Enter")
-                        .shows("Healthy", "3 of 3", "Request latency, p99");
+                Viewer.ROOT.enter(browser, page).shows("Healthy", "3 of 3", "Request latency, p99");
 
                 browser.open(page + "/#/leases").shows("1 lease", "deploy");
                 assertThat(browser.text()).doesNotContain("unknown");
@@ -51,6 +48,10 @@ final class PageRootIT {
                 browser.open(page + "/#/raft").shows(cluster.name(0));
                 browser.open(page + "/#/keys?key=web").shows("replicas", "managedFields changed too");
                 assertThat(browser.texts(".diff").get(0)).contains("replicas").doesNotContain("scaler");
+                browser.open(page + "/#/lab").shows("Inject a fault into").click("Delay the journal");
+                browser.shows("Each write of the journal is delayed")
+                        .click("End")
+                        .shows("None.");
                 assertThat(watch.isAlive()).isTrue();
             }
         }

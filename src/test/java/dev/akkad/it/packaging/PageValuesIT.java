@@ -22,20 +22,31 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Folders, values and their changes, in a browser. */
 @SharesTheMachine
 @Group.Browser
+@ParameterizedClass
+@EnumSource(Viewer.class)
 final class PageValuesIT {
     private final String page = "http://127.0.0.1:" + Ports.free(1).get(0);
     private final ClusterMember member = TestCluster.single(Program.AKKAD, "--listen-page-url=" + page);
-    private final Bulk bulk = new Bulk(member.endpoint());
+    private final Viewer viewer;
+    private final Bulk bulk;
     private Browser browser;
+
+    PageValuesIT(Viewer viewer) {
+        this.viewer = viewer;
+        this.bulk = viewer.connect(member.endpoint());
+    }
 
     @BeforeEach
     void start() throws IOException {
         browser = new Browser();
         Eventually.holds("the page listens", () -> catchThrowable(() -> HttpPage.get(page)) == null);
+        viewer.enter(browser, page);
     }
 
     @AfterEach
