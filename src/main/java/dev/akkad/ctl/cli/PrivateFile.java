@@ -88,8 +88,8 @@ public final class PrivateFile implements Closeable {
     }
 
     public void write(ByteBuffer bytes) throws IOException {
+        unsyncedBytes += bytes.remaining(); // direct writes too: they stay in the device's cache
         length += direct.write(bytes, length);
-        unsyncedBytes += bytes.remaining();
         while (bytes.hasRemaining()) {
             length += channel.write(bytes, length);
         }

@@ -48,15 +48,7 @@ final class Payload extends InputStream {
             if (isLast) {
                 return -1;
             }
-            if (length < CHUNK_BYTES) {
-                limit = openNext(plain, 0);
-                position = 0;
-            } else {
-                int count = openNext(bytes, offset); // without a copy
-                if (count > 0) {
-                    return count;
-                }
-            }
+            openNext();
         }
         int count = Math.min(length, limit - position);
         System.arraycopy(plain, position, bytes, offset, count);
@@ -65,7 +57,7 @@ final class Payload extends InputStream {
     }
 
     /** The last chunk is sealed as such, so a file that was cut at the end of a chunk fails too. */
-    private int openNext(byte[] into, int offset) throws IOException {
+    private void openNext() throws IOException {
         int length = carried + in.readNBytes(sealed, carried, sealed.length - carried);
         boolean isEnd = length < sealed.length;
         if (isEnd) {
@@ -74,18 +66,17 @@ final class Payload extends InputStream {
         if (length < TAG_BYTES) {
             throw new EOFException();
         }
-        int count;
         try {
             cipher.init(Cipher.DECRYPT_MODE, key, nonce);
-            count = cipher.doFinal(sealed, 0, isEnd ? length : length - 1, into, offset);
+            limit = cipher.doFinal(sealed, 0, isEnd ? length : length - 1, plain, 0);
         } catch (GeneralSecurityException e) {
             throw (ZipException) new ZipException("it fails age's authentication").initCause(e);
         }
         nonce.incrementInitializationVector();
+        position = 0;
         isLast = isEnd;
         sealed[0] = sealed[sealed.length - 1];
         carried = 1;
-        return count;
     }
 
     @Override
