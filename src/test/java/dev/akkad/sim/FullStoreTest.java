@@ -164,6 +164,23 @@ final class FullStoreTest {
         });
     }
 
+    @Test
+    void aLargeExpiryLeavesTheRoomThatItDidNotUse() {
+        play(Scenario.GUARDS.options(1), stage -> {
+            SimMember leader = stage.leader();
+            stage.world.members().forEach(member -> member.trouble().limit(CAPACITY));
+            stage.ask(leader, new Request.LeaseGrant(1, 30));
+            long[] puts = {0};
+            List<Bytes> keys = fill(stage, KEY_BYTES, () -> puts[0]++ < 40 ? 1 : 0);
+            while (stage.timeToLive(leader, 1) >= 0) {
+                stage.pass(Duration.ofSeconds(1));
+            }
+            shareReports(stage);
+
+            assertThat(outcome(stage, leader, deleteOf(keys.subList(40, 41)))).isInstanceOf(Outcome.Done.class);
+        });
+    }
+
     /** They are admitted only so that the revision moves, which it cannot under an alarm or by a grant. */
     @Test
     void writesThatCannotFreeTheNewestTombstonesAreNotProposed() {

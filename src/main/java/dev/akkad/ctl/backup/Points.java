@@ -11,8 +11,10 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /** Finds the revision that a restore asks for. It refuses rather than guesses. */
 public final class Points {
@@ -66,8 +68,11 @@ public final class Points {
         requireOneCluster();
         long first = catalog.all(Kind.SNAPSHOT, newest).first().revision();
         long last = knownEnd(snapshots.last());
-        if (Losses.isMissing(catalog, newest - 1)) {
-            throw new IOException(Losses.missing(newest - 1) + ", and may have been ahead; "
+        OptionalLong missing = LongStream.range(1, newest)
+                .filter(each -> Losses.isMissing(catalog, each))
+                .findFirst();
+        if (missing.isPresent()) {
+            throw new IOException(Losses.missing(missing.getAsLong()) + ", and may have been ahead; "
                     + describe(snapshots.last()) + ", and needs --generation");
         }
         for (Name earlier : tips().headSet(Name.start(newest), false).descendingSet()) {
@@ -146,6 +151,13 @@ public final class Points {
     }
 
     private long knownEnd(Name snapshot) throws IOException {
+        if (snapshot.kind() == Kind.START) {
+            try {
+                return repository.header(snapshot).getRevision();
+            } catch (DamagedException e) {
+                return 0; // a verification reports it
+            }
+        }
         long end = end(snapshot).revision();
         return end < Long.MAX_VALUE
                 ? end

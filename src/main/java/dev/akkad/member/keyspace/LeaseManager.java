@@ -34,7 +34,6 @@ import dev.akkad.member.protocol.LeaseCommand.ListByExpiry;
 import dev.akkad.member.protocol.LeaseCommand.ListLeases;
 import dev.akkad.member.protocol.LeaseCommand.TimeToLive;
 import dev.akkad.member.protocol.RaftCommand;
-import dev.akkad.member.state.DeleteRoom;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.LeaderProof;
 import dev.akkad.member.state.MachineState;
@@ -47,7 +46,6 @@ import dev.akkad.wire.EntryCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -112,10 +110,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private final MemberEnvironment env;
     private final RaftState raftState;
     private final MachineState machineState;
-    private final DeleteRoom deleteRoom;
-
-    /** Expired leases that were logged as too large to revoke. */
-    private final Set<Long> lackingRoom = new HashSet<>();
+    private final ExpiryRoom expiryRoom;
 
     private final InFlight inFlight;
     private final LeaseReplies replies;
@@ -156,7 +151,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         this.env = shared.env();
         this.raftState = shared.raftState();
         this.machineState = shared.machineState();
-        this.deleteRoom = shared.peerState().deleteRoom;
+        this.expiryRoom = new ExpiryRoom(
+                shared.peerState().deleteRoom,
+                shared.machineState(),
+                shared.env().clock());
         this.inFlight = shared.inFlight();
         LeaseMessages messages = new LeaseMessages(env, shared.peerState());
         this.replies = new LeaseReplies(shared, messages);
@@ -259,6 +257,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
             } else if (change instanceof LeaseChange.Revoked revoked) {
                 clock.revoked(revoked.id());
                 checkpoints.revoked(revoked.id());
+                expiryRoom.onRevoked(revoked.id());
                 answerRevoked(revoked.id());
             }
         }
@@ -482,7 +481,8 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         if (leads && raftState.leads() && standby.id() == machineState.standby().id()) {
             checkpoints.check();
             List<Bytes> revokes = new ArrayList<>();
-            for (long id : clock.expired(now(), REVOKES_MAX, lease -> isBeingRenewed(lease) || lacksRoom(lease))) {
+            for (long id :
+                    clock.expired(now(), REVOKES_MAX, lease -> isBeingRenewed(lease) || !expiryRoom.reserve(lease))) {
                 unfinished.revoking(term, id);
                 revokes.add(EntryCodec.encode(env.nextId(), Principal.SELF, new Request.LeaseRevoke(id)));
             }
@@ -493,23 +493,6 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         }
         sleepIfIdle();
         return this;
-    }
-
-    private boolean lacksRoom(long leaseId) {
-        Machine machine = machineState.machine();
-        boolean lacks = machine != null
-                && !deleteRoom.reserveExpiry(machine, leaseId, env.clock().monotonicMillis());
-        if (lacks && lackingRoom.add(leaseId)) {
-            getContext()
-                    .getLog()
-                    .warn(
-                            "lease {} has expired, but a disk has no space to record the deletion of its keys;"
-                                    + " delete them in parts, and compact in between",
-                            Long.toHexString(leaseId));
-        } else if (!lacks) {
-            lackingRoom.remove(leaseId);
-        }
-        return lacks;
     }
 
     private boolean isBeingRenewed(long leaseId) {

@@ -17,6 +17,7 @@ import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.Proposal;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.wire.EntryCodec;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -74,7 +75,9 @@ final class Admission {
         Runnable release =
                 deleteRoom.reserve(machine, principal, request, env.clock().monotonicMillis());
         if (release == null) {
-            refuse(reply, EtcdError.NO_SPACE_TO_DELETE);
+            refuse(
+                    reply,
+                    Objects.requireNonNullElse(machine.refusal(principal, request), EtcdError.NO_SPACE_TO_DELETE));
         } else {
             enqueue(id, payload, release.equals(DeleteRoom.UNRESERVED) ? reply : new Releasing(reply, release));
         }

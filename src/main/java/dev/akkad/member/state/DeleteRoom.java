@@ -4,6 +4,7 @@ import dev.akkad.machine.KeyBrowser;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.Principal;
 import dev.akkad.machine.Request;
+import dev.akkad.machine.StandbyRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,36 +66,45 @@ public final class DeleteRoom {
         if (own == null || !KeyBrowser.mayDelete(request) || fitsAll(own, machine, nowMillis)) {
             return UNRESERVED;
         }
-        // A denied request is refused when it is applied, and must not take the room of others until then.
-        return machine.refusal(principal, request) != null
-                ? UNRESERVED
-                : reserve(own, machine, request, Math.max(1, machine.members().size()), nowMillis);
+        // A standby has only one writer, whose revisions cannot be split.
+        int shares = request instanceof StandbyRequest
+                ? 1
+                : Math.max(1, machine.members().size());
+        long bytes = count(own, machine, request, shares, nowMillis);
+        if (machine.refusal(principal, request) != null) {
+            // It must not take the room of others, but may be permitted by the time it is applied.
+            return fits(own, bytes, shares, nowMillis) ? UNRESERVED : null;
+        }
+        return take(own, bytes, shares, nowMillis);
     }
 
-    /** Returns whether it fits. Only the leader proposes an expiry, which cannot be split, so it gets all the room. */
-    public boolean reserveExpiry(Machine machine, long leaseId, long nowMillis) {
+    /** The same for an expiry. Only the leader proposes one, and it cannot be split, so it gets all the room. */
+    public @Nullable Runnable reserveExpiry(Machine machine, long leaseId, long nowMillis) {
         Disk own = disk;
-        return own == null
-                || fitsAll(own, machine, nowMillis)
-                || reserve(own, machine, new Request.LeaseRevoke(leaseId), 1, nowMillis) != null;
+        return own == null || fitsAll(own, machine, nowMillis)
+                ? UNRESERVED
+                : take(own, count(own, machine, new Request.LeaseRevoke(leaseId), 1, nowMillis), 1, nowMillis);
     }
 
     private boolean fitsAll(Disk own, Machine machine, long nowMillis) {
         return machine.browser().allTombstonesBytes() <= room(own, false, 1, nowMillis);
     }
 
-    /** Counting may visit a million keys, so it holds no lock. */
-    private @Nullable Runnable reserve(Disk own, Machine machine, Request request, int shares, long nowMillis) {
-        long bytesMax = Math.max(SMALL_BYTES, room(own, false, shares, nowMillis));
-        long bytes = machine.browser().tombstoneBytes(request, bytesMax);
-        return bytes == 0 ? UNRESERVED : take(own, bytes, shares, nowMillis);
+    /** It may visit a million keys, so it holds no lock. */
+    private long count(Disk own, Machine machine, Request request, int shares, long nowMillis) {
+        return machine.browser().tombstoneBytes(request, Math.max(SMALL_BYTES, room(own, false, shares, nowMillis)));
     }
 
     private synchronized @Nullable Runnable take(Disk own, long bytes, int shares, long nowMillis) {
+        if (!fits(own, bytes, shares, nowMillis)) {
+            return null;
+        }
+        return bytes == 0 ? UNRESERVED : reservations.add(bytes, nowMillis);
+    }
+
+    private boolean fits(Disk own, long bytes, int shares, long nowMillis) {
         boolean isSmall = bytes <= SMALL_BYTES;
-        return bytes <= room(own, isSmall, shares, nowMillis) || isSmall && own.isFull()
-                ? reservations.add(bytes, nowMillis)
-                : null;
+        return bytes == 0 || bytes <= room(own, isSmall, shares, nowMillis) || isSmall && own.isFull();
     }
 
     /** On the fullest disk. */

@@ -19,6 +19,7 @@ final class Reservations {
 
         Slot(long beganMillis) {
             this.beganMillis = beganMillis;
+            this.lastMillis = beganMillis;
         }
     }
 
@@ -31,7 +32,7 @@ final class Reservations {
             slots.add(new Slot(nowMillis));
         }
         Slot slot = slots.getLast();
-        slot.lastMillis = nowMillis;
+        slot.lastMillis = Math.max(slot.lastMillis, nowMillis);
         slot.admittedBytes += bytes;
         slot.unappliedBytes += bytes;
         return () -> release(slot, bytes);

@@ -70,7 +70,7 @@ public final class SpaceGuard {
     private volatile long lastBytes;
     private volatile LongSupplier owedBytes = () -> 0;
     /** Extra space needed by the largest refused write; reset once it is available. */
-    private long wantedBytes;
+    private volatile long wantedBytes;
 
     /**
      * Those whose last write the file system refused. It knows of inodes and quotas, which the free bytes do not show.
@@ -148,8 +148,9 @@ public final class SpaceGuard {
         return isRefused ? 0 : marks.roomBytes(lastBytes - owedBytes.getAsLong());
     }
 
+    /** Whether writes wait for space. */
     public boolean isFull() {
-        return isRefused || lastBytes < marks.stopBytes;
+        return isRefused || wantedBytes > 0 || lastBytes < marks.stopBytes;
     }
 
     private void await(long bytes) throws IOException {

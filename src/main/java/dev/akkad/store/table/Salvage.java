@@ -53,6 +53,7 @@ public final class Salvage {
         Slots slots = new Slots();
         IndexEntries entries = IndexEntries.NONE;
         BitSet removed = (BitSet) listing.removed().clone();
+        boolean isNumbered = true;
         for (int at = 0; at < blocks.length; at = slots.begin(slots.count())) {
             Row row = TableFormat.row(blocks, at, blocks.length, false);
             if (row != null) {
@@ -61,14 +62,14 @@ public final class Salvage {
             }
             int slot = slots.count();
             int end = TableFormat.nextIntact(blocks, at);
-            boolean isOne = TableFormat.isOneBlock(blocks, at, end);
-            if (!isOne && listing.isSealed() && end < blocks.length && removed.length() > slot) {
+            int count = TableFormat.countDamaged(blocks, at, end, isNumbered ? listing.records() - slot : 0);
+            if (count == 0 && listing.isSealed() && end < blocks.length && removed.length() > slot) {
                 // Compacted records of this table could bring back keys whose tombstones a later table has dropped.
                 throw file.damaged(
                         "its index and its records are both damaged, so nobody can tell which are compacted");
             }
             Row next = TableFormat.row(blocks, end, blocks.length, true);
-            Row claimed = isOne && !removed.get(slot) ? plausible(blocks, at, end) : null;
+            Row claimed = count == 1 && !removed.get(slot) ? plausible(blocks, at, end) : null;
             if (claimed != null
                     && (slot == 0
                             ? claimed.revision().main() == listing.first()
@@ -77,14 +78,15 @@ public final class Salvage {
                 entries = entries.plus(claimed, slots); // removeBroken finds it damaged, and names it
                 continue;
             }
-            entries = entries.plusDamaged(listing.first(), next, 1, end - at, slots);
-            if (!isOne || !removed.get(slot)) {
+            entries = entries.plusDamaged(listing.first(), next, Math.max(1, count), end - at, slots);
+            if (count == 0 || removed.nextClearBit(slot) < slot + count) {
                 listener.unreadable(file.path, slots.revision(slot).main());
             }
-            if (!isOne) {
+            if (count == 0) {
+                isNumbered = false;
                 removed.clear(slot, Math.max(slot, removed.length())); // the later slots have lost their numbers
             }
-            removed.set(slot);
+            removed.set(slot, slots.count());
         }
         return new Table(file, slots, entries, 0, new BitSet(), 0).without(removed.get(0, slots.count()));
     }

@@ -52,17 +52,17 @@ record Table(
                 }
                 // Nobody reads a removed record again, but the later slots must keep their numbers.
                 int end = TableFormat.nextIntact(blocks, at);
-                int count = TableFormat.isOneBlock(blocks, at, end)
-                        ? 1
-                        : Math.max(0, listing.records() - slots.count()) - TableFormat.countBlocks(blocks, end);
-                if (count < 1 || listing.removed().nextClearBit(slots.count()) < slots.count() + count) {
+                int count = TableFormat.countDamaged(blocks, at, end, listing.records() - slots.count());
+                if (count == 0 || listing.removed().nextClearBit(slots.count()) < slots.count() + count) {
                     throw file.damaged("bad block at byte " + at);
                 }
                 entries = entries.plusDamaged(
                         listing.first(), TableFormat.row(blocks, end, blocks.length, true), count, end - at, slots);
             }
         }
-        if (slots.revision(0).main() != listing.first() || listing.removed().length() > slots.count()) {
+        if (slots.revision(0).main() != listing.first()
+                || listing.removed().length() > slots.count()
+                || listing.records() != 0 && listing.records() != slots.count()) {
             throw file.damaged("it does not hold the records that the catalog lists");
         }
         return new Table(

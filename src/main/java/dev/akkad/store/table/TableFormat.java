@@ -126,17 +126,24 @@ final class TableFormat {
         return false;
     }
 
-    /** The blocks from {@code begin} on; {@code Integer.MAX_VALUE} if damage hides their number. */
-    static int countBlocks(byte[] blocks, int begin) {
-        int count = 0;
-        for (int at = begin, end; at < blocks.length; at = end, count++) {
+    /**
+     * How many blocks the damaged bytes from {@code begin} to {@code end} were; 0 if nobody can tell.
+     *
+     * @param left the blocks from {@code begin} to the end of the table; not positive = unknown
+     */
+    static int countDamaged(byte[] blocks, int begin, int end, int left) {
+        if (isOneBlock(blocks, begin, end)) {
+            return 1;
+        }
+        int count = left;
+        for (int at = end, next; at < blocks.length; at = next, count--) {
             Row row = row(blocks, at, blocks.length, true);
-            end = row == null ? nextIntact(blocks, at) : at + blockBytes(row);
-            if (row == null && !isOneBlock(blocks, at, end)) {
-                return Integer.MAX_VALUE;
+            next = row == null ? nextIntact(blocks, at) : at + blockBytes(row);
+            if (row == null && !isOneBlock(blocks, at, next)) {
+                return 0;
             }
         }
-        return count;
+        return count > 0 && count <= (end - begin) / (BLOCK_OVERHEAD_BYTES + KEY_BYTES) ? count : 0;
     }
 
     static int blockBytes(Row row) {

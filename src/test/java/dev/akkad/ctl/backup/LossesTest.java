@@ -81,6 +81,18 @@ final class LossesTest {
         assertThat(points(0).newest().snapshot()).isEqualTo(newest);
     }
 
+    @Test
+    void aStartAloneShowsHowFarAGenerationWas() throws IOException {
+        repository.create(
+                Name.start(2),
+                new Origin(7, 0).header(),
+                List.of(Change.newBuilder().setRevision(900).build()));
+        create(Name.snapshot(3, 5, Instant.ofEpochMilli(1)));
+
+        assertThatThrownBy(() -> points(0).newest()).hasMessageContaining("generation 2 reached revision 900");
+        assertThat(points(0).highest()).isEqualTo(900);
+    }
+
     private void create(Name snapshot) throws IOException {
         repository.create(
                 snapshot, Header.newBuilder().setRevision(snapshot.revision()).build(), out -> {});

@@ -151,7 +151,9 @@ final class ExhaustionIT {
             RangeRequest.Builder range = RangeRequest.newBuilder()
                     .setKey(ByteString.copyFromUtf8(draw.key(number)))
                     .setRangeEnd(ByteString.copyFromUtf8(draw.key(Math.min(keys, number + page) - 1) + "\0"));
-            for (KeyValue kv : subject.call(KvCalls.RANGE, range).getKvsList()) {
+            List<KeyValue> found = subject.call(KvCalls.RANGE, range).getKvsList();
+            assertThat(found.size()).as("the keys from number %d", number).isPositive();
+            for (KeyValue kv : found) {
                 int last = number + (written - 1 - number) / draw.keys() * draw.keys();
                 assertThat(kv.getKey().toStringUtf8()).isEqualTo(draw.key(number++));
                 assertThat(kv.getValue().equals(draw.value(last)))
