@@ -114,6 +114,7 @@ public final class Server {
         shown.put(
                 "quota-backend-bytes",
                 settings.limits().quotaBytes() == 0 ? -1 : settings.limits().quotaBytes());
+        shown.put("v2-deprecation", "write-only"); // whatever the flag says, as in etcd
         settings.flags().forEach(shown::putIfAbsent);
         LoggingEventBuilder line = LOG.atInfo();
         for (Map.Entry<String, Object> setting : shown.entrySet()) {

@@ -15,6 +15,9 @@ final class ReachRules {
     /** Pings go once a second, so members that fell silent together were last heard up to that far apart. */
     private static final long TOGETHER_MILLIS = 1200;
 
+    private static final Advice LOST_FOR_GOOD =
+            Advice.of("Only if their disks are lost for good, follow docs/operations/lost-majority.md.");
+
     private final Situation seen;
     private final String self;
     private final List<Sighting> silentVoters;
@@ -48,7 +51,14 @@ final class ReachRules {
         String headline = "%s hears %s. A write needs %d of the %d voting members."
                 .formatted(
                         self, heard.isEmpty() ? "nobody" : "only " + Words.names(heard), seen.quorum(), seen.voters());
-        return Finding.about(silentVoters, Kind.NO_MAJORITY, headline, this::lastHeard, Advice.of(advice), STALE_READS)
+        return Finding.about(
+                        silentVoters,
+                        Kind.NO_MAJORITY,
+                        headline,
+                        this::lastHeard,
+                        Advice.of(advice),
+                        STALE_READS,
+                        LOST_FOR_GOOD)
                 .withSince(times.getMax());
     }
 
