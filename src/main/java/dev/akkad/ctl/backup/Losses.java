@@ -85,10 +85,10 @@ final class Losses {
         }
     }
 
-    /** Finds the changes that continue neither the ones before them nor a snapshot. */
+    /** Finds the holes after each generation's last snapshot. A listing shows the earlier ones as gaps. */
     static void findHoles(Catalog catalog, NavigableMap<Name, Header> headers, Findings findings) throws IOException {
         for (Name changes : catalog.all(Kind.CHANGES)) {
-            Name snapshot = catalog.all(Kind.SNAPSHOT, changes.generation()).lower(changes);
+            Name snapshot = catalog.newest(Kind.SNAPSHOT, changes.generation()).orElse(null);
             Name earlier = catalog.all(Kind.CHANGES, changes.generation()).lower(changes);
             // Null if that object is damaged or archived, and was named as such.
             Header before = earlier == null ? Header.getDefaultInstance() : headers.get(earlier);
