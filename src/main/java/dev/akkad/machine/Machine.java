@@ -437,6 +437,10 @@ public final class Machine {
         return keyspace.indexedKeys();
     }
 
+    public long indexWeight() {
+        return keyspace.indexWeight();
+    }
+
     public long liveBytes() {
         return keyspace.liveBytes();
     }

@@ -83,6 +83,19 @@ final class KeyHistory {
         cells = current;
     }
 
+    /**
+     * Appends what followed, of the same key. Returns false if its first version does not follow from the last here.
+     */
+    boolean extend(KeyHistory later) {
+        long[] more = later.cells;
+        int joint = size;
+        for (int slot = 0; slot < later.size; slot++) {
+            append(revisionOf(more, slot), isTombstone(more, slot));
+        }
+        resize((int) later.liveBytes());
+        return isTombstone(more, 0) || versionAt(cells, joint).equals(versionAt(more, 0));
+    }
+
     boolean isLive() {
         return !isTombstone(cells, size - 1);
     }
@@ -129,7 +142,7 @@ final class KeyHistory {
         return liveBytes() - before;
     }
 
-    private long liveBytes() {
+    long liveBytes() {
         return (long) Float.intBitsToFloat((int) (cells[1] >>> VERSION_BITS) << DROPPED_SIZE_BITS);
     }
 

@@ -17,30 +17,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyIndex {
     /**
-     * The histories that are more than a single put. Compactions and hashes visit only these, so their cost follows the
-     * writes and not the number of keys.
+     * The histories that are more than a single put, and so not settled. Compactions and hashes visit only these, so
+     * their cost follows the writes and not the number of keys.
      */
     private final Queue<KeyHistory> changed = new ConcurrentLinkedQueue<>();
 
     private final KeyTree tree;
     private final AtomicLong size = new AtomicLong();
-    /** Writer thread only. */
-    private long changedCount;
+    private final AtomicLong changedCount = new AtomicLong();
 
     KeyIndex() {
-        this(new KeyHistory[0]);
+        this(List.of());
     }
 
-    /** Builds an index from histories in any order; sorts the array in place. */
-    KeyIndex(KeyHistory[] histories) {
-        for (KeyHistory history : histories) {
-            if (!history.isSinglePut()) {
-                addChanged(history);
-            }
+    /** @param leaves in key order */
+    KeyIndex(List<KeyLeaf> leaves) {
+        this.tree = KeyTree.of(leaves);
+        for (KeyLeaf leaf : leaves) {
+            size.addAndGet(leaf.size());
+            leaf.forEachUnsettled(this::addChanged);
         }
-        KeySort.sort(histories);
-        this.tree = KeyTree.of(histories);
-        size.set(histories.length);
     }
 
     /** The number of histories. */
@@ -53,14 +49,16 @@ final class KeyIndex {
         return tree.find(key);
     }
 
-    /** Adds the history of a key's first put. */
+    /** Adds a key's first put. Later changes of this object do not reach the index. */
     void add(KeyHistory history) {
-        tree.add(history);
+        tree.settle(history);
         size.incrementAndGet();
     }
 
+    /** @param history as {@link #find} has returned it since the last change of the index */
     void append(KeyHistory history, Revision revision, boolean tombstone) {
         if (history.isSinglePut()) {
+            tree.attach(history);
             addChanged(history);
         }
         history.append(revision, tombstone);
@@ -68,7 +66,7 @@ final class KeyIndex {
 
     private void addChanged(KeyHistory history) {
         changed.add(history);
-        changedCount++;
+        changedCount.incrementAndGet();
     }
 
     /** Drops a key's oldest revisions. @param position of {@link #changed}, which has just returned the history */
@@ -77,10 +75,12 @@ final class KeyIndex {
         if (history.isEmpty()) {
             tree.remove(history.key());
             size.decrementAndGet();
+        } else if (history.isSinglePut()) {
+            tree.settle(history);
         }
         if (history.isEmpty() || history.isSinglePut()) {
             position.remove();
-            changedCount--;
+            changedCount.decrementAndGet();
         }
     }
 
@@ -90,7 +90,7 @@ final class KeyIndex {
     }
 
     long changedCount() {
-        return changedCount;
+        return changedCount.get();
     }
 
     /** Visits what a reader at {@code atMain} sees of {@code range}, in key order, until the visitor returns false. */
@@ -113,12 +113,14 @@ final class KeyIndex {
     }
 
     long count(KeyRange range, long atMain) {
-        long[] count = {0};
-        within(range, history -> {
-            count[0] += history.isLiveAt(atMain) ? 1 : 0;
-            return true;
-        });
-        return count[0];
+        if (range.isSingle()) {
+            KeyHistory history = tree.find(range.key());
+            return history != null && history.isLiveAt(atMain) ? 1 : 0;
+        }
+        if (range.isOpenEnded()) {
+            return tree.count(range.key(), null, atMain);
+        }
+        return range.key().compareTo(range.end()) >= 0 ? 0 : tree.count(range.key(), range.end(), atMain);
     }
 
     /** @return false if the visitor stopped the scan */

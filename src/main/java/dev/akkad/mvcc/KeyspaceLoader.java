@@ -6,28 +6,50 @@ import dev.akkad.base.Checks;
  * Rebuilds the index in one scan of the revisions' heads, and verifies that they are consistent.
  *
  * <p>Revisions are in time order, so keys arrive in random order. A hash table finds their histories five times faster
- * than the tree, which is bulk-loaded at the end.
+ * than the tree, which is bulk-loaded at the end. Whenever the table is full, its histories become one of {@link
+ * KeyRuns}.
  */
 final class KeyspaceLoader {
+    /** As objects, so many keys take about 50 MiB. */
+    static final int RUN_KEYS = 1 << 18;
+
     private final RevisionStore store;
     private final LoadListener loaded;
     private final Bumps bumps = new Bumps();
+    private final int runKeys;
+    private final KeyRuns runs = new KeyRuns();
     private HistoryTable histories = new HistoryTable();
     private long revision = Keyspace.EMPTY_REVISION;
     private long liveKeys;
     private long liveBytes;
 
-    KeyspaceLoader(RevisionStore store, LoadListener loaded) {
+    KeyspaceLoader(RevisionStore store, LoadListener loaded, int runKeys) {
+        this.runKeys = runKeys;
         this.store = store;
         this.loaded = loaded;
     }
 
     Keyspace load(Keyspace.Compacted compacted) {
         store.scanHeads(0, Long.MAX_VALUE, this::add);
-        KeyHistory[] all = histories.toArray();
-        histories = new HistoryTable(); // frees memory for the tree
+        KeyLeaves leaves = new KeyLeaves();
+        runs.merge(takeHistories(), history -> {
+            count(history);
+            leaves.add(history);
+        });
+        KeyIndex index = new KeyIndex(leaves.finish());
         long current = Math.max(revision, compacted.revision());
-        return new Keyspace(store, new KeyIndex(all), bumps, current, liveKeys, liveBytes, compacted);
+        return new Keyspace(store, index, bumps, current, liveKeys, liveBytes, compacted);
+    }
+
+    private KeyHistory[] takeHistories() {
+        KeyHistory[] all = histories.toArray();
+        histories = new HistoryTable();
+        return all;
+    }
+
+    private void count(KeyHistory history) {
+        liveKeys += history.isLive() ? 1 : 0;
+        liveBytes += history.liveBytes();
     }
 
     private boolean add(RevisionHead head) {
@@ -43,17 +65,17 @@ final class KeyspaceLoader {
         if (history == null) {
             history = KeyHistory.restored(kv.key(), at, tombstone, kv.createRevision(), kv.version());
             histories.add(history);
-            liveKeys += tombstone ? 0 : 1;
         } else {
-            boolean wasLive = history.isLive();
             history.append(at, tombstone);
-            liveKeys += (tombstone ? 0 : 1) - (wasLive ? 1 : 0);
         }
         if (!tombstone) {
             checkFits(history.newest(), kv, at);
         }
-        liveBytes += history.resize(tombstone ? 0 : head.length());
+        history.resize(tombstone ? 0 : head.length());
         loaded.loaded(history.key(), kv.lease());
+        if (histories.size() == runKeys) {
+            runs.add(takeHistories());
+        }
         revision = at.main();
         return true;
     }
