@@ -46,10 +46,6 @@ final class HistoryTable {
         insert((long) hash(history.key()) << Integer.SIZE | histories.size());
     }
 
-    int size() {
-        return histories.size();
-    }
-
     /** In the order of allocation, which is the fastest to traverse. */
     KeyHistory[] toArray() {
         return histories.toArray(KeyHistory[]::new);

@@ -62,7 +62,7 @@ final class KeyHistory {
         return Bytes.wrap(key);
     }
 
-    // Writer thread only.
+    // Writer thread only, or the thread that has just unpacked this history.
 
     void append(Revision revision, boolean tombstone) {
         long[] current = cells;

@@ -26,10 +26,6 @@ final class KeyIndex {
     private final AtomicLong size = new AtomicLong();
     private final AtomicLong changedCount = new AtomicLong();
 
-    KeyIndex() {
-        this(List.of());
-    }
-
     /** @param leaves in key order */
     KeyIndex(List<KeyLeaf> leaves) {
         this.tree = KeyTree.of(leaves);
@@ -44,6 +40,7 @@ final class KeyIndex {
         return size.get();
     }
 
+    /** Of a settled key, a copy; only {@link #append} makes a change of it take effect. */
     @Nullable
     KeyHistory find(Bytes key) {
         return tree.find(key);
@@ -84,7 +81,9 @@ final class KeyIndex {
         }
     }
 
-    /** The histories that are more than a single put, in the order they became so; it may see those added later. */
+    /**
+     * The histories that are more than a single put, later additions last; it may see those that are added meanwhile.
+     */
     Iterator<KeyHistory> changed() {
         return changed.iterator();
     }
@@ -117,10 +116,11 @@ final class KeyIndex {
             KeyHistory history = tree.find(range.key());
             return history != null && history.isLiveAt(atMain) ? 1 : 0;
         }
-        if (range.isOpenEnded()) {
-            return tree.count(range.key(), null, atMain);
-        }
-        return range.key().compareTo(range.end()) >= 0 ? 0 : tree.count(range.key(), range.end(), atMain);
+        return range.isEmpty() ? 0 : tree.count(range.key(), end(range), atMain);
+    }
+
+    private static @Nullable Bytes end(KeyRange range) {
+        return range.isOpenEnded() ? null : range.end();
     }
 
     /** @return false if the visitor stopped the scan */
@@ -129,9 +129,6 @@ final class KeyIndex {
             KeyHistory history = tree.find(range.key());
             return history == null || visitor.test(history);
         }
-        if (range.isOpenEnded()) {
-            return tree.visit(range.key(), null, visitor);
-        }
-        return range.key().compareTo(range.end()) >= 0 || tree.visit(range.key(), range.end(), visitor);
+        return range.isEmpty() || tree.visit(range.key(), end(range), visitor);
     }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.Checks;
 import dev.akkad.mvcc.KeyTree.Grown;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +25,6 @@ final class KeyLeaf implements KeyTree.Node {
 
     private static final int USUAL_BYTES = 2 << 10;
 
-    private final byte[] first;
     private final byte[] packed;
     private final int count;
 
@@ -34,9 +34,8 @@ final class KeyLeaf implements KeyTree.Node {
     /** By the index of the key; null if all keys are settled. Replaced, never changed. */
     private volatile @Nullable KeyHistory @Nullable [] unsettled;
 
-    private KeyLeaf(
-            byte[] first, byte[] packed, int count, long newestMain, @Nullable KeyHistory @Nullable [] unsettled) {
-        this.first = first;
+    private KeyLeaf(byte[] packed, int count, long newestMain, @Nullable KeyHistory @Nullable [] unsettled) {
+
         this.packed = packed;
         this.count = count;
         this.newestMain = newestMain;
@@ -66,14 +65,13 @@ final class KeyLeaf implements KeyTree.Node {
         }
 
         KeyLeaf build() {
-            byte[] packed = writer.finish();
-            return new KeyLeaf(firstKey(packed), packed, count, newestMain, orNull(Arrays.copyOf(unsettled, count)));
+            return new KeyLeaf(writer.finish(), count, newestMain, orNull(Arrays.copyOf(unsettled, count)));
         }
     }
 
     @Override
     public Bytes first() {
-        return Bytes.wrap(first);
+        return PackedKeys.firstKey(packed);
     }
 
     int size() {
@@ -102,7 +100,9 @@ final class KeyLeaf implements KeyTree.Node {
     void attach(KeyHistory history) {
         @Nullable KeyHistory[] before = unsettled;
         @Nullable KeyHistory[] after = before == null ? new KeyHistory[count] : before.clone();
-        after[ceiling(history.key())] = history;
+        PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
+        Checks.check(at.seek(history.key()) && after[at.index()] == null, "the key is not settled here");
+        after[at.index()] = history;
         unsettled = after;
     }
 
@@ -142,7 +142,6 @@ final class KeyLeaf implements KeyTree.Node {
             after = orNull(after);
         }
         return new KeyLeaf(
-                index == 0 ? firstKey(spliced) : first,
                 spliced,
                 count - removed + added,
                 settled == null
@@ -185,15 +184,24 @@ final class KeyLeaf implements KeyTree.Node {
         return true;
     }
 
-    /** The keys that exist at this revision. Unless it is older than a packed put, none has to be unpacked. */
+    /** The keys that exist at this revision. */
     int countKeys(@Nullable Bytes from, @Nullable Bytes to, long atMain) {
+        @Nullable KeyHistory[] seen = unsettled;
         int begin = from == null ? 0 : ceiling(from);
         int end = to == null ? count : ceiling(to);
-        @Nullable KeyHistory[] histories = atMain < newestMain ? histories().toArray(KeyHistory[]::new) : unsettled;
-        int live = end - begin;
-        for (int i = begin; histories != null && i < end; i++) {
-            KeyHistory history = histories[i];
-            live -= history == null || history.isLiveAt(atMain) ? 0 : 1;
+        boolean hasLaterPut = atMain < newestMain;
+        if (seen == null && !hasLaterPut) {
+            return end - begin;
+        }
+        PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
+        int live = 0;
+        for (int i = 0; i < end; i++) {
+            if (hasLaterPut) {
+                at.skip();
+            }
+            KeyHistory history = seen == null ? null : seen[i];
+            boolean isLive = history != null ? history.isLiveAt(atMain) : !hasLaterPut || at.main() <= atMain;
+            live += i >= begin && isLive ? 1 : 0;
         }
         return live;
     }
@@ -202,12 +210,6 @@ final class KeyLeaf implements KeyTree.Node {
         PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
         at.seek(key);
         return at.index();
-    }
-
-    private static byte[] firstKey(byte[] packed) {
-        PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
-        at.next();
-        return at.key();
     }
 
     private static @Nullable KeyHistory @Nullable [] orNull(@Nullable KeyHistory[] histories) {

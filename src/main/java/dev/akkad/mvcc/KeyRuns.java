@@ -52,7 +52,9 @@ final class KeyRuns {
     /** Adds the histories of the next revisions, one for each key. Sorts the array in place. */
     void add(KeyHistory[] histories) {
         KeySort.sort(histories);
-        runs.add(new Run(runs.size(), KeyLeaves.of(histories)));
+        if (histories.length > 0) {
+            runs.add(new Run(runs.size(), KeyLeaves.of(histories)));
+        }
     }
 
     /** Passes on the whole history of each key, in key order. @param last the final run, which may be the only one */
@@ -60,7 +62,7 @@ final class KeyRuns {
         if (runs.isEmpty()) {
             KeySort.sort(last);
             Arrays.asList(last).forEach(sink);
-        } else if (last.length > 0) {
+        } else {
             add(last);
         }
         while (!runs.isEmpty()) {

@@ -191,7 +191,10 @@ final class KeyTree {
         long[] count = {0};
         Node node = root;
         if (node != null) {
-            node.visit(from, to, (leaf, begin, end) -> (count[0] += leaf.countKeys(begin, end, atMain)) >= 0);
+            node.visit(from, to, (leaf, begin, end) -> {
+                count[0] += leaf.countKeys(begin, end, atMain);
+                return true;
+            });
         }
         return count[0];
     }

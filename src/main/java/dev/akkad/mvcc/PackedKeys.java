@@ -23,6 +23,13 @@ final class PackedKeys {
 
     private PackedKeys() {}
 
+    /** The first entry shares nothing, so a long key needs no copy. */
+    static Bytes firstKey(byte[] packed) {
+        Cursor first = new Cursor(packed);
+        first.skip();
+        return Bytes.wrap(packed).slice(first.suffixBegin, first.suffixEnd);
+    }
+
     /** Reads the entries in order. It begins before the first. */
     static final class Cursor {
         private final byte[] packed;
@@ -63,7 +70,7 @@ final class PackedKeys {
                 if (shared == matched) {
                     int same = Arrays.mismatch(packed, suffixBegin, suffixEnd, target, matched, target.length);
                     if (same < 0) {
-                        key = target;
+                        key = target; // never part of a larger array, so a history may keep it
                         return true;
                     }
                     if (Arrays.compareUnsigned(
@@ -79,7 +86,8 @@ final class PackedKeys {
             return false;
         }
 
-        private boolean skip() {
+        /** Like {@link #next}, but it loses track of the keys. */
+        boolean skip() {
             index++;
             begin = end;
             if (isAtEnd()) {
@@ -110,8 +118,10 @@ final class PackedKeys {
             return index;
         }
 
-        byte[] key() {
-            return key;
+        /** Of the entry's put. */
+        long main() {
+            position = suffixEnd + 1;
+            return varint();
         }
 
         /** A new history of the entry's put. */
@@ -146,11 +156,11 @@ final class PackedKeys {
             this.bytes = new byte[expectedBytes];
         }
 
-        /** Begins with the entries before those at which a cursor has stopped its search for {@code sought}. */
+        /** Begins with the entries that are below {@code sought}. @param at has just sought that key */
         static Writer before(Cursor at, Bytes sought) {
             Writer writer = new Writer(at.packed.length + sought.length() + 2 * NUMBERS_BYTES_MAX);
             writer.copy(at.packed, 0, at.begin);
-            // No later key shares more with the last of these entries.
+            // Of the last key it needs only the part that sought has too: keys from sought on cannot share more.
             writer.lastKey = Arrays.copyOf(sought.unsafeArray(), at.matched);
             return writer;
         }

@@ -71,13 +71,13 @@ final class IndexModelTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 7, 500, KeyspaceLoader.RUN_KEYS})
-    void aStartInRunsOfAnySizeFindsTheSameIndex(int runKeys) {
-        Random random = new Random(runKeys);
+    @ValueSource(longs = {1, 1_000, 100_000, KeyspaceLoader.RUN_BYTES})
+    void aStartInRunsOfAnySizeFindsTheSameIndex(long runBytes) {
+        Random random = new Random(runBytes);
         plan(random);
         write(random);
 
-        Keyspace loaded = load(runKeys);
+        Keyspace loaded = load(runBytes);
 
         assertThat(List.of(loaded.revision(), loaded.liveKeys(), loaded.liveBytes(), loaded.indexedKeys()))
                 .containsExactly(
@@ -99,8 +99,24 @@ final class IndexModelTest {
         assertThatThrownBy(() -> load(1)).hasMessageContaining("does not follow");
     }
 
-    private Keyspace load(int runKeys) {
-        return new KeyspaceLoader(store, (key, lease) -> {}, runKeys)
+    @Test
+    void onlyChangedKeysWeighAsObjects() {
+        for (int round = 0; round < 2; round++) {
+            keyspace.begin();
+            IntStream.range(0, 1_600).forEach(i -> keyspace.put(Bytes.utf8("k" + i), Bytes.EMPTY, 0));
+            keyspace.end();
+            assertThat(keyspace.indexWeight()).isEqualTo(100 + round * 1_600);
+        }
+        assertThat(load(1_000).indexWeight()).isEqualTo(1_700);
+
+        keyspace.compact(keyspace.revision());
+        keyspace.compactSome(Integer.MAX_VALUE, Long.MAX_VALUE);
+
+        assertThat(keyspace.indexWeight()).isEqualTo(100);
+    }
+
+    private Keyspace load(long runBytes) {
+        return new KeyspaceLoader(store, (key, lease) -> {}, runBytes)
                 .load(new Keyspace.Compacted(keyspace.compactRevision(), keyspace.finishedCompactRevision()));
     }
 

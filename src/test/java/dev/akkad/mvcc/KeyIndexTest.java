@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class KeyIndexTest {
     private static final Bytes OPEN = KeyRange.OPEN_END;
 
-    private final KeyIndex index = new KeyIndex();
+    private final KeyIndex index = new KeyIndex(List.of());
 
     KeyIndexTest() {
         put("a", 2);

@@ -53,7 +53,7 @@ public final class KeyMeters {
         return live.getAsLong();
     }
 
-    /** See {@code Keyspace.indexWeight}; empty while a store is being loaded. */
+    /** See {@code Machine.indexWeight}; empty while a store is being loaded. */
     public OptionalLong indexWeight() {
         LongSupplier bound = indexWeight;
         return bound == null ? OptionalLong.empty() : OptionalLong.of(bound.getAsLong());
