@@ -6,10 +6,12 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.check.Action;
 import dev.akkad.ctl.backup.Subject;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.it.cluster.AsProcesses;
+import dev.akkad.it.cluster.CallFailedException;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Shell;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
@@ -378,14 +381,26 @@ final class ExhaustionIT {
         }
     }
 
-    /** Until two writes in a row pass. */
+    /**
+     * Until each member takes two writes in a row. One that is short of space lets one pass, and its alarm may arrive only
+     * after the others have taken theirs.
+     */
     private static void remedy(Subject subject) {
         Eventually.holds("the alarm stays away", Subject.LIMIT, () -> {
             compactAndDefragment(subject);
             subject.akkadctl("alarm", "disarm").ok();
-            return Stream.of("first", "")
-                    .allMatch(value -> passes(() -> subject.put("after", value), EtcdError.NO_SPACE));
+            return IntStream.range(0, 2 * subject.cluster().size()).allMatch(i -> takesAPut(subject.cluster(), i / 2));
         });
+    }
+
+    private static boolean takesAPut(TestCluster cluster, int member) {
+        try {
+            cluster.client(member).execute(Action.Write.put("after", "v"), Subject.LIMIT);
+            return true;
+        } catch (CallFailedException e) {
+            assertThat(e).hasMessageContaining(EtcdError.NO_SPACE.text());
+            return false;
+        }
     }
 
     private static void compactAndDefragment(Subject subject) {
