@@ -35,7 +35,6 @@ final class KeyLeaf implements KeyTree.Node {
     private volatile @Nullable KeyHistory @Nullable [] unsettled;
 
     private KeyLeaf(byte[] packed, int count, long newestMain, @Nullable KeyHistory @Nullable [] unsettled) {
-
         this.packed = packed;
         this.count = count;
         this.newestMain = newestMain;

@@ -92,7 +92,10 @@ public final class DeleteRoom {
 
     /** It may visit a million keys, so it holds no lock. */
     private long count(Disk own, Machine machine, Request request, int shares, long nowMillis) {
-        return machine.browser().tombstoneBytes(request, Math.max(SMALL_BYTES, room(own, false, shares, nowMillis)));
+        long bytesMax = Math.max(SMALL_BYTES, room(own, false, shares, nowMillis));
+        long bytes = machine.browser().tombstoneBytes(request, bytesMax);
+        // A count that has stopped early must not fit, even if the room has grown since.
+        return bytes <= bytesMax ? bytes : Long.MAX_VALUE;
     }
 
     private synchronized @Nullable Runnable take(Disk own, long bytes, int shares, long nowMillis) {
