@@ -216,8 +216,9 @@ final class AutopilotIdentityIT {
         assertThat(cluster.member(1).metric("akkad_autopilot_paused")).isOne();
         String resume = akkadctl(cluster, 1, "status")
                 .stdout()
+                .replace("\\\n", "")
                 .lines()
-                .filter(line -> line.endsWith("autopilot resume"))
+                .filter(line -> line.contains("akkadctl autopilot resume"))
                 .findFirst()
                 .orElseThrow();
         assertThat(Hints.run(resume, cluster.directory(), "")).contains("autopilot is on");
