@@ -382,8 +382,8 @@ final class ExhaustionIT {
     }
 
     /**
-     * Until each member takes two writes in a row. One that is short of space lets one pass, and its alarm may arrive only
-     * after the others have taken theirs.
+     * Until each member takes two writes in a row. One that is short of space lets one pass, and its alarm may arrive
+     * only after the others have taken theirs.
      */
     private static void remedy(Subject subject) {
         Eventually.holds("the alarm stays away", Subject.LIMIT, () -> {

@@ -129,7 +129,9 @@ final class BackupIT {
         Random random = new Random(1);
         putLargeValues(keys, random);
         runOnASmallHeap(backUp);
-        subject.compact(subject.revision());
+        // Not through the subject, which repeats a call after five seconds: etcd can take longer for so many keys.
+        subject.akkadctl("compaction", subject.revision(), "--physical", "--command-timeout=60s")
+                .ok();
         putLargeValues(keys / 20, random);
         runOnASmallHeap(backUp);
 
