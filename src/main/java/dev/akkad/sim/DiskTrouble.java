@@ -8,10 +8,8 @@ import java.io.IOException;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The faults that the nemesis has set on one member's disk. */
@@ -25,6 +23,7 @@ final class DiskTrouble implements DiskFaults, DeleteRoom.Disk {
     private record Place(File file, Point point) {}
 
     private static final long TURN_NANOS = 100_000;
+    private static final long UNLIMITED = Long.MAX_VALUE;
 
     private final World world;
     private final SimMember member;
@@ -34,9 +33,9 @@ final class DiskTrouble implements DiskFaults, DeleteRoom.Disk {
     private @Nullable Place crashPoint;
     private @Nullable Runnable duringRead;
     private long stalledUntil;
-    private long capacityBytes = Long.MAX_VALUE;
+    private long capacityBytes = UNLIMITED;
     private SpaceGuard.Marks marks = SpaceGuard.Marks.DEFAULT;
-    private LongSupplier usedBytes = () -> 0;
+
     private boolean isStoreStuck;
     private boolean toBlame;
     /** Turns of the journal's thread that process already replayed records, and so do not wait for the disk. */
@@ -86,11 +85,24 @@ final class DiskTrouble implements DiskFaults, DeleteRoom.Disk {
     void limit(long bytes) {
         capacityBytes = bytes;
         marks = SpaceGuard.Marks.DEFAULT.times((double) bytes / (1 << 30));
-        usedBytes = () -> Objects.requireNonNull(member.process()).hosted().storedBytes();
+    }
+
+    void leaveFree(long bytes) {
+        limit(usedBytes() + bytes);
+    }
+
+    void removeLimit() {
+        capacityBytes = UNLIMITED;
+        marks = SpaceGuard.Marks.DEFAULT;
+    }
+
+    private long usedBytes() {
+        SimMember.Process process = member.process();
+        return process == null ? 0 : process.hosted().storedBytes();
     }
 
     private long freeBytes() {
-        return capacityBytes - usedBytes.getAsLong();
+        return capacityBytes == UNLIMITED ? UNLIMITED : capacityBytes - usedBytes();
     }
 
     @Override
@@ -135,7 +147,7 @@ final class DiskTrouble implements DiskFaults, DeleteRoom.Disk {
 
     /** Whether the disk accepts writes at full speed. */
     boolean isHealthy() {
-        return full.isEmpty() && !isStoreStuck && stalledUntil <= world.loop().nowNanos();
+        return !isLow() && !isStoreStuck && stalledUntil <= world.loop().nowNanos();
     }
 
     void heal() {
@@ -143,6 +155,7 @@ final class DiskTrouble implements DiskFaults, DeleteRoom.Disk {
         isStoreStuck = false;
         failing.clear();
         full.clear();
+        removeLimit();
         stalledUntil = 0;
     }
 

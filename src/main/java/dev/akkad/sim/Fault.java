@@ -86,7 +86,9 @@ public enum Fault {
     KILL_SNAPSHOT_SENDER(4),
     KILL_SNAPSHOT_RECEIVER(4),
     /** A client streams a snapshot. */
-    EXPORT(8);
+    EXPORT(8),
+    /** A volume has little more room than its data need, so that the clients' writes fill it. */
+    SMALL_VOLUME(2);
 
     static final Set<Fault> OF_MEMBERSHIP = Set.of(ADD_VOTER, ADD_LEARNER, PROMOTE, REMOVE);
 
@@ -94,7 +96,7 @@ public enum Fault {
     static final Set<Fault> DRAWN_LAST = Set.of(STRIKE, REBUILD);
 
     /** Each is drawn from its own random stream, so adding a fault here changes no other draw. */
-    static final Set<Fault> DRAWN_APART = EnumSet.range(STRIKE_ERROR, EXPORT);
+    static final Set<Fault> DRAWN_APART = EnumSet.range(STRIKE_ERROR, SMALL_VOLUME);
 
     private final int perMinuteMax;
 

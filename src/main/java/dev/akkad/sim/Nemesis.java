@@ -27,6 +27,8 @@ final class Nemesis {
     private static final int ITS_MESSAGES_MAX = 5;
     private static final int SLOW_MICROS_MAX = 3000;
     private static final int JUMP_MILLIS_MAX = 5000;
+    /** Some dozen writes. */
+    private static final int FREE_BYTES_MAX = 4096;
 
     /** Actors that a strike at a random moment would hardly ever meet. */
     private static final Set<String> SHORT_LIVED = Set.of("export", "overflow");
@@ -64,6 +66,7 @@ final class Nemesis {
         actions.put(Fault.BLACKHOLE, this::blackhole);
         actions.put(Fault.DISK_STALL, this::stall);
         actions.put(Fault.DISK_FULL, this::fill);
+        actions.put(Fault.SMALL_VOLUME, this::shrinkVolume);
         actions.put(Fault.JOURNAL_FAILS, () -> randomMember().trouble().failNext(File.JOURNAL, random.nextBoolean()));
         actions.put(Fault.STORE_FAILS, () -> randomMember().trouble().failNext(File.STORE, random.nextBoolean()));
         actions.put(Fault.BIT_ROT, this::rot);
@@ -489,8 +492,18 @@ final class Nemesis {
     private void fill() {
         SimMember member = randomMember();
         member.trouble().fill(true);
-        healAfter(spanNanos() * 2, () -> {
-            member.trouble().fill(false);
+        freeAfter(spanNanos() * 2, () -> member.trouble().fill(false));
+    }
+
+    private void shrinkVolume() {
+        SimMember member = randomMember();
+        member.trouble().leaveFree(random.nextLong(FREE_BYTES_MAX));
+        freeAfter(spanNanos() * 4, member.trouble()::removeLimit);
+    }
+
+    private void freeAfter(long nanos, Runnable free) {
+        healAfter(nanos, () -> {
+            free.run();
             world.operator().clearAlarms();
             // An alarm may have been in flight, so clear them a second time.
             world.later(CLEAR_AGAIN_NANOS, () -> world.operator().clearAlarms());

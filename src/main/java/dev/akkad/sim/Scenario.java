@@ -180,6 +180,9 @@ public enum Scenario {
             "replicas=2 strict=0 watchers=4 leases=2 crash=20 isolate-one=20 isolate-leader=10 disk-full=10"
                     + " compare-millis=1000 compact-millis=1000 snapshot-entries=50 catch-up-entries=5",
             EnumSet.noneOf(Defect.class)),
+    /** Writes fill small volumes while clients delete, leases expire and members crash. */
+    SMALL_VOLUMES(
+            "small-volume=40 leases=4 watchers=2 read-percent=20 crash=10 hand-over=10", EnumSet.noneOf(Defect.class)),
     /** Unauthenticated clients call starting members while authentication is on. */
     STRANGERS("users=1 crash=30 opening-millis=1000 disk-micros=3000", EnumSet.of(Defect.UNGUARDED_AT_START)),
     /** Members crash with writes and changes of users that their stores lack, and are called as they start. */

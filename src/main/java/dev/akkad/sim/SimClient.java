@@ -23,6 +23,7 @@ final class SimClient {
             EtcdError.TOO_MANY_REQUESTS,
             EtcdError.DUPLICATE_KEY,
             EtcdError.NO_SPACE,
+            EtcdError.NO_SPACE_TO_DELETE,
             EtcdError.CORRUPT,
             EtcdError.AUTH_OLD_REVISION,
             EtcdError.USER_EMPTY,

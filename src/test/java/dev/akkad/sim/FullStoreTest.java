@@ -20,6 +20,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -270,6 +271,16 @@ final class FullStoreTest {
         List<Outcome> answer = stage.send(member, new Question.Submit(request));
         stage.await("an answer", () -> !answer.isEmpty());
         return answer.get(0);
+    }
+
+    @Test
+    void theNemesisLetsWritesFillDisksUntilDeletesAreRefused() {
+        assertThat(LongStream.rangeClosed(1, 20)
+                        .mapToObj(seed -> Simulation.run(Scenario.SMALL_VOLUMES.options(seed)))
+                        .anyMatch(report -> report.findings().isEmpty()
+                                && report.tally().of("refused: NO_SPACE") > 0
+                                && report.tally().of("refused: NO_SPACE_TO_DELETE") > 0))
+                .isTrue();
     }
 
     @Test

@@ -24,7 +24,7 @@ final class WorldOptions {
 
     /** Off unless asked for: a program would have to cope with a full store and with tiny queues. */
     private static final List<String> ON_REQUEST =
-            List.of(Setting.QUOTA_BYTES.key(), Setting.QUEUES.key(), Fault.DISK_FULL.key());
+            List.of(Setting.QUOTA_BYTES.key(), Setting.QUEUES.key(), Fault.DISK_FULL.key(), Fault.SMALL_VOLUME.key());
 
     /** Most programs are through in seconds, and must meet faults in that time. */
     private static final long FAULTS_FACTOR = 2;
