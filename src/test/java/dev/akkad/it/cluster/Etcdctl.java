@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Runs the real etcdctl, or a compatible tool, against some endpoints.
@@ -32,7 +33,14 @@ public record Etcdctl(Path program, String endpoints, List<String> flags) {
 
     /** With a longer time-out for each command. */
     public Etcdctl patient() {
-        return new Etcdctl(program, endpoints, List.of(PATIENT));
+        return with(PATIENT);
+    }
+
+    Etcdctl with(String flag) {
+        return new Etcdctl(
+                program,
+                endpoints,
+                Stream.concat(flags.stream(), Stream.of(flag)).toList());
     }
 
     /** akkadctl, with the same endpoints. */

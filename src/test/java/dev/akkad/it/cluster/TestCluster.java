@@ -40,6 +40,7 @@ public final class TestCluster implements Members, AutoCloseable {
     private final Map<String, EtcdClient> clients = new HashMap<>();
     private Form form = ClusterExtension.form();
     private String[] flagsOfJoiners = {};
+    private boolean hasAuthentication;
 
     private TestCluster(Program program, int size) {
         this.program = program;
@@ -199,6 +200,21 @@ public final class TestCluster implements Members, AutoCloseable {
         return members.stream().map(ClusterMember::endpoint).collect(joining(","));
     }
 
+    /** Adds root with the password "secret". From now on {@link #etcdctl} logs in as root. */
+    public void enableAuthentication() {
+        List.of("user add root:secret", "user grant-role root root", "auth enable")
+                .forEach(command ->
+                        etcdctl(0).patient().run(command.split(" ", -1)).ok());
+        hasAuthentication = true;
+        Eventually.holds(
+                "all members have applied it",
+                () -> running()
+                        .allMatch(index -> new Etcdctl(member(index).endpoint())
+                                .run("get", "k", "--consistency=s")
+                                .stderr()
+                                .contains("user name is empty")));
+    }
+
     /** etcdctl with all endpoints. */
     public Etcdctl etcdctl() {
         return etcdctl(endpoints());
@@ -211,7 +227,8 @@ public final class TestCluster implements Members, AutoCloseable {
 
     private Etcdctl etcdctl(String endpoints) {
         Etcdctl etcdctl = new Etcdctl(endpoints);
-        return isInThisJvm() ? etcdctl.patient() : etcdctl;
+        Etcdctl timed = isInThisJvm() ? etcdctl.patient() : etcdctl;
+        return hasAuthentication ? timed.with("--user=root:secret") : timed;
     }
 
     boolean isInThisJvm() {
@@ -235,7 +252,9 @@ public final class TestCluster implements Members, AutoCloseable {
     public OptionalInt leaderAmong(int... candidates) {
         return IntStream.of(candidates)
                 .filter(index -> member(index).isAlive())
-                .filter(index -> client(index).leads())
+                .filter(index -> hasAuthentication
+                        ? member(index).metric("etcd_server_is_leader") == 1
+                        : client(index).leads())
                 .findFirst();
     }
 

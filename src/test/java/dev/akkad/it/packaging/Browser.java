@@ -17,6 +17,7 @@ import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,8 +50,15 @@ final class Browser implements AutoCloseable {
     private final AtomicInteger lastId = new AtomicInteger();
     private final Map<Integer, CompletableFuture<JsonNode>> calls = new ConcurrentHashMap<>();
     private final List<String> complaints = new CopyOnWriteArrayList<>();
+    private final Viewer viewer;
+    private final Set<String> visited = new HashSet<>();
 
     Browser() throws IOException {
+        this(Viewer.ANYONE);
+    }
+
+    Browser(Viewer viewer) throws IOException {
+        this.viewer = viewer;
         profile = Files.createTempDirectory("akkad-browser-");
         // Root cannot have the sandbox; the browser only ever sees the pages of this test.
         process = new ProcessBuilder(
@@ -122,8 +130,15 @@ final class Browser implements AutoCloseable {
         return result.at("/result/value");
     }
 
+    /** Root logs in at the first visit to each member. */
     Browser open(String url) {
         call("Page.navigate", Map.of("url", url));
+        if (viewer == Viewer.ROOT
+                && url.startsWith("http")
+                && visited.add(URI.create(url).getAuthority())) {
+            shows("Log in").evaluate("document.querySelector('[name=user]').focus()");
+            type("root").press("Tab").type("secret").press("Enter").shows("Log out");
+        }
         return this;
     }
 

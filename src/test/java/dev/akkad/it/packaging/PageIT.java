@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The page of a cluster in trouble, in a browser. Screenshots land in target/screenshots. */
 @SharesTheMachine
@@ -38,19 +40,20 @@ final class PageIT {
         return "http://127.0.0.1:" + ports.get(index) + "/";
     }
 
-    private Labs start(String... flags) {
+    private Labs start(Viewer viewer, String... flags) {
         Labs labs = Labs.create(3, flags);
         IntStream.range(0, 3)
                 .forEach(i -> labs.cluster().member(i).flags("--listen-page-url=http://127.0.0.1:" + ports.get(i)));
-        labs.cluster().started();
+        viewer.start(labs.cluster());
         return labs;
     }
 
-    @Test
-    void eachMemberSaysWhatIsWrongFromWhereItStands() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void eachMemberSaysWhatIsWrongFromWhereItStands(Viewer viewer) throws IOException {
         // Without syncs, so that this machine's disk cannot change a verdict.
-        try (Labs labs = start("--quota-backend-bytes=4000000", "--unsafe-no-fsync");
-                Browser browser = new Browser()) {
+        try (Labs labs = start(viewer, "--quota-backend-bytes=4000000", "--unsafe-no-fsync");
+                Browser browser = new Browser(viewer)) {
             TestCluster cluster = labs.cluster();
             browser.open(page(0))
                     .shows("Healthy", "3 of 3 voting members; tolerates 1 failure.", "is the leader", "follower");
@@ -70,10 +73,11 @@ final class PageIT {
         }
     }
 
-    @Test
-    void aPageFirstOpenedAfterTheCutShowsWhatTheMemberLastKnew() throws IOException {
-        try (Labs labs = start("--unsafe-no-fsync", "--leader-priority=4711");
-                Browser browser = new Browser()) {
+    @ParameterizedTest
+    @EnumSource
+    void aPageFirstOpenedAfterTheCutShowsWhatTheMemberLastKnew(Viewer viewer) throws IOException {
+        try (Labs labs = start(viewer, "--unsafe-no-fsync", "--leader-priority=4711");
+                Browser browser = new Browser(viewer)) {
             TestCluster cluster = labs.cluster();
             cluster.awaitAllUp(Duration.ofMinutes(2));
             cluster.member(1).kill();

@@ -10,7 +10,6 @@ import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
-import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;
@@ -21,11 +20,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What clients have stored, watched and leased, in a browser. */
 @SharesTheMachine
 @Group.Browser
 @AsProcesses
+@ParameterizedClass
+@EnumSource(Viewer.class)
 final class PageKeysIT {
     private static final List<String> PAYLOADS = List.of(
             "<script>alert(1)</script>",
@@ -43,15 +46,22 @@ final class PageKeysIT {
     private static final List<String> ESCAPES = List.of("", "\">", "'>", "-->", "<\\textarea>");
 
     private final String page = "http://127.0.0.1:" + Ports.free(1).get(0);
-    private final ClusterMember member =
-            TestCluster.single(Program.AKKAD, "--listen-page-url=" + page, "--max-txn-ops=5000", "--bcrypt-cost=4");
-    private final Etcdctl etcdctl = new Etcdctl(member.endpoint());
-    private final Bulk bulk = new Bulk(member.endpoint());
+    private final TestCluster cluster =
+            TestCluster.create(Program.AKKAD, 1, "--listen-page-url=" + page, "--max-txn-ops=5000");
+    private final Viewer viewer;
+    private final Etcdctl etcdctl;
+    private final Bulk bulk;
+
+    PageKeysIT(Viewer viewer) {
+        this.viewer = viewer;
+        etcdctl = viewer.start(cluster).etcdctl();
+        bulk = viewer.connect(cluster.endpoints());
+    }
 
     @AfterEach
     void stop() {
         bulk.close();
-        member.close();
+        cluster.close();
     }
 
     private void put(String key, String value) {
@@ -61,7 +71,7 @@ final class PageKeysIT {
 
     @Test
     void showsKeysWatchesAndLeasesAsTheyAre() throws IOException {
-        try (Browser browser = new Browser()) {
+        try (Browser browser = new Browser(viewer)) {
             hostileTextStaysText(browser);
             anOldValueIsFoundWithoutAMouse(browser);
             watchersAndLocksAreNamed(browser);
@@ -131,14 +141,14 @@ final class PageKeysIT {
 
     private void usersSeeWhatTheyMayRead(Browser browser) throws IOException {
         Stream.of(
-                        "user add root:secret",
-                        "user grant-role root root",
                         "user add reader:open",
                         "role add apps",
                         "role grant-permission apps read app/ --prefix",
-                        "user grant-role reader apps",
-                        "auth enable")
+                        "user grant-role reader apps")
                 .forEach(command -> etcdctl.run(command.split(" ", -1)).ok());
+        if (viewer == Viewer.ANYONE) {
+            cluster.enableAuthentication();
+        }
         browser.shows("Log in").audit("login");
         assertThat(browser.text()).doesNotContain("Healthy", "m1", "many");
 

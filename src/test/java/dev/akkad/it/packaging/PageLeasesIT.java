@@ -32,12 +32,12 @@ final class PageLeasesIT {
     @EnumSource
     void everyMemberOrdersLeasesByTimeLeftAndListsAllLocks(Viewer viewer) throws IOException {
         try (TestCluster cluster = TestCluster.create(3, "--unsafe-no-fsync");
-                Browser browser = new Browser()) {
+                Browser browser = new Browser(viewer)) {
             IntStream.range(0, 3).forEach(i -> cluster.member(i).flags("--listen-page-url=" + page(i)));
-            List<String> soonestFirst = grant(cluster.started(), viewer);
+            List<String> soonestFirst = grant(viewer.start(cluster), viewer);
 
             for (int i = 0; i < 3; i++) {
-                viewer.enter(browser, page(i)).open(page(i) + "/#/leases").shows("124 leases");
+                browser.open(page(i) + "/#/leases").shows("124 leases");
                 lists(browser, soonestFirst.subList(0, 50));
                 assertThat(browser.texts("[aria-label=Locks] tbody tr"))
                         .singleElement()

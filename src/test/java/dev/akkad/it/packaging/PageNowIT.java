@@ -14,7 +14,6 @@ import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.member.Build;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -23,18 +22,24 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The screens Now, Clients and Raft of a running cluster, in a browser. */
 @SharesTheMachine
 @Group.Browser
+@ParameterizedClass
+@EnumSource(Viewer.class)
 final class PageNowIT {
     private static final ByteString VALUE = ByteString.copyFromUtf8("x".repeat(1000));
 
     private final List<Integer> ports = Ports.free(3);
+    private final Viewer viewer;
     private final Browser browser;
 
-    PageNowIT() throws IOException {
-        browser = new Browser();
+    PageNowIT(Viewer viewer) throws IOException {
+        this.viewer = viewer;
+        browser = new Browser(viewer);
     }
 
     @AfterEach
@@ -49,7 +54,7 @@ final class PageNowIT {
     private TestCluster start(int size) {
         TestCluster cluster = TestCluster.create(size, "--unsafe-no-fsync", "--quota-backend-bytes=8000000");
         IntStream.range(0, size).forEach(i -> cluster.member(i).flags("--listen-page-url=" + page(i)));
-        cluster.started();
+        viewer.start(cluster);
         cluster.members()
                 .forEach(member ->
                         Eventually.holds("the page listens", () -> member.log().contains("serving the page")));
@@ -109,7 +114,7 @@ final class PageNowIT {
     @Test
     void trafficShowsInFiguresChartsAndTopClients() throws IOException {
         try (TestCluster cluster = start(1);
-                Bulk bulk = new Bulk(cluster.member(0).endpoint())) {
+                Bulk bulk = viewer.connect(cluster.member(0).endpoint())) {
             browser.open(page(0)).shows("Metrics");
             IntStream.range(0, 1500).forEach(i -> bulk.put("/registry/pods/" + i % 7, VALUE));
             bulk.await();
@@ -183,8 +188,10 @@ final class PageNowIT {
             browser.click("Copy").shows("Copied");
             assertThat(browser.evaluate("String(getSelection())").asText()).isEqualTo(commands.get(0));
 
-            Map<String, String> path = Map.of("PATH", Path.of("bin").toAbsolutePath() + ":" + System.getenv("PATH"));
-            commands.forEach(line -> Shell.run(Duration.ofMinutes(1), path, List.of("sh", "-c", line))
+            commands.forEach(line -> Shell.run(
+                            Duration.ofMinutes(1),
+                            viewer.environment(),
+                            List.of("sh", "-c", "PATH=$PWD/bin:$PATH\n" + line))
                     .ok());
             browser.shows("NOSPACE alarm disarmed for m1", "Ended: Cannot write");
         }
@@ -215,7 +222,7 @@ final class PageNowIT {
     @Test
     void raftShowsOneMomentOnOneIndexAxis() throws IOException {
         try (TestCluster cluster = start(3);
-                Bulk bulk = new Bulk(cluster.member(cluster.leader()).endpoint())) {
+                Bulk bulk = viewer.connect(cluster.member(cluster.leader()).endpoint())) {
             int follower = cluster.follower();
             browser.open(page(follower) + "/#/raft").shows("Logs", "Pause", "Next event", "Open a trace");
             assertThat(browser.texts("[aria-label=Messages] li")).contains("Ppre-vote", "link down");

@@ -30,7 +30,7 @@ final class PageRootIT {
     void everyScreenShowsWhatItDoesWithoutAuthentication() throws IOException {
         List<Integer> ports = Ports.free(3);
         try (Labs labs = Labs.create(3, "--unsafe-no-fsync", "--bcrypt-cost=4");
-                Browser browser = new Browser()) {
+                Browser browser = new Browser(Viewer.ROOT)) {
             TestCluster cluster = labs.cluster();
             IntStream.range(0, 3)
                     .forEach(i -> cluster.member(i).flags("--listen-page-url=http://127.0.0.1:" + ports.get(i)));
@@ -39,7 +39,7 @@ final class PageRootIT {
             String page = "http://127.0.0.1:" + ports.get(follower);
             Eventually.holds("the page listens", () -> catchThrowable(() -> HttpPage.get(page)) == null);
             try (Etcdctl.Running watch = cluster.etcdctl(follower).start("--user=root:secret", "watch", "web")) {
-                Viewer.ROOT.enter(browser, page).shows("Healthy", "3 of 3", "Request latency, p99");
+                browser.open(page).shows("Healthy", "3 of 3", "Request latency, p99");
 
                 browser.open(page + "/#/leases").shows("1 lease", "deploy");
                 assertThat(browser.text()).doesNotContain("unknown");

@@ -32,21 +32,23 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource(Viewer.class)
 final class PageValuesIT {
     private final String page = "http://127.0.0.1:" + Ports.free(1).get(0);
-    private final ClusterMember member = TestCluster.single(Program.AKKAD, "--listen-page-url=" + page);
+    private final ClusterMember member;
     private final Viewer viewer;
     private final Bulk bulk;
     private Browser browser;
 
     PageValuesIT(Viewer viewer) {
         this.viewer = viewer;
+        this.member = viewer.start(TestCluster.create(Program.AKKAD, 1, "--listen-page-url=" + page))
+                .member(0);
         this.bulk = viewer.connect(member.endpoint());
     }
 
     @BeforeEach
     void start() throws IOException {
-        browser = new Browser();
+        browser = new Browser(viewer);
         Eventually.holds("the page listens", () -> catchThrowable(() -> HttpPage.get(page)) == null);
-        viewer.enter(browser, page);
+        browser.open(page + "/#/").shows("Metrics");
     }
 
     @AfterEach

@@ -27,12 +27,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The page does not reassure wrongly, and its advice works when pasted. */
 @SharesTheMachine
 @Group.Browser
+@ParameterizedClass
+@EnumSource(Viewer.class)
 final class PageVerdictIT {
     private final List<Integer> ports = Ports.free(3);
+    private final Viewer viewer;
+
+    PageVerdictIT(Viewer viewer) {
+        this.viewer = viewer;
+    }
 
     private String page(int index) {
         return "http://127.0.0.1:" + ports.get(index);
@@ -42,7 +51,7 @@ final class PageVerdictIT {
     private TestCluster start(TestCluster cluster) {
         IntStream.range(0, 3)
                 .forEach(i -> cluster.member(i).flags("--listen-page-url=" + page(i), "--unsafe-no-fsync"));
-        return cluster.started();
+        return viewer.start(cluster);
     }
 
     /** In the current findings: the events keep past ones. */
@@ -54,18 +63,19 @@ final class PageVerdictIT {
                         .filter(shown -> Stream.of(texts).allMatch(shown::contains)));
     }
 
-    private static void paste(Browser browser) {
+    private void paste(Browser browser) {
+        viewer.environment().keySet().forEach(variable -> browser.shows("export " + variable));
         String script = browser.texts(".verdict code").stream()
                 .filter(code -> code.contains("akkadctl"))
                 .collect(Collectors.joining("\n"));
-        Shell.run(Duration.ofMinutes(2), Map.of(), List.of("sh", "-ec", "PATH=$PWD/bin:$PATH\n" + script))
+        Shell.run(Duration.ofMinutes(2), viewer.environment(), List.of("sh", "-ec", "PATH=$PWD/bin:$PATH\n" + script))
                 .ok();
     }
 
     @Test
     void aFollowersPageMovesTheLeaderOffASlowDisk() throws IOException {
         try (Labs labs = Labs.create(3, "--election-timeout=3000");
-                Browser browser = new Browser()) {
+                Browser browser = new Browser(viewer)) {
             TestCluster cluster = start(labs.cluster());
             int slow = cluster.leader();
             browser.open(page(slow) + "/#/lab")
@@ -84,7 +94,7 @@ final class PageVerdictIT {
     @Test
     void theLeadersPageNamesAStuckFollowerAndAMemberGoneAfterTransfers() throws IOException {
         try (Labs labs = Labs.create(3);
-                Browser browser = new Browser()) {
+                Browser browser = new Browser(viewer)) {
             TestCluster cluster = start(labs.cluster());
             for (int i = 0; i < 3; i++) {
                 cluster.etcdctl()
@@ -109,14 +119,14 @@ final class PageVerdictIT {
         TlsFiles files =
                 SelfSigned.files(directory, List.of(), Instant.parse("2020-01-01T00:00:00Z"), 1, new SecureRandom());
         try (TestCluster cluster = TestCluster.create(1).in(Form.THIS_JVM);
-                Browser browser = new Browser()) {
+                Browser browser = new Browser(viewer)) {
             ClusterMember member = cluster.member(0);
             member.flags(
                     "--listen-page-url=" + page(0),
                     "--listen-client-urls=" + member.clientUrl() + ",https://127.0.0.1:" + ports.get(1),
                     "--cert-file=" + files.certificate(),
                     "--key-file=" + files.key());
-            cluster.started().addLearner().kill();
+            viewer.start(cluster).addLearner().kill();
 
             assertThat(awaitFindings(browser.open(page(0)), "Certificate expired", "Learner gone"))
                     .contains("2020-12-31");
@@ -126,7 +136,7 @@ final class PageVerdictIT {
     @Test
     void aPageFirstOpenedAfterACutLinksToTheOthers() throws IOException {
         try (Labs labs = Labs.create(3);
-                Browser browser = new Browser()) {
+                Browser browser = new Browser(viewer)) {
             start(labs.cluster()).awaitAllUp(Duration.ofMinutes(2));
             labs.fault(0, "link", Map.of("peer", "all", "direction", "both", "lossPercent", 100));
 
@@ -142,7 +152,7 @@ final class PageVerdictIT {
     void adviceOnAQuotaFullOfHistoryHealsEveryMember() throws IOException {
         try (TestCluster cluster = start(
                         TestCluster.create(3, "--quota-backend-bytes=8000000").in(Form.THIS_JVM));
-                Browser browser = new Browser()) {
+                Browser browser = new Browser(viewer)) {
             Eventually.holds(
                     "a put is refused",
                     () -> cluster.etcdctl(0)

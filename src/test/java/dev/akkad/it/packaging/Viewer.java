@@ -1,34 +1,31 @@
 package dev.akkad.it.packaging;
 
 import dev.akkad.it.cluster.Bulk;
-import dev.akkad.it.cluster.Etcdctl;
-import java.util.stream.Stream;
+import dev.akkad.it.cluster.TestCluster;
+import java.util.Map;
 
 /** Who looks at the page: anyone, or root in a cluster with authentication. */
 enum Viewer {
     ANYONE,
     ROOT;
 
-    /** Sets the cluster up for this viewer, and returns a client with the same rights. */
-    Bulk connect(String endpoint) {
-        if (this == ANYONE) {
-            return new Bulk(endpoint);
+    /** Starts the cluster, and sets it up for this viewer. */
+    TestCluster start(TestCluster cluster) {
+        cluster.members().forEach(member -> member.flags("--bcrypt-cost=4"));
+        cluster.startAll();
+        if (this == ROOT) {
+            cluster.enableAuthentication();
         }
-        Stream.of("user add root:secret", "user grant-role root root", "auth enable")
-                .forEach(command -> new Etcdctl(endpoint)
-                        .patient()
-                        .run(command.split(" ", -1))
-                        .ok());
-        return new Bulk(endpoint, "root", "secret");
+        return cluster;
     }
 
-    /** Opens a member's first screen. */
-    Browser enter(Browser browser, String page) {
-        browser.open(page + "/#/");
-        if (this == ROOT) {
-            browser.shows("Log in").evaluate("document.querySelector('[name=user]').focus()");
-            browser.type("root").press("Tab").type("secret").press("Enter");
-        }
-        return browser.shows("Metrics");
+    /** A client with the same rights. */
+    Bulk connect(String endpoint) {
+        return this == ROOT ? new Bulk(endpoint, "root", "secret") : new Bulk(endpoint);
+    }
+
+    /** What the page asks this viewer to export before its commands are pasted. */
+    Map<String, String> environment() {
+        return this == ROOT ? Map.of("ETCDCTL_USER", "root:secret") : Map.of();
     }
 }
