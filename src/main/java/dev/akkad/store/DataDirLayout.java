@@ -1,5 +1,6 @@
 package dev.akkad.store;
 
+import dev.akkad.base.Shell;
 import dev.akkad.store.journal.JournalDamagedException;
 import dev.akkad.store.journal.JournalFiles;
 import dev.akkad.store.journal.JournalMark;
@@ -244,7 +245,7 @@ final class DataDirLayout {
         if (isEtcds()) {
             throw foreign("it was written by etcd. While etcd runs: etcdctl snapshot save backup.db;"
                     + " then for each member, with its --name and --initial-* flags:"
-                    + " akkadutl snapshot restore backup.db --data-dir " + root + ".akkad");
+                    + " akkadutl snapshot restore backup.db --data-dir " + Shell.quote(root + ".akkad"));
         }
         for (Path path : Directories.list(member)) {
             if (!OURS.matcher(path.getFileName().toString()).matches()) {

@@ -58,6 +58,27 @@ final class SimProgramTest {
                 .isEqualTo(1);
 
         assertThat(out.toString()).contains("SAFETY", "again: akkad sim --seed 1", "--mutant read-local");
+        assertReplays("again");
+    }
+
+    @Test
+    void theSmallestRunFailsToo() {
+        assertThat(run("--scenario", "stale-read", "--seed", "1", "--set", "seconds=3", "--mutant", "read-local"))
+                .isEqualTo(1);
+
+        assertReplays("smallest");
+    }
+
+    private void assertReplays(String label) {
+        String arguments = out.toString()
+                .split(label + ": akkad sim ", 2)[1]
+                .lines()
+                .findFirst()
+                .orElseThrow();
+        out.getBuffer().setLength(0);
+
+        assertThat(run((arguments + " --no-shrink").split(" "))).isEqualTo(1);
+        assertThat(out.toString()).contains("SAFETY");
     }
 
     @Test

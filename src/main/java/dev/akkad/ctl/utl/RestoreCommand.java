@@ -1,5 +1,6 @@
 package dev.akkad.ctl.utl;
 
+import dev.akkad.base.Shell;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Invocation;
@@ -63,7 +64,8 @@ public final class RestoreCommand {
             SnapshotFiles.requireSeekable(source);
             if (DataDir.isFounded(source)) {
                 throw new Failure(Failure.ERROR, "read " + file + ": is a directory")
-                        .withHint("Save it as a file first: akkadutl snapshot save " + file + " backup.db");
+                        .withHint("Save it as a file first:\n  akkadutl snapshot save " + Shell.quote(file)
+                                + " backup.db");
             }
             revision = new Restore(source, flags.isSet("skip-hash-check"), options).into(directory, member, bars);
         } catch (IllegalArgumentException e) {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Runs the commands in a program's advice as an operator would: pasted into a shell. */
 public final class Hints {
-    private static final Pattern COMMAND = Pattern.compile(" +(\\w+=\\S* )*(akkadctl|akkadutl|etcdutl) .*");
+    private static final Pattern COMMAND = Pattern.compile(" +(\\w+=\\S* )*(akkadctl|akkadutl|etcdctl|etcdutl) .*");
 
     private Hints() {}
 

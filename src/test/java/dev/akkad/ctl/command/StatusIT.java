@@ -10,15 +10,17 @@ import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.ctl.OfflineAkkadctl;
 import dev.akkad.it.cluster.ClusterMember;
+import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Form;
 import dev.akkad.it.cluster.MetricsPage;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.member.MemberInfo;
+import dev.akkad.store.Tampering;
 import dev.akkad.tls.SelfSigned;
 import dev.akkad.tls.TlsFiles;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -205,20 +207,60 @@ final class StatusIT {
     void aLostVoterIsReplacedAsAdvised() throws IOException {
         try (TestCluster cluster = create(3).started()) {
             at(cluster.endpoints());
-            ClusterMember leader = cluster.member(cluster.leader());
-            cluster.member(cluster.follower()).kill();
-            Process replace = new ProcessBuilder(shell(awaitStatus(WARNING, "member replace")))
-                    .directory(directory.toFile())
-                    .start();
-            try {
-                Eventually.holds(
-                        "a learner has taken its place",
-                        LIMIT,
-                        () -> leader.node().members().stream().anyMatch(MemberInfo::learner));
-                assertThat(leader.node().members()).hasSize(3);
-            } finally {
-                Shell.destroy(replace);
-            }
+            int lost = cluster.follower();
+            cluster.member(lost).kill();
+
+            replace(cluster, lost, awaitStatus(WARNING, "member replace"));
+
+            awaitStatus(0, "Healthy: 3 of 3");
+        }
+    }
+
+    @Test
+    void aCorruptMemberIsReplacedAsAdvisedWithAuthentication() throws IOException {
+        try (TestCluster cluster = create(3)) {
+            cluster.members().forEach(member -> member.flags("--corrupt-check-time=1s"));
+            at(cluster.started().endpoints());
+            int wrong = cluster.follower();
+            akkadctl("put", "k", "right").ok();
+            cluster.enableAuthentication();
+            cluster.member(wrong).terminate(LIMIT);
+            Tampering.changeValue(cluster.member(wrong).dataDirectory(), "k", "wrong");
+            cluster.start(wrong);
+
+            String status = awaitStatus(FAILING, "After the replacement, end the alarm", "--user=root:secret");
+            cluster.member(wrong).terminate(LIMIT);
+            environment.put("ETCDCTL_PASSWORD", "secret");
+            replace(cluster, wrong, status);
+
+            cluster.etcdctl().run("put", "after", "v").ok();
+            assertThat(cluster.etcdctl(wrong).run("get", "k").ok()).isEqualTo("k\nright");
+        }
+    }
+
+    /** Pastes the advice, and starts the member on an empty directory once it is expected. */
+    private void replace(TestCluster cluster, int stopped, String status) throws IOException {
+        File output = directory.resolve("output").toFile();
+        ProcessBuilder builder = new ProcessBuilder(shell(status))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output);
+        builder.environment().putAll(environment);
+        Process advice = builder.start();
+        try {
+            Eventually.holds(
+                    "it waits for the member",
+                    LIMIT,
+                    () -> !advice.isAlive() || contentOf(output).contains("to start"));
+            assertThat(advice.isAlive()).as(contentOf(output)).isTrue();
+            FileTree.delete(cluster.member(stopped).dataDirectory());
+            cluster.member(stopped).flags("--initial-cluster-state=existing");
+            cluster.start(stopped);
+
+            assertThat(Shell.ends(advice, LIMIT)).as(contentOf(output)).isTrue();
+            assertThat(advice.exitValue()).as(contentOf(output)).isZero();
+        } finally {
+            Shell.destroy(advice);
         }
     }
 

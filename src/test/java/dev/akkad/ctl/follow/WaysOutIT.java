@@ -24,6 +24,7 @@ import dev.akkad.wire.pb.standbypb.StandbyMode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -139,6 +140,43 @@ final class WaysOutIT {
 
         Tools.akkadctl(move.fronts(), "put", "k", "v").ok();
         assertThat(move.source.keys()).containsKey("k");
+    }
+
+    @Test
+    void akkadSourceIsUnfencedByTheAdvisedPromotion() {
+        Move move = new Move(AKKAD, AKKAD, 1).seeded();
+        move.killAt("the source is fenced", () -> mode(move.source) == StandbyMode.FENCED, "--cut-over");
+        Move.wipe(move.target);
+
+        Hints.run(move.run("--unfence").stderr(), directory, "");
+
+        assertThat(takesWrites(move.source)).isTrue();
+    }
+
+    @Test
+    void cutOverThatCannotAbortItselfIsAbortedAsAdvised() {
+        Move move = new Move(ETCD, AKKAD, 1).seeded();
+        ClusterMember target = move.target.cluster().member(0);
+        AtomicBoolean wasKilled = new AtomicBoolean();
+        try (Tripwire relay = new Tripwire(() -> {
+            if (hasAlarm(move.source) && !wasKilled.getAndSet(true)) {
+                target.kill();
+            }
+            return false;
+        })) {
+            Shell.Result failed = Tools.akkadctl(
+                    relay.before(move.source.cluster()),
+                    "follow",
+                    target.endpoint(),
+                    "--cut-over",
+                    "--max-lag=5s",
+                    "--hold-timeout=5s");
+            assertFails(failed, "and so did its abort");
+            move.target.cluster().start(0);
+
+            assertThat(Hints.run(failed.stderr(), directory, "")).contains("Aborted");
+        }
+        assertThat(takesWrites(move.source)).isTrue();
     }
 
     @Test

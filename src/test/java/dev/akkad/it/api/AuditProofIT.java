@@ -77,6 +77,17 @@ final class AuditProofIT {
     }
 
     @Test
+    void theAdviceRestoresAKeyThatLooksLikeAFlag() {
+        subject.put("-it's", "v");
+        subject.deletePrefix("-");
+        String advice = subject.akkadctl("audit", "--", "-it's").ok().split("to restore it:", -1)[1];
+
+        Hints.run(advice.replaceFirst(" -- ", " --yes -- "), directory, "");
+
+        assertThat(subject.keys()).containsOnlyKeys("-it's");
+    }
+
+    @Test
     void theAdviceOfCheckPerfDeletesItsPrefixOnThatCluster() {
         List.of("my perf/k", "my").forEach(key -> subject.put(key, "v"));
 
