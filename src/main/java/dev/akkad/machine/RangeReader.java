@@ -14,7 +14,6 @@ import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.StoredKeyValues;
 import dev.akkad.mvcc.VersionVisitor;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -132,18 +131,14 @@ final class RangeReader {
 
     private Outcome list(KeyRange range, long at, long current, RangeOptions options, ReadBudget budget) {
         long fetchMax = fetchMax(options);
-        List<KeyVersion> found = new ArrayList<>();
-        long count;
-        if (fetchMax == Long.MAX_VALUE) {
-            count = collectAll(range, at, options.filter(), found);
-        } else {
-            keyspace.visit(range, at, version -> {
-                found.add(version);
-                return found.size() < fetchMax;
-            });
-            // The rest of the interval is only counted.
-            count = found.size() < fetchMax ? found.size() : keyspace.count(range, at);
+        Candidates candidates = new Candidates(options, fetchMax, budget);
+        keyspace.visit(range, at, candidates);
+        if (candidates.isRefused) {
+            return TOO_LARGE;
         }
+        // The rest of the interval is only counted.
+        long count = candidates.scanned < fetchMax ? candidates.scanned : keyspace.count(range, at);
+        List<KeyVersion> found = candidates.found;
         boolean byValue = options.target() == SortTarget.VALUE;
         List<KeyValue> kvs =
                 byValue ? sortedByValue(found, options, budget) : cut(sorted(found, options), options, budget);
@@ -151,16 +146,51 @@ final class RangeReader {
         return kvs == null ? TOO_LARGE : new Outcome.Done(new Response.Range(current, kvs, more, count));
     }
 
-    private long collectAll(KeyRange range, long at, RevisionFilter filter, List<KeyVersion> found) {
-        long[] count = {0};
-        keyspace.visit(range, at, version -> {
-            count[0]++;
-            if (passes(version, filter)) {
+    /**
+     * Collects what may be in a sorted or filtered response. Each version is a copy, of which the index has millions.
+     */
+    private static final class Candidates implements VersionVisitor {
+        /** So many are not worth charging to the budget, or thinning out. */
+        private static final int FEW = 1 << 14;
+
+        private final List<KeyVersion> found = new ArrayList<>();
+        private final RangeOptions options;
+        private final long fetchMax;
+        private final ReadBudget budget;
+        private int charged = FEW;
+        private long scanned;
+        private boolean isRefused;
+
+        Candidates(RangeOptions options, long fetchMax, ReadBudget budget) {
+            this.options = options;
+            this.fetchMax = fetchMax;
+            this.budget = budget;
+        }
+
+        @Override
+        public boolean visit(KeyVersion version) {
+            scanned++;
+            if (passes(version, options.filter())) {
                 found.add(version);
+                if (found.size() > charged) {
+                    charged++;
+                    isRefused =
+                            !budget.take(ReadBudget.OBJECT_BYTES + version.key().length());
+                }
+                dropLosers();
             }
-            return true;
-        });
-        return count[0];
+            return !isRefused && scanned < fetchMax;
+        }
+
+        /**
+         * The sort is stable, so the result is that of one sort at the end. One more than the limit sets {@code more}.
+         */
+        private void dropLosers() {
+            long limit = options.limit();
+            if (limit > 0 && found.size() >= FEW && found.size() / 2 > limit && options.target() != SortTarget.VALUE) {
+                sorted(found, options).subList((int) limit + 1, found.size()).clear();
+            }
+        }
     }
 
     /**
@@ -184,13 +214,8 @@ final class RangeReader {
     }
 
     private static List<KeyVersion> sorted(List<KeyVersion> found, RangeOptions options) {
-        if (options.target() == SortTarget.KEY) {
-            if (options.order() == SortOrder.DESCEND) {
-                Collections.reverse(found);
-            }
-            return found;
-        }
         Comparator<KeyVersion> ascending = switch (options.target()) {
+            case KEY -> Comparator.comparing(KeyVersion::key);
             case VERSION -> Comparator.comparingLong(KeyVersion::version);
             case CREATE -> Comparator.comparingLong(KeyVersion::createRevision);
             default -> Comparator.comparingLong(KeyVersion::modRevision);

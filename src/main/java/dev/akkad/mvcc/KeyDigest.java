@@ -23,29 +23,16 @@ final class KeyDigest {
     /** @param keys ascending, at least one */
     static KeyDigest of(int size, IntFunction<Bytes> keys) {
         // A loop of its own, so that the processor overlaps its cache misses.
-        byte[][] arrays = new byte[size][];
-        for (int i = 0; i < size; i++) {
-            arrays[i] = keys.apply(i).unsafeArray();
-        }
-        Bytes prefix = sharedPrefix(arrays[0], arrays[size - 1]);
+        Bytes[] all = new Bytes[size];
+        Arrays.setAll(all, keys);
+        Bytes prefix = sharedPrefix(all[0], all[size - 1]);
         long[] words = new long[size];
         for (int i = 0; i < size; i++) {
-            words[i] = word(arrays[i], prefix.length());
+            // A long key is part of its leaf's array, and only these bytes of it are copied.
+            int end = Math.min(all[i].length(), prefix.length() + Long.BYTES);
+            words[i] = word(all[i].copyOfRange(prefix.length(), end).unsafeArray(), 0);
         }
         return new KeyDigest(prefix, words);
-    }
-
-    /** Returns a copy with {@code key} inserted at {@code at}. @param keys already including it */
-    KeyDigest with(int at, Bytes key, IntFunction<Bytes> keys) {
-        if (!key.startsWith(prefix)) {
-            return of(words.length + 1, keys);
-        }
-        // The prefix may be shorter than possible; the next split recomputes it.
-        long[] more = new long[words.length + 1];
-        System.arraycopy(words, 0, more, 0, at);
-        more[at] = word(key.unsafeArray(), prefix.length());
-        System.arraycopy(words, at, more, at + 1, words.length - at);
-        return new KeyDigest(prefix, more);
     }
 
     /** Returns a copy without the key at {@code at}. */
@@ -75,9 +62,9 @@ final class KeyDigest {
         return low;
     }
 
-    private static Bytes sharedPrefix(byte[] first, byte[] last) {
-        int mismatch = Arrays.mismatch(first, last);
-        return Bytes.wrap(mismatch < 0 ? first : Arrays.copyOf(first, mismatch));
+    private static Bytes sharedPrefix(Bytes first, Bytes last) {
+        int mismatch = Arrays.mismatch(first.unsafeArray(), last.unsafeArray());
+        return first.copyOfRange(0, mismatch < 0 ? first.length() : mismatch);
     }
 
     /** Eight bytes starting at {@code from}, zero-padded, encoded like {@link #words}. */

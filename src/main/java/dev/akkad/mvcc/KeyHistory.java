@@ -62,7 +62,7 @@ final class KeyHistory {
         return Bytes.wrap(key);
     }
 
-    // Writer thread only.
+    // Writer thread only, or the thread that has just unpacked this history.
 
     void append(Revision revision, boolean tombstone) {
         long[] current = cells;
@@ -81,6 +81,19 @@ final class KeyHistory {
         current[at] = revision.main();
         size++;
         cells = current;
+    }
+
+    /**
+     * Appends what followed, of the same key. Returns false if its first version does not follow from the last here.
+     */
+    boolean extend(KeyHistory later) {
+        long[] more = later.cells;
+        int joint = size;
+        for (int slot = 0; slot < later.size; slot++) {
+            append(revisionOf(more, slot), isTombstone(more, slot));
+        }
+        resize((int) later.liveBytes());
+        return isTombstone(more, 0) || versionAt(cells, joint).equals(versionAt(more, 0));
     }
 
     boolean isLive() {
@@ -129,7 +142,7 @@ final class KeyHistory {
         return liveBytes() - before;
     }
 
-    private long liveBytes() {
+    long liveBytes() {
         return (long) Float.intBitsToFloat((int) (cells[1] >>> VERSION_BITS) << DROPPED_SIZE_BITS);
     }
 

@@ -17,30 +17,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyIndex {
     /**
-     * The histories that are more than a single put. Compactions and hashes visit only these, so their cost follows the
-     * writes and not the number of keys.
+     * The histories that are more than a single put, and so not settled. Compactions and hashes visit only these, so
+     * their cost follows the writes and not the number of keys.
      */
     private final Queue<KeyHistory> changed = new ConcurrentLinkedQueue<>();
 
     private final KeyTree tree;
     private final AtomicLong size = new AtomicLong();
-    /** Writer thread only. */
-    private long changedCount;
+    private final AtomicLong changedCount = new AtomicLong();
 
-    KeyIndex() {
-        this(new KeyHistory[0]);
-    }
-
-    /** Builds an index from histories in any order; sorts the array in place. */
-    KeyIndex(KeyHistory[] histories) {
-        for (KeyHistory history : histories) {
-            if (!history.isSinglePut()) {
-                addChanged(history);
-            }
+    /** @param leaves in key order */
+    KeyIndex(List<KeyLeaf> leaves) {
+        this.tree = KeyTree.of(leaves);
+        for (KeyLeaf leaf : leaves) {
+            size.addAndGet(leaf.size());
+            leaf.forEachUnsettled(this::addChanged);
         }
-        KeySort.sort(histories);
-        this.tree = KeyTree.of(histories);
-        size.set(histories.length);
     }
 
     /** The number of histories. */
@@ -48,19 +40,22 @@ final class KeyIndex {
         return size.get();
     }
 
+    /** Of a settled key, a copy; only {@link #append} makes a change of it take effect. */
     @Nullable
     KeyHistory find(Bytes key) {
         return tree.find(key);
     }
 
-    /** Adds the history of a key's first put. */
+    /** Adds a key's first put. Later changes of this object do not reach the index. */
     void add(KeyHistory history) {
-        tree.add(history);
+        tree.settle(history);
         size.incrementAndGet();
     }
 
+    /** @param history as {@link #find} has returned it since the last change of the index */
     void append(KeyHistory history, Revision revision, boolean tombstone) {
         if (history.isSinglePut()) {
+            tree.attach(history);
             addChanged(history);
         }
         history.append(revision, tombstone);
@@ -68,7 +63,7 @@ final class KeyIndex {
 
     private void addChanged(KeyHistory history) {
         changed.add(history);
-        changedCount++;
+        changedCount.incrementAndGet();
     }
 
     /** Drops a key's oldest revisions. @param position of {@link #changed}, which has just returned the history */
@@ -77,20 +72,24 @@ final class KeyIndex {
         if (history.isEmpty()) {
             tree.remove(history.key());
             size.decrementAndGet();
+        } else if (history.isSinglePut()) {
+            tree.settle(history);
         }
         if (history.isEmpty() || history.isSinglePut()) {
             position.remove();
-            changedCount--;
+            changedCount.decrementAndGet();
         }
     }
 
-    /** The histories that are more than a single put, in the order they became so; it may see those added later. */
+    /**
+     * The histories that are more than a single put, later additions last; it may see those that are added meanwhile.
+     */
     Iterator<KeyHistory> changed() {
         return changed.iterator();
     }
 
     long changedCount() {
-        return changedCount;
+        return changedCount.get();
     }
 
     /** Visits what a reader at {@code atMain} sees of {@code range}, in key order, until the visitor returns false. */
@@ -113,12 +112,15 @@ final class KeyIndex {
     }
 
     long count(KeyRange range, long atMain) {
-        long[] count = {0};
-        within(range, history -> {
-            count[0] += history.isLiveAt(atMain) ? 1 : 0;
-            return true;
-        });
-        return count[0];
+        if (range.isSingle()) {
+            KeyHistory history = tree.find(range.key());
+            return history != null && history.isLiveAt(atMain) ? 1 : 0;
+        }
+        return range.isEmpty() ? 0 : tree.count(range.key(), end(range), atMain);
+    }
+
+    private static @Nullable Bytes end(KeyRange range) {
+        return range.isOpenEnded() ? null : range.end();
     }
 
     /** @return false if the visitor stopped the scan */
@@ -127,9 +129,6 @@ final class KeyIndex {
             KeyHistory history = tree.find(range.key());
             return history == null || visitor.test(history);
         }
-        if (range.isOpenEnded()) {
-            return tree.visit(range.key(), null, visitor);
-        }
-        return range.key().compareTo(range.end()) >= 0 || tree.visit(range.key(), range.end(), visitor);
+        return range.isEmpty() || tree.visit(range.key(), end(range), visitor);
     }
 }

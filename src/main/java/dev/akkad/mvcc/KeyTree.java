@@ -1,99 +1,47 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The histories in key order, as a copy-on-write B+ tree: a reader that has read the root sees a consistent tree
- * without locking. Adding or removing a key copies the path to it; updating a history, by far the most common case,
- * copies nothing.
+ * without locking. Adding, settling or removing a key copies the path to it; updating a key, by far the most common
+ * case, does not. See {@link KeyLeaf} for what settled keys are.
  *
- * <p>Hand-written for memory use and restart time: it needs no node per key and can be bulk-loaded. With a million keys
- * almost every key comparison is a cache miss, so nodes search their {@link KeyDigest} and compare whole keys only to
- * break ties.
+ * <p>Hand-written for memory use and restart time: it needs no object per key and can be bulk-loaded. With a million
+ * keys almost every key comparison is a cache miss, so inner nodes search their {@link KeyDigest} and compare whole
+ * keys only to break ties.
  */
 final class KeyTree {
-    private static final int FANOUT = 64;
+    static final int FANOUT = 64;
+
     /** Node size after a bulk load, which leaves room for inserts. */
-    private static final int FILL = FANOUT - FANOUT / 8;
+    static final int FILL = FANOUT - FANOUT / 8;
 
     /** A node and, when it had to be split, its right half. */
-    private record Grown(Node left, @Nullable Node right) {}
+    record Grown(Node left, @Nullable Node right) {}
 
-    private sealed interface Node {
+    interface LeafVisitor {
+        /** Returns whether to go on. The bounds are those of {@link Node#visit}. */
+        boolean visit(KeyLeaf leaf, @Nullable Bytes from, @Nullable Bytes to);
+    }
+
+    sealed interface Node permits KeyLeaf, Inner {
         Bytes first();
 
-        Grown with(KeyHistory added);
+        /** Returns a copy in which the key is settled with this put, whether or not it was there. */
+        Grown with(KeyHistory settled);
 
         /** Returns a copy without the key, or null if it would be empty. */
         @Nullable
         Node without(Bytes key);
 
         /** @param from inclusive, null = unbounded; @param to exclusive, null = unbounded */
-        boolean visit(@Nullable Bytes from, @Nullable Bytes to, Predicate<KeyHistory> visitor);
-    }
-
-    private static final class Leaf implements Node {
-        private final KeyDigest digest;
-        private final KeyHistory[] histories;
-
-        private Leaf(KeyDigest digest, KeyHistory[] histories) {
-            this.digest = digest;
-            this.histories = histories;
-        }
-
-        static Leaf of(KeyHistory... histories) {
-            return new Leaf(KeyDigest.of(histories.length, i -> histories[i].key()), histories);
-        }
-
-        @Override
-        public Bytes first() {
-            return histories[0].key();
-        }
-
-        int ceiling(Bytes key) {
-            return digest.ceiling(key, i -> histories[i].key());
-        }
-
-        @Nullable
-        KeyHistory find(Bytes key) {
-            int at = ceiling(key);
-            return at < histories.length && histories[at].key().equals(key) ? histories[at] : null;
-        }
-
-        @Override
-        public Grown with(KeyHistory added) {
-            int at = ceiling(added.key());
-            KeyHistory[] more = inserted(histories, at, added);
-            if (more.length <= FANOUT) {
-                return new Grown(new Leaf(digest.with(at, added.key(), i -> more[i].key()), more), null);
-            }
-            int cut = cut(at, more.length);
-            return new Grown(of(Arrays.copyOf(more, cut)), of(Arrays.copyOfRange(more, cut, more.length)));
-        }
-
-        @Override
-        public @Nullable Node without(Bytes key) {
-            int at = ceiling(key);
-            return histories.length == 1 ? null : new Leaf(digest.without(at), removed(histories, at));
-        }
-
-        @Override
-        public boolean visit(@Nullable Bytes from, @Nullable Bytes to, Predicate<KeyHistory> visitor) {
-            int start = from == null ? 0 : ceiling(from);
-            int end = to == null ? histories.length : ceiling(to);
-            for (int i = start; i < end; i++) {
-                if (!visitor.test(histories[i])) {
-                    return false;
-                }
-            }
-            return true;
-        }
+        boolean visit(@Nullable Bytes from, @Nullable Bytes to, LeafVisitor visitor);
     }
 
     private static final class Inner implements Node {
@@ -122,9 +70,9 @@ final class KeyTree {
         }
 
         @Override
-        public Grown with(KeyHistory added) {
-            int at = childFor(added.key());
-            Grown grown = children[at].with(added);
+        public Grown with(KeyHistory settled) {
+            int at = childFor(settled.key());
+            Grown grown = children[at].with(settled);
             Node[] replaced = children.clone();
             replaced[at] = grown.left();
             if (grown.right() == null) {
@@ -154,7 +102,7 @@ final class KeyTree {
         }
 
         @Override
-        public boolean visit(@Nullable Bytes from, @Nullable Bytes to, Predicate<KeyHistory> visitor) {
+        public boolean visit(@Nullable Bytes from, @Nullable Bytes to, LeafVisitor visitor) {
             int start = from == null ? 0 : childFor(from);
             int end = to == null ? children.length - 1 : childFor(to);
             for (int i = start; i <= end; i++) {
@@ -169,43 +117,53 @@ final class KeyTree {
     /** Null = empty. */
     private volatile @Nullable Node root;
 
-    /** Bulk-loads a tree. @param ascending sorted by key */
-    static KeyTree of(KeyHistory[] ascending) {
+    /** Bulk-loads a tree. */
+    static KeyTree of(List<KeyLeaf> ascending) {
         KeyTree tree = new KeyTree();
-        List<Node> level = grouped(ascending, Leaf::of);
-        while (level.size() > 1) {
-            level = grouped(level.toArray(Node[]::new), Inner::of);
+        Node[] level = ascending.toArray(Node[]::new);
+        while (level.length > 1) {
+            level = parents(level);
         }
-        tree.root = level.isEmpty() ? null : level.get(0);
+        tree.root = level.length == 0 ? null : level[0];
         return tree;
     }
 
-    /** Splits the members evenly into the fewest nodes of at most {@link #FILL}. */
-    private static <T> List<Node> grouped(T[] members, Function<T[], Node> node) {
-        int groups = (members.length + FILL - 1) / FILL;
-        List<Node> nodes = new ArrayList<>(groups);
-        for (int i = 0; i < groups; i++) {
-            int from = (int) ((long) members.length * i / groups);
-            int to = (int) ((long) members.length * (i + 1) / groups);
-            nodes.add(node.apply(Arrays.copyOfRange(members, from, to)));
+    /** Divides the nodes evenly among the fewest parents of at most {@link #FILL}. */
+    private static Node[] parents(Node[] nodes) {
+        Node[] parents = new Node[(nodes.length + FILL - 1) / FILL];
+        for (int i = 0; i < parents.length; i++) {
+            int from = (int) ((long) nodes.length * i / parents.length);
+            int to = (int) ((long) nodes.length * (i + 1) / parents.length);
+            parents[i] = Inner.of(Arrays.copyOfRange(nodes, from, to));
         }
-        return nodes;
+        return parents;
     }
 
+    /** Of a settled key, a copy: changing it changes nothing until it is {@linkplain #attach attached}. */
     @Nullable
     KeyHistory find(Bytes key) {
+        KeyLeaf leaf = leafFor(key);
+        return leaf == null ? null : leaf.find(key);
+    }
+
+    private @Nullable KeyLeaf leafFor(Bytes key) {
         Node node = root;
         while (node instanceof Inner inner) {
             node = inner.children[inner.childFor(key)];
         }
-        return node instanceof Leaf leaf ? leaf.find(key) : null;
+        return (KeyLeaf) node;
     }
 
-    /** Adds a history whose key is not in the tree. */
-    void add(KeyHistory history) {
+    /** Makes this the history of a key that was settled. */
+    void attach(KeyHistory history) {
+        Objects.requireNonNull(leafFor(history.key())).attach(history);
+    }
+
+    /** Packs a history of one put, of a new key or of one that had more. */
+    void settle(KeyHistory history) {
         Node before = root;
         if (before == null) {
-            root = Leaf.of(history);
+            root = KeyLeaves.of(history).get(0);
             return;
         }
         Grown grown = before.with(history);
@@ -225,11 +183,24 @@ final class KeyTree {
     /** Visits [from, to) in key order until the visitor returns false; {@code to} null = to the end. */
     boolean visit(Bytes from, @Nullable Bytes to, Predicate<KeyHistory> visitor) {
         Node node = root;
-        return node == null || node.visit(from, to, visitor);
+        return node == null || node.visit(from, to, (leaf, begin, end) -> leaf.visitKeys(begin, end, visitor));
+    }
+
+    /** The keys of [from, to) that exist at this revision. */
+    long count(Bytes from, @Nullable Bytes to, long atMain) {
+        long[] count = {0};
+        Node node = root;
+        if (node != null) {
+            node.visit(from, to, (leaf, begin, end) -> {
+                count[0] += leaf.countKeys(begin, end, atMain);
+                return true;
+            });
+        }
+        return count[0];
     }
 
     /** Splits in the middle, except that appending leaves the left node nearly full, which suits ascending inserts. */
-    private static int cut(int insertedAt, int length) {
+    static int cut(int insertedAt, int length) {
         return insertedAt == length - 1 ? length - 1 - FANOUT / 8 : length / 2;
     }
 

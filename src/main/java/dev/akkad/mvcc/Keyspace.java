@@ -24,6 +24,8 @@ public final class Keyspace {
     /** Compact revision of a store that was never compacted. */
     public static final long NEVER_COMPACTED = -1;
 
+    private static final int PACKED_KEYS_PER_WEIGHT = 16;
+
     private static final KeyRange EVERYTHING = new KeyRange(Bytes.of(0), KeyRange.OPEN_END);
 
     /** Published once per request, so that readers always see a consistent pair. */
@@ -74,7 +76,7 @@ public final class Keyspace {
 
     /** Rebuilds the index from the store. @param loaded called for every stored version, oldest first */
     public static Keyspace open(RevisionStore store, Compacted compacted, LoadListener loaded) {
-        return new KeyspaceLoader(store, loaded).load(compacted);
+        return new KeyspaceLoader(store, loaded, KeyspaceLoader.RUN_BYTES).load(compacted);
     }
 
     // Any thread.
@@ -102,6 +104,11 @@ public final class Keyspace {
     /** Live keys, and deleted ones that no compaction has removed. */
     public long indexedKeys() {
         return index.size();
+    }
+
+    /** What the index costs a full garbage collection, in keys that are objects. A packed key costs far less. */
+    public long indexWeight() {
+        return index.changedCount() + index.size() / PACKED_KEYS_PER_WEIGHT;
     }
 
     public @Nullable KeyVersion find(Bytes key, long revision) {
@@ -225,9 +232,9 @@ public final class Keyspace {
     public KeyValue put(Bytes key, Bytes value, long lease) {
         Revision revision = nextRevision();
         KeyHistory history = index.find(key);
+        boolean isNew = history == null;
         if (history == null) {
             history = KeyHistory.createdAt(key, revision);
-            index.add(history);
             liveKeys++;
         } else {
             liveKeys += history.isLive() ? 0 : 1;
@@ -239,6 +246,9 @@ public final class Keyspace {
         Bytes encoded = KeyValueCodec.encode(kv);
         store.putRevision(revision, false, encoded);
         liveBytes += history.resize(RevisionCodec.LENGTH + encoded.length());
+        if (isNew) {
+            index.add(history); // with its size
+        }
         if (value.length() >= Bytes.SHARED_BYTES_MIN) {
             // The given value may retain a whole batch of entries. The event shares the store's copy instead.
             Bytes stored = KeyValueCodec.valueIn(encoded, kv);

@@ -16,7 +16,10 @@ import java.util.function.LongSupplier;
  * gigabytes with garbage. This asks for a full collection whenever it has grown by half, if the pause is short.
  */
 public final class OldGeneration {
-    /** Of keys, leases and watchers together. A pause grows with them, and above this it might cost an election. */
+    /**
+     * Of the index's weight, leases and watchers together. A pause grows with them, and above this it might cost an
+     * election.
+     */
     static final long ITEMS_MAX = 250_000;
 
     /** Less garbage is not worth a pause. A member without data has about as much alive. */
@@ -84,7 +87,7 @@ public final class OldGeneration {
     private boolean hasFewItems() {
         long items = 0;
         for (MemberMeters member : members) {
-            items += member.keys().indexed().orElse(ITEMS_MAX + 1);
+            items += member.keys().indexWeight().orElse(ITEMS_MAX + 1);
             items += member.leases().live() + member.watches().watchers.sum();
         }
         return !members.isEmpty() && items <= ITEMS_MAX;

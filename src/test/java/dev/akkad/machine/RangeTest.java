@@ -18,11 +18,14 @@ import dev.akkad.machine.Request.SortOrder;
 import dev.akkad.machine.Request.SortTarget;
 import dev.akkad.mvcc.StoredKeyValues;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class RangeTest {
@@ -46,6 +49,30 @@ class RangeTest {
                                 List.of(), List.of(new Request.Range(ALL, 0, false, RangeOptions.DEFAULT)), List.of()),
                         roomOf(two)))
                 .isEqualTo(new Outcome.Refused(EtcdError.ANSWERS_TOO_LARGE));
+    }
+
+    /** Equal versions stay in key order. */
+    @ParameterizedTest
+    @CsvSource({"KEY, k49999, k49998", "VERSION, c, a", "CREATE, k49999, k49998"})
+    void theFirstOfManySortedKeysNeedLittleMemory(SortTarget target, String first, String second) {
+        IntStream.range(10_000, 50_000).forEach(i -> kit.done(put("k" + i, "")));
+        Function<Long, Outcome> read = limit -> kit.machine.read(
+                new Request.Range(
+                        ALL,
+                        0,
+                        false,
+                        new RangeOptions(limit, SortOrder.DESCEND, target, false, false, RevisionFilter.NONE)),
+                roomOf(10_000));
+
+        Response.Range found = (Response.Range) ((Outcome.Done) read.apply(3L)).response();
+
+        assertThat(found.kvs())
+                .map(kv -> kv.key().utf8())
+                .startsWith(first, second)
+                .last()
+                .isEqualTo(target == SortTarget.VERSION ? "b" : "k49997");
+        assertThat(List.of(found.more(), found.count())).containsExactly(true, 40_004L);
+        assertThat(read.apply(0L)).isEqualTo(new Outcome.Refused(EtcdError.ANSWERS_TOO_LARGE));
     }
 
     private static ReadBudget roomOf(long bytes) {

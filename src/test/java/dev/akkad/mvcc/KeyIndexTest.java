@@ -10,15 +10,14 @@ import org.junit.jupiter.api.Test;
 class KeyIndexTest {
     private static final Bytes OPEN = KeyRange.OPEN_END;
 
-    private final KeyIndex index = new KeyIndex();
+    private final KeyIndex index = new KeyIndex(List.of());
 
     KeyIndexTest() {
         put("a", 2);
         put("ab", 3);
         put("b", 4);
         put("c", 5);
-        KeyHistory deleted = index.find(Bytes.utf8("b"));
-        deleted.append(new Revision(6, 0), true);
+        index.append(index.find(Bytes.utf8("b")), new Revision(6, 0), true);
         index.add(KeyHistory.createdAt(Bytes.of(0xff, 0xff), new Revision(7, 0)));
     }
 

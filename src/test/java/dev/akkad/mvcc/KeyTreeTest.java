@@ -16,7 +16,7 @@ class KeyTreeTest {
     private KeyTree tree = new KeyTree();
 
     private void add(Bytes key) {
-        tree.add(KeyHistory.createdAt(key, new Revision(2, 0)));
+        tree.settle(KeyHistory.createdAt(key, new Revision(2, 0)));
     }
 
     private List<Bytes> visited(Bytes from, Bytes to) {
@@ -73,9 +73,9 @@ class KeyTreeTest {
             model.add(key(random));
         }
 
-        tree = KeyTree.of(model.stream()
+        tree = KeyTree.of(KeyLeaves.of(model.stream()
                 .map(key -> KeyHistory.createdAt(key, new Revision(2, 0)))
-                .toArray(KeyHistory[]::new));
+                .toArray(KeyHistory[]::new)));
 
         compare(model, key(random), key(random));
         for (int i = 0; i < 500; i++) {

@@ -68,7 +68,7 @@ final class MachinePublisher {
                 .keys()
                 .bindMachine(
                         machine::liveKeys,
-                        machine::indexedKeys,
+                        machine::indexWeight,
                         () -> machine.accounts().revision());
         // Must precede publishing the index, so that a lease revoked up to that index cannot be renewed.
         announceStandby();

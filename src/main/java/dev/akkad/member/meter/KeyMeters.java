@@ -45,7 +45,7 @@ public final class KeyMeters {
     public final AtomicLong lastCompactionSeconds = new AtomicLong();
 
     private volatile LongSupplier live = () -> 0;
-    private volatile @Nullable LongSupplier indexed;
+    private volatile @Nullable LongSupplier indexWeight;
     private volatile LongSupplier authRevision = () -> 1;
 
     /** How many keys there are now. */
@@ -53,15 +53,15 @@ public final class KeyMeters {
         return live.getAsLong();
     }
 
-    /** The keys in memory, deleted ones included; empty while a store is being loaded. */
-    public OptionalLong indexed() {
-        LongSupplier bound = indexed;
+    /** See {@code Machine.indexWeight}; empty while a store is being loaded. */
+    public OptionalLong indexWeight() {
+        LongSupplier bound = indexWeight;
         return bound == null ? OptionalLong.empty() : OptionalLong.of(bound.getAsLong());
     }
 
     /** A store is being loaded, until {@link #bindMachine}. */
     public void onLoading() {
-        indexed = null;
+        indexWeight = null;
     }
 
     /** The auth revision, which every change of users or roles raises; initially 1. */
@@ -70,9 +70,9 @@ public final class KeyMeters {
     }
 
     /** Reads the gauges from a newly published machine. */
-    public void bindMachine(LongSupplier liveKeys, LongSupplier indexedKeys, LongSupplier currentAuthRevision) {
+    public void bindMachine(LongSupplier liveKeys, LongSupplier weight, LongSupplier currentAuthRevision) {
         live = liveKeys;
-        indexed = indexedKeys;
+        indexWeight = weight;
         authRevision = currentAuthRevision;
     }
 

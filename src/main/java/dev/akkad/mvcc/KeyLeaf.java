@@ -1,0 +1,222 @@
+package dev.akkad.mvcc;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.base.Checks;
+import dev.akkad.mvcc.KeyTree.Grown;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A leaf of the {@link KeyTree}. Most keys are <em>settled</em>: their history is one put. They are {@link PackedKeys}
+ * and no objects, so the garbage collector does not walk them, and a reader gets a new history for each. Only the other
+ * keys have a history that stays.
+ *
+ * <p>Only {@link #attach} changes a leaf. A reader that misses the change sees the packed put, which is right for every
+ * revision that was published before.
+ */
+final class KeyLeaf implements KeyTree.Node {
+    /** Each new key copies the array, so a leaf of long keys has fewer. */
+    private static final int BYTES_MAX = 8 << 10;
+
+    private static final int USUAL_BYTES = 2 << 10;
+
+    private final byte[] packed;
+    private final int count;
+
+    /** No packed put is newer. */
+    private final long newestMain;
+
+    /** By the index of the key; null if all keys are settled. Replaced, never changed. */
+    private volatile @Nullable KeyHistory @Nullable [] unsettled;
+
+    private KeyLeaf(byte[] packed, int count, long newestMain, @Nullable KeyHistory @Nullable [] unsettled) {
+        this.packed = packed;
+        this.count = count;
+        this.newestMain = newestMain;
+        this.unsettled = unsettled;
+    }
+
+    /** Takes the histories of one leaf, in key order. */
+    static final class Builder {
+        private final PackedKeys.Writer writer = new PackedKeys.Writer(USUAL_BYTES);
+        private final @Nullable KeyHistory[] unsettled = new KeyHistory[KeyTree.FANOUT];
+        private int count;
+        private long newestMain;
+
+        void add(KeyHistory history) {
+            writer.add(history);
+            if (history.isSinglePut()) {
+                newestMain = Math.max(newestMain, history.newest().modRevision());
+            } else {
+                unsettled[count] = history;
+            }
+            count++;
+        }
+
+        /** It leaves room for inserts. */
+        boolean isFull() {
+            return count >= KeyTree.FILL || writer.length() >= BYTES_MAX / 2;
+        }
+
+        KeyLeaf build() {
+            return new KeyLeaf(writer.finish(), count, newestMain, orNull(Arrays.copyOf(unsettled, count)));
+        }
+    }
+
+    @Override
+    public Bytes first() {
+        return PackedKeys.firstKey(packed);
+    }
+
+    int size() {
+        return count;
+    }
+
+    void forEachUnsettled(Consumer<KeyHistory> action) {
+        @Nullable KeyHistory[] seen = unsettled;
+        if (seen != null) {
+            Arrays.stream(seen).filter(Objects::nonNull).forEach(action);
+        }
+    }
+
+    @Nullable
+    KeyHistory find(Bytes key) {
+        PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
+        return at.seek(key) ? history(at, unsettled) : null;
+    }
+
+    private static KeyHistory history(PackedKeys.Cursor at, @Nullable KeyHistory @Nullable [] unsettled) {
+        KeyHistory history = unsettled == null ? null : unsettled[at.index()];
+        return history != null ? history : at.history();
+    }
+
+    /** Makes this the history of a key that was settled. */
+    void attach(KeyHistory history) {
+        @Nullable KeyHistory[] before = unsettled;
+        @Nullable KeyHistory[] after = before == null ? new KeyHistory[count] : before.clone();
+        PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
+        Checks.check(at.seek(history.key()) && after[at.index()] == null, "the key is not settled here");
+        after[at.index()] = history;
+        unsettled = after;
+    }
+
+    @Override
+    public Grown with(KeyHistory settled) {
+        KeyLeaf leaf = spliced(settled.key(), settled);
+        boolean fits = leaf.count <= KeyTree.FANOUT && (leaf.packed.length <= BYTES_MAX || leaf.count == 1);
+        return fits ? new Grown(leaf, null) : leaf.split(leaf.ceiling(settled.key()));
+    }
+
+    @Override
+    public @Nullable KeyLeaf without(Bytes key) {
+        return count == 1 ? null : spliced(key, null);
+    }
+
+    /** A copy in which the key has this put, or is absent. */
+    private KeyLeaf spliced(Bytes key, @Nullable KeyHistory settled) {
+        PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
+        int removed = at.seek(key) ? 1 : 0;
+        int added = settled == null ? 0 : 1;
+        int index = at.index();
+        PackedKeys.Writer writer = PackedKeys.Writer.before(at, key);
+        if (settled != null) {
+            writer.add(settled);
+        }
+        if (removed > 0) {
+            at.next();
+        }
+        byte[] spliced = writer.finishWith(at);
+
+        @Nullable KeyHistory[] before = unsettled;
+        @Nullable KeyHistory[] after = null;
+        if (before != null) {
+            after = new KeyHistory[count - removed + added];
+            System.arraycopy(before, 0, after, 0, index);
+            System.arraycopy(before, index + removed, after, index + added, count - index - removed);
+            after = orNull(after);
+        }
+        return new KeyLeaf(
+                spliced,
+                count - removed + added,
+                settled == null
+                        ? newestMain
+                        : Math.max(newestMain, settled.newest().modRevision()),
+                after);
+    }
+
+    private Grown split(int addedAt) {
+        int cut = count > KeyTree.FANOUT ? KeyTree.cut(addedAt, count) : count / 2;
+        Builder left = new Builder();
+        Builder right = new Builder();
+        List<KeyHistory> histories = histories();
+        histories.subList(0, cut).forEach(left::add);
+        histories.subList(cut, count).forEach(right::add);
+        return new Grown(left.build(), right.build());
+    }
+
+    List<KeyHistory> histories() {
+        List<KeyHistory> histories = new ArrayList<>(count);
+        visitKeys(null, null, histories::add);
+        return histories;
+    }
+
+    @Override
+    public boolean visit(@Nullable Bytes from, @Nullable Bytes to, KeyTree.LeafVisitor visitor) {
+        return visitor.visit(this, from, to);
+    }
+
+    /** Returns false if the visitor has stopped it. */
+    boolean visitKeys(@Nullable Bytes from, @Nullable Bytes to, Predicate<KeyHistory> visitor) {
+        @Nullable KeyHistory[] seen = unsettled;
+        int end = to == null ? count : ceiling(to);
+        PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
+        for (at.seek(from == null ? Bytes.EMPTY : from); at.index() < end; at.next()) {
+            if (!visitor.test(history(at, seen))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The keys that exist at this revision. */
+    int countKeys(@Nullable Bytes from, @Nullable Bytes to, long atMain) {
+        @Nullable KeyHistory[] seen = unsettled;
+        int begin = from == null ? 0 : ceiling(from);
+        int end = to == null ? count : ceiling(to);
+        boolean hasLaterPut = atMain < newestMain;
+        if (seen == null && !hasLaterPut) {
+            return end - begin;
+        }
+        PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
+        int live = 0;
+        for (int i = 0; i < end; i++) {
+            if (hasLaterPut) {
+                at.skip();
+            }
+            KeyHistory history = seen == null ? null : seen[i];
+            boolean isLive = history != null ? history.isLiveAt(atMain) : !hasLaterPut || at.main() <= atMain;
+            live += i >= begin && isLive ? 1 : 0;
+        }
+        return live;
+    }
+
+    private int ceiling(Bytes key) {
+        PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
+        at.seek(key);
+        return at.index();
+    }
+
+    private static @Nullable KeyHistory @Nullable [] orNull(@Nullable KeyHistory[] histories) {
+        for (KeyHistory history : histories) {
+            if (history != null) {
+                return histories;
+            }
+        }
+        return null;
+    }
+}

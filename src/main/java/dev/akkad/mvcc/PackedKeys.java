@@ -1,0 +1,230 @@
+package dev.akkad.mvcc;
+
+import dev.akkad.base.Bytes;
+import java.util.Arrays;
+
+/**
+ * Ascending keys with one put each, in one array. Neighbours share most of their bytes, so an entry holds only the
+ * rest:
+ *
+ * <pre>
+ * {bytes shared with the key before, length of the suffix, suffix, length of the put, put}
+ * put = {main, sub, main − create revision, version, size}
+ * </pre>
+ *
+ * <p>All numbers are varints. An entry shares as much as it can, which lets a search skip most entries unread.
+ */
+final class PackedKeys {
+    private static final byte[] NOTHING = {};
+    private static final int VARINT_BYTES_MAX = 10;
+
+    /** The seven numbers of an entry, and the length of its put. */
+    private static final int NUMBERS_BYTES_MAX = 7 * VARINT_BYTES_MAX + 1;
+
+    private PackedKeys() {}
+
+    /** The first entry shares nothing, so a long key needs no copy. */
+    static Bytes firstKey(byte[] packed) {
+        Cursor first = new Cursor(packed);
+        first.skip();
+        return Bytes.wrap(packed).slice(first.suffixBegin, first.suffixEnd);
+    }
+
+    /** Reads the entries in order. It begins before the first. */
+    static final class Cursor {
+        private final byte[] packed;
+        private int position;
+        private int index = -1;
+        private byte[] key = NOTHING;
+
+        // Of the current entry.
+        private int begin;
+        private int shared;
+        private int suffixBegin;
+        private int suffixEnd;
+        private int end;
+
+        /** After {@link #seek}, how many bytes the entry before the current one shares with the sought key. */
+        private int matched;
+
+        Cursor(byte[] packed) {
+            this.packed = packed;
+        }
+
+        /** Returns false at the end. */
+        boolean next() {
+            if (!skip()) {
+                return false;
+            }
+            key = keyAfter(key);
+            return true;
+        }
+
+        /** Moves a new cursor to the first entry that is not below this key. Returns whether that is the key's. */
+        boolean seek(Bytes sought) {
+            byte[] target = sought.unsafeArray();
+            while (skip()) {
+                if (shared > matched) {
+                    continue; // it differs from the target where the entry before does, and so is below it too
+                }
+                if (shared == matched) {
+                    int same = Arrays.mismatch(packed, suffixBegin, suffixEnd, target, matched, target.length);
+                    if (same < 0) {
+                        key = target; // never part of a larger array, so a history may keep it
+                        return true;
+                    }
+                    if (Arrays.compareUnsigned(
+                                    packed, suffixBegin + same, suffixEnd, target, matched + same, target.length)
+                            < 0) {
+                        matched += same;
+                        continue;
+                    }
+                }
+                key = keyAfter(target);
+                break;
+            }
+            return false;
+        }
+
+        /** Like {@link #next}, but it loses track of the keys. */
+        boolean skip() {
+            index++;
+            begin = end;
+            if (isAtEnd()) {
+                return false;
+            }
+            position = begin;
+            shared = (int) varint();
+            int suffixLength = (int) varint();
+            suffixBegin = position;
+            suffixEnd = suffixBegin + suffixLength;
+            end = suffixEnd + 1 + packed[suffixEnd];
+            return true;
+        }
+
+        /** @param before begins with the shared bytes */
+        private byte[] keyAfter(byte[] before) {
+            byte[] whole = Arrays.copyOf(before, shared + suffixEnd - suffixBegin);
+            System.arraycopy(packed, suffixBegin, whole, shared, suffixEnd - suffixBegin);
+            return whole;
+        }
+
+        boolean isAtEnd() {
+            return begin == packed.length;
+        }
+
+        /** At the end, the number of entries. */
+        int index() {
+            return index;
+        }
+
+        /** Of the entry's put. */
+        long main() {
+            position = suffixEnd + 1;
+            return varint();
+        }
+
+        /** A new history of the entry's put. */
+        KeyHistory history() {
+            position = suffixEnd + 1;
+            Revision revision = new Revision(varint(), varint());
+            KeyHistory history =
+                    KeyHistory.restored(Bytes.wrap(key), revision, false, revision.main() - varint(), varint());
+            history.resize((int) varint());
+            return history;
+        }
+
+        private long varint() {
+            long value = 0;
+            for (int shift = 0; ; shift += 7) {
+                byte next = packed[position++];
+                value |= (long) (next & 0x7f) << shift;
+                if (next >= 0) {
+                    return value;
+                }
+            }
+        }
+    }
+
+    /** Writes entries in ascending order. */
+    static final class Writer {
+        private byte[] bytes;
+        private int length;
+        private byte[] lastKey = NOTHING;
+
+        Writer(int expectedBytes) {
+            this.bytes = new byte[expectedBytes];
+        }
+
+        /** Begins with the entries that are below {@code sought}. @param at has just sought that key */
+        static Writer before(Cursor at, Bytes sought) {
+            Writer writer = new Writer(at.packed.length + sought.length() + 2 * NUMBERS_BYTES_MAX);
+            writer.copy(at.packed, 0, at.begin);
+            // Of the last key it needs only the part that sought has too: keys from sought on cannot share more.
+            writer.lastKey = Arrays.copyOf(sought.unsafeArray(), at.matched);
+            return writer;
+        }
+
+        /** Of a history that is more than one put, it writes only the key. */
+        void add(KeyHistory history) {
+            addKey(history.key().unsafeArray());
+            int lengthAt = length++;
+            if (history.isSinglePut()) {
+                KeyVersion put = history.newest();
+                varint(put.modRevision());
+                varint(put.revision().sub());
+                varint(put.modRevision() - put.createRevision());
+                varint(put.version());
+                varint(history.liveBytes());
+            }
+            bytes[lengthAt] = (byte) (length - lengthAt - 1);
+        }
+
+        /** Ends with the entries from the cursor's on. Only the first of them gets another neighbour. */
+        byte[] finishWith(Cursor rest) {
+            if (!rest.isAtEnd()) {
+                addKey(rest.key);
+                copy(rest.packed, rest.suffixEnd, rest.packed.length);
+            }
+            return finish();
+        }
+
+        byte[] finish() {
+            return Arrays.copyOf(bytes, length);
+        }
+
+        int length() {
+            return length;
+        }
+
+        private void addKey(byte[] key) {
+            int mismatch = Arrays.mismatch(lastKey, key);
+            int shared = mismatch < 0 ? key.length : mismatch;
+            makeRoom(key.length - shared + NUMBERS_BYTES_MAX);
+            varint(shared);
+            varint(key.length - shared);
+            copy(key, shared, key.length);
+            lastKey = key;
+        }
+
+        private void copy(byte[] source, int from, int to) {
+            makeRoom(to - from);
+            System.arraycopy(source, from, bytes, length, to - from);
+            length += to - from;
+        }
+
+        private void makeRoom(int more) {
+            if (more > bytes.length - length) {
+                bytes = Arrays.copyOf(bytes, Math.max(length + more, 2 * length));
+            }
+        }
+
+        private void varint(long value) {
+            long rest = value;
+            for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
+                bytes[length++] = (byte) (rest | 0x80);
+            }
+            bytes[length++] = (byte) rest;
+        }
+    }
+}
