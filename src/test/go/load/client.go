@@ -16,6 +16,7 @@ type operation func(c *client, ctx context.Context, key string) (int64, error)
 
 const workloadNames = "put, range, srange (serializable), list (all keys), mixed (put or range), txn (compare and put), " +
 	"watch (put, then await the events), fill (put every key once), gateway (put as JSON over HTTP), " +
+	"count (all keys, once), first (the first --keys keys, once), hashkv, snapshot, defragment (each once), " +
 	"fan-out (--total puts to --watchers of one key) or kubernetes (pods and secrets, at an API server)"
 
 var workloads = map[string]operation{
@@ -34,6 +35,11 @@ var scripts = map[string]func(*load, context.Context) (window func() error, err 
 	"fill":       func(l *load, _ context.Context) (func() error, error) { return l.putEveryKey, nil },
 	"fan-out":    (*load).prepareFanOut,
 	"kubernetes": (*load).prepareKubernetes,
+	"count":      once((*load).countAll),
+	"first":      once((*load).listFirst),
+	"hashkv":     once((*load).hashKV),
+	"snapshot":   once((*load).snapshot),
+	"defragment": once((*load).defragment),
 }
 
 // A letter of the prefix and ten digits.
@@ -71,7 +77,18 @@ func (l *load) newValue() string {
 
 // keyAt returns the key of an index from 0 to --keys.
 func (l *load) keyAt(index int) string {
-	return key(l.keySize, l.firstKey+index*l.keyStride)
+	number := l.firstKey + index*l.keyStride
+	if l.pods {
+		return podKey(number)
+	}
+	return key(l.keySize, number)
+}
+
+func (l *load) prefix() string {
+	if l.pods {
+		return podsPrefix
+	}
+	return keyPrefix(l.keySize)
 }
 
 // A client has one call in flight. It belongs to one goroutine.
@@ -105,7 +122,7 @@ func (c *client) step(due time.Time) {
 }
 
 func (c *client) list(ctx context.Context, _ string) (int64, error) {
-	response, err := c.conn.Get(ctx, keyPrefix(c.keySize), clientv3.WithPrefix())
+	response, err := c.conn.Get(ctx, c.prefix(), clientv3.WithPrefix())
 	if err != nil {
 		return 0, err
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// A fill only prepares a measurement, so it does not depend on --clients.
+	// A fill that only prepares a measurement does not depend on --clients.
 	fillClients = 100
 	// One time-out must not waste a fill of many minutes. Every failed attempt still counts as an error.
 	fillAttempts = 3
@@ -19,7 +19,11 @@ const (
 // putEveryKey stops when a batch has used up its attempts.
 func (l *load) putEveryKey() error {
 	batches := (l.keys + l.batch - 1) / l.batch
-	return inParallel(context.Background(), fillClients, batches, func(ctx context.Context, number int) error {
+	clients := fillClients
+	if l.workload == "fill" && l.batch == 1 {
+		clients = max(clients, l.clients)
+	}
+	return inParallel(context.Background(), clients, batches, func(ctx context.Context, number int) error {
 		from := number * l.batch
 		if err := l.newClient(number).fillBatch(ctx, from, min(from+l.batch, l.keys)); err != nil {
 			return fmt.Errorf("filling the key space failed: %w", err)

@@ -30,6 +30,7 @@ type options struct {
 	keyStride    int
 	keySize      int
 	valueSize    int
+	pods         bool
 	fill         bool
 	batch        int
 	rate         float64
@@ -80,6 +81,7 @@ func parse(arguments []string, help io.Writer) (options, error) {
 	flags.IntVar(&o.keyStride, "key-stride", 1, "distance between the numbers of two keys")
 	flags.IntVar(&o.keySize, "key-size", 32, "length of a key")
 	flags.IntVar(&o.valueSize, "value-size", 256, "length of a value, of random bytes")
+	flags.BoolVar(&o.pods, "pods", false, "name the keys like Kubernetes' pods, whatever --key-size")
 	flags.BoolVar(&o.fill, "fill", false, "put every key first; a read of a missing key is an error")
 	flags.IntVar(&o.batch, "batch", 1, "keys that a fill puts in one transaction")
 	flags.Float64Var(&o.rate, "rate", 0, "calls a second; latency counts from when a call was due, except in gateway (default: a closed loop)")

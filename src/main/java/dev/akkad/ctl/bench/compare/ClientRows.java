@@ -60,7 +60,7 @@ final class ClientRows {
         return series;
     }
 
-    private List<Integer> sizes(int usual) {
+    List<Integer> sizes(int usual) {
         return sizes.isEmpty() ? List.of(usual) : sizes;
     }
 
@@ -107,7 +107,7 @@ final class ClientRows {
                 new Figure(Trials.PROCESSOR, probe.millisPerSecond()));
     }
 
-    private GoLoad.Outcome load(Cluster cluster, double seconds, Probe probe, String... flags)
+    GoLoad.Outcome load(Cluster cluster, double seconds, Probe probe, String... flags)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 goProgram.toString(),

@@ -58,8 +58,8 @@ public final class CompareCommand {
                     Flag.text(
                             "members",
                             "1,3",
-                            "sizes of the clusters; unless given, 1 for kubernetes, kubernetes-old and fan-out,"
-                                    + " and 3 for gateway; 3 a side for follow and follow-into-etcd,"
+                            "sizes of the clusters; unless given, 1 for kubernetes, kubernetes-old, fan-out, burst and million,"
+                                    + " and 3 for gateway and ten-million; 3 a side for follow and follow-into-etcd,"
                                     + " and 1 for follow-delete"),
                     Flag.integer(
                             "rounds",
@@ -70,7 +70,7 @@ public final class CompareCommand {
                             "seconds",
                             "10",
                             "length of one measurement; in the overview, of the warm rows, and 2 unless given;"
-                                    + " of sustained, 120 unless given; of kubernetes-old and gateway 20;"
+                                    + " of sustained, 120 unless given; of kubernetes-old, gateway and burst 20; of ten-million 600;"
                                     + " of backup, follow and follow-into-etcd 20, of audit and flood 5"),
                     Flag.fraction(
                             "warmup-seconds",
@@ -114,7 +114,7 @@ public final class CompareCommand {
                             "value-size",
                             256,
                             "length of a value; in storage rows 2000 and 20000 unless given,"
-                                    + " in backup and restore 2000"),
+                                    + " in backup and restore 2000, in million 1000, in ten-million 100"),
                     Flag.text("dir", "", "where the members' directories are made and removed (default: target/bench)"))
             .with(OverviewOptions.FLAGS)
             .with(StorageOptions.FLAGS)
@@ -132,6 +132,8 @@ public final class CompareCommand {
                     "through etcd's Go client",
                     "bench compare --rows kubernetes --kubernetes DIR",
                     "under a real control plane: about 5 minutes",
+                    "bench compare --rows million",
+                    "a million keys: about 20 minutes",
                     "bench compare --rows storage",
                     "large values, bytes written and starts with a million keys: about 30 minutes",
                     "bench compare --rows large",
@@ -206,7 +208,12 @@ public final class CompareCommand {
             return storage(StorageOptions.of(storageRows, call.flags()));
         }
         OverviewOptions.refuse(
-                call.flags(), StorageOptions.FLAGS.stream().map(Flag::name).toList(), "storage rows");
+                call.flags(),
+                StorageOptions.FLAGS.stream()
+                        .map(Flag::name)
+                        .filter(name -> !name.equals("stored-keys") || Collections.disjoint(topics, ScaleRows.SIZED))
+                        .toList(),
+                "storage rows");
         if (goLoad) {
             OverviewOptions.refuse(call.flags(), List.of("h2load"), "--load akkad");
         } else {
@@ -318,6 +325,7 @@ public final class CompareCommand {
                 series.addAll(clients.throughKubernetes(kubernetes, own));
             }
             series.addAll(clients.direct());
+            series.addAll(new ScaleRows(clients, options, call.flags()).series());
         }
         return series;
     }

@@ -30,7 +30,10 @@ record OverviewOptions(
     private static final double SECONDS_MAX = 86_400;
 
     static final List<Flag> FLAGS = List.of(
-            Flag.fraction("age", "120", "seconds after the start from which idle and steady are measured"),
+            Flag.fraction(
+                    "age",
+                    "120",
+                    "seconds after the start from which idle and steady are measured; of rest after burst"),
             Flag.fraction("old-age", "600", "the same for idle-old; seconds of load before kubernetes-old"),
             Flag.fraction("young-age", "10", "the same for young"),
             Flag.fraction("idle-seconds", "10", "length of one measurement of idle and idle-old"),

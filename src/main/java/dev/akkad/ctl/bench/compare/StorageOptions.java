@@ -38,7 +38,10 @@ record StorageOptions(
 
     static final List<Flag> FLAGS = List.of(
             Flag.fraction("short-seconds", "20", "length of one measurement of fixed-rate and of the large rows"),
-            Flag.integer("stored-keys", 1_000_000, "keys of reopen, restore and follow-delete"),
+            Flag.integer(
+                    "stored-keys",
+                    1_000_000,
+                    "keys of reopen, restore, follow-delete and million; of ten-million ten times as many unless given"),
             Flag.fraction("large-gib", "32", "GiB of values in the large rows; large-catch-up takes three eighths"));
 
     static StorageOptions of(Set<StorageRow> rows, Values flags) {

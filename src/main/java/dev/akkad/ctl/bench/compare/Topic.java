@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The rows of the overview and of {@link ClientRows}, in the order of their table. */
+/** The rows of the overview, of {@link ClientRows} and of {@link ScaleRows}, in the order of their table. */
 enum Topic {
     IDLE,
     IDLE_OLD,
@@ -21,11 +21,14 @@ enum Topic {
     KUBERNETES,
     KUBERNETES_OLD,
     FAN_OUT,
-    GATEWAY;
+    GATEWAY,
+    BURST,
+    MILLION,
+    TEN_MILLION;
 
     static final Set<Topic> OVERVIEW = Set.copyOf(EnumSet.range(IDLE, START_TLS));
     /** These need Go, so they run only when named. */
-    static final Set<Topic> CLIENTS = Set.copyOf(EnumSet.range(KUBERNETES, GATEWAY));
+    static final Set<Topic> CLIENTS = Set.copyOf(EnumSet.range(KUBERNETES, TEN_MILLION));
 
     private static final String ALL = "overview";
 
