@@ -7,11 +7,8 @@ import dev.akkad.machine.Request.SortOrder;
 import dev.akkad.machine.Request.SortTarget;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.KeyVersion;
 import dev.akkad.mvcc.Keyspace;
-import dev.akkad.mvcc.RecentLists;
-import dev.akkad.mvcc.StoredKeyValues;
 import dev.akkad.mvcc.VersionVisitor;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,12 +18,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Executes one range request at a fixed revision.
  *
- * <p>In key order and without filters, key-values are loaded during the index scan, so that a large result is in memory
- * only once. Otherwise the versions are collected, filtered, sorted and truncated first. That needs only the index,
- * except for sorting by value, so only the returned values are loaded.
+ * <p>A range in key order is a {@link RangeWalk}. Otherwise the versions are collected, filtered, sorted and truncated
+ * first. That needs only the index, except for sorting by value, so only the returned values are loaded.
  */
 final class RangeReader {
-    private static final Outcome TOO_LARGE = new Outcome.Refused(EtcdError.ANSWERS_TOO_LARGE);
+    static final Outcome TOO_LARGE = new Outcome.Refused(EtcdError.ANSWERS_TOO_LARGE);
 
     private final Keyspace keyspace;
 
@@ -54,79 +50,21 @@ final class RangeReader {
         }
         return request.range().isSingle()
                 ? single(request.range(), at, current, request.options(), budget)
-                : walk(request.range(), at, current, request.options(), budget);
+                : new RangeWalk(keyspace, request, at).read(current, budget);
     }
 
     private static boolean isInKeyOrder(RangeOptions options) {
-        return options.target() == SortTarget.KEY
-                && options.order() != SortOrder.DESCEND
-                && options.filter().equals(RevisionFilter.NONE);
+        return options.target() == SortTarget.KEY && options.order() != SortOrder.DESCEND;
     }
 
     private Outcome single(KeyRange range, long at, long current, RangeOptions options, ReadBudget budget) {
         KeyVersion version = keyspace.find(range.key(), at);
-        List<KeyValue> kvs = version == null ? List.of() : cut(List.of(version), options, budget);
+        List<KeyValue> kvs = version == null || !options.filter().passes(version)
+                ? List.of()
+                : cut(List.of(version), options, budget);
         return kvs == null
                 ? TOO_LARGE
                 : new Outcome.Done(new Response.Range(current, kvs, false, version == null ? 0 : 1));
-    }
-
-    private Outcome walk(KeyRange range, long at, long current, RangeOptions options, ReadBudget budget) {
-        Walk walk = new Walk(options, budget, keyspace.recentLists().find(range.key()));
-        keyspace.visit(range, at, walk);
-        if (walk.isRefused) {
-            return TOO_LARGE;
-        }
-        // The rest of the interval is only counted.
-        long count = walk.more ? keyspace.count(range, at) : walk.scanned;
-        StoredKeyValues kvs = walk.kvs.build();
-        keyspace.recentLists().add(range.key(), kvs.shared());
-        return new Outcome.Done(new Response.Range(current, kvs, walk.more, count));
-    }
-
-    /** Loads versions during the scan, up to the limit. */
-    private final class Walk implements VersionVisitor {
-        private final StoredKeyValues.Builder kvs = new StoredKeyValues.Builder();
-        private final boolean keysOnly;
-        private final long limit;
-        private final ReadBudget budget;
-        private final RecentLists.Records previous;
-        private long scanned;
-        private boolean more;
-        private boolean isRefused;
-
-        Walk(RangeOptions options, ReadBudget budget, RecentLists.Records previous) {
-            this.keysOnly = options.keysOnly();
-            this.limit = options.limit() > 0 ? options.limit() : Long.MAX_VALUE;
-            this.budget = budget;
-            this.previous = previous;
-        }
-
-        @Override
-        public boolean visit(KeyVersion version) {
-            more = scanned == limit;
-            if (more) {
-                return false;
-            }
-            scanned++;
-            Bytes encoded = keysOnly ? KeyValueCodec.encode(withoutValue(version)) : stored(version);
-            if (encoded == null) {
-                return true; // removed by a concurrent compaction; the read will be retried
-            }
-            long before = kvs.heldBytes();
-            if (keysOnly) {
-                kvs.add(encoded);
-            } else {
-                kvs.add(version.revision(), encoded);
-            }
-            isRefused = !budget.take(kvs.heldBytes() - before);
-            return !isRefused;
-        }
-
-        private @Nullable Bytes stored(KeyVersion version) {
-            Bytes shared = previous.get(version.revision());
-            return shared != null ? shared : keyspace.stored(version);
-        }
     }
 
     private Outcome list(KeyRange range, long at, long current, RangeOptions options, ReadBudget budget) {
@@ -170,7 +108,7 @@ final class RangeReader {
         @Override
         public boolean visit(KeyVersion version) {
             scanned++;
-            if (passes(version, options.filter())) {
+            if (options.filter().passes(version)) {
                 found.add(version);
                 if (found.size() > charged) {
                     charged++;
@@ -202,15 +140,6 @@ final class RangeReader {
         return limited && options.order() == SortOrder.NONE && options.filter().equals(RevisionFilter.NONE)
                 ? options.limit() + 1
                 : Long.MAX_VALUE;
-    }
-
-    private static boolean passes(KeyVersion version, RevisionFilter filter) {
-        long mod = version.modRevision();
-        long create = version.createRevision();
-        return (filter.maxMod() == 0 || mod <= filter.maxMod())
-                && (filter.minMod() == 0 || mod >= filter.minMod())
-                && (filter.maxCreate() == 0 || create <= filter.maxCreate())
-                && (filter.minCreate() == 0 || create >= filter.minCreate());
     }
 
     private static List<KeyVersion> sorted(List<KeyVersion> found, RangeOptions options) {
@@ -273,7 +202,7 @@ final class RangeReader {
     }
 
     /** Built from the index alone, which has no leases; etcd omits the lease here too. */
-    private static KeyValue withoutValue(KeyVersion version) {
+    static KeyValue withoutValue(KeyVersion version) {
         return new KeyValue(
                 version.key(), version.createRevision(), version.modRevision(), version.version(), Bytes.EMPTY, 0);
     }

@@ -3,6 +3,7 @@ package dev.akkad.machine;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Checkpoint;
 import dev.akkad.mvcc.KeyRange;
+import dev.akkad.mvcc.KeyVersion;
 import java.util.List;
 
 /** A request to the state machine; names and fields as in etcd's API. */
@@ -39,10 +40,38 @@ public sealed interface Request {
     /** Inclusive bounds on mod and create revision, 0 = off. */
     record RevisionFilter(long minMod, long maxMod, long minCreate, long maxCreate) {
         public static final RevisionFilter NONE = new RevisionFilter(0, 0, 0, 0);
+
+        boolean passes(KeyVersion version) {
+            long mod = version.modRevision();
+            long create = version.createRevision();
+            return (maxMod == 0 || mod <= maxMod)
+                    && (minMod == 0 || mod >= minMod)
+                    && (maxCreate == 0 || create <= maxCreate)
+                    && (minCreate == 0 || create >= minCreate);
+        }
     }
 
     /** @param revision state to read, ≤ 0 = latest */
-    record Range(KeyRange range, long revision, boolean serializable, RangeOptions options) implements Op {}
+    record Range(KeyRange range, long revision, boolean serializable, RangeOptions options, Delivery delivery)
+            implements Op {
+        public Range(KeyRange range, long revision, boolean serializable, RangeOptions options) {
+            this(range, revision, serializable, options, Delivery.WHOLE);
+        }
+
+        /** For a caller that can fetch a long response's key-values part by part. */
+        public Range allowingParts() {
+            return range.isSingle() ? this : new Range(range, revision, serializable, options, Delivery.WHOLE_OR_PARTS);
+        }
+    }
+
+    /** How a range's key-values reach the caller. The log does not record it. */
+    enum Delivery {
+        WHOLE,
+        /** A long response in key order has {@link RangeParts} in place of its key-values. */
+        WHOLE_OR_PARTS,
+        /** One of those parts: some key-values from the start of the range, and no count. */
+        PART
+    }
 
     record Put(Bytes key, Bytes value, long lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease)
             implements Op {}

@@ -10,8 +10,15 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Response {
     long revision();
 
-    /** @param count live keys in the interval at the read revision, regardless of limit and filters */
-    record Range(long revision, List<KeyValue> kvs, boolean more, long count) implements Response {}
+    /**
+     * @param count live keys in the interval at the read revision, regardless of limit and filters
+     * @param parts the key-values that are yet to be read, if {@code kvs} is empty for that reason
+     */
+    record Range(long revision, List<KeyValue> kvs, boolean more, long count, RangeParts parts) implements Response {
+        public Range(long revision, List<KeyValue> kvs, boolean more, long count) {
+            this(revision, kvs, more, count, RangeParts.NONE);
+        }
+    }
 
     record Put(long revision, @Nullable KeyValue prevKv) implements Response {}
 

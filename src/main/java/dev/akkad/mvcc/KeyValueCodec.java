@@ -56,6 +56,11 @@ public final class KeyValueCodec {
                 + ProtoWriter.varintSize(LEASE, kv.lease());
     }
 
+    /** What an encoding of this length takes in a response's list, with its tag and its length. */
+    public static int listedSize(int encodedSize) {
+        return ProtoWriter.varintSize(KEY, encodedSize) + encodedSize;
+    }
+
     /** Throws {@link IllegalArgumentException} if the bytes are malformed. */
     public static KeyValue decode(Bytes encoded) {
         return decode(encoded, true);

@@ -161,6 +161,11 @@ public final class Keyspace {
         return encoded;
     }
 
+    /** The length of {@link #stored}, without reading it; 0 if that is null. */
+    public int storedLength(KeyVersion version) {
+        return store.length(version.revision());
+    }
+
     public RecentLists recentLists() {
         return store.recentLists();
     }

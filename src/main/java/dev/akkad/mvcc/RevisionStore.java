@@ -22,6 +22,12 @@ public interface RevisionStore {
     @Nullable
     Bytes revision(Revision revision);
 
+    /** The length of those bytes, or 0. A store on disk knows it without reading them. */
+    default int length(Revision revision) {
+        Bytes stored = revision(revision);
+        return stored == null ? 0 : stored.length();
+    }
+
     /**
      * For a store that copies each record from disk. One in memory has nothing to gain, and the number of its reads,
      * at which a simulation injects faults, must not depend on the garbage collector.

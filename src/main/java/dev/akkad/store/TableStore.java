@@ -5,6 +5,7 @@ import static dev.akkad.base.Checks.check;
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.StagingArea.Part;
 import dev.akkad.store.level.NoSpaceException;
@@ -151,6 +152,12 @@ public final class TableStore implements CheckpointStore {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public int length(Revision revision) {
+        int recordBytes = revisions.find(revision) == null ? tables.current().recordBytes(revision) : 0;
+        return recordBytes > 0 ? recordBytes - RevisionCodec.LENGTH : CheckpointStore.super.length(revision);
     }
 
     @Override

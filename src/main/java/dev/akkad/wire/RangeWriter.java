@@ -15,16 +15,17 @@ import java.util.List;
  * Writes a {@code RangeResponse} in pieces. Hand-written so that a result of hundreds of megabytes is never in memory
  * as one message; the total length is still known up front.
  *
- * <p>Pieces end between key-values and hold at least one; the last also carries {@code more} and {@code count}. A small
- * response is one piece.
+ * <p>Pieces end between key-values; the last also carries {@code more} and {@code count}. A small response is one
+ * piece. Of a response in {@link RangeParts}, the caller {@linkplain #add adds} each part when the writer needs it.
  */
 public final class RangeWriter {
     private static final int KVS = RangeResponse.KVS_FIELD_NUMBER;
 
     private final ResponseHeader header;
     private final Response.Range range;
-    private final List<KeyValue> kvs;
     private final long size;
+    private List<KeyValue> kvs;
+    private long missingKeys;
     private boolean headerWritten;
     private boolean finished;
     private int next;
@@ -37,7 +38,8 @@ public final class RangeWriter {
         this.header = header;
         this.range = range;
         this.kvs = range.kvs();
-        long total = (long) headSize() + tailSize();
+        this.missingKeys = range.parts().keys();
+        long total = range.parts().bytes() + headSize() + tailSize();
         for (int i = 0; i < kvs.size(); i++) {
             total += WireFields.messageSize(KVS, size(i));
         }
@@ -51,6 +53,16 @@ public final class RangeWriter {
 
     public boolean isFinished() {
         return finished;
+    }
+
+    public boolean needsPart() {
+        return missingKeys > 0 && next == kvs.size();
+    }
+
+    public void add(List<KeyValue> part) {
+        kvs = part;
+        next = 0;
+        missingKeys -= part.size();
     }
 
     /**
@@ -69,7 +81,7 @@ public final class RangeWriter {
             pieceSize += kvSize;
             end++;
         }
-        boolean last = end == kvs.size();
+        boolean last = end == kvs.size() && missingKeys == 0;
         byte[] piece = new byte[reserved + pieceSize + (last ? tailSize() : 0)];
         CodedOutputStream out = CodedOutputStream.newInstance(piece, reserved, piece.length - reserved);
         try {

@@ -185,6 +185,11 @@ public final class CallRecord implements AuditLog.Caller {
         }
     }
 
+    /** For a read beyond the first. */
+    void onRead(long nanosInReader) {
+        readNanos += nanosInReader;
+    }
+
     public void onLimited(long nanos) {
         limited++;
         delayedNanos += nanos;

@@ -1,35 +1,64 @@
 package dev.akkad.api.call;
 
+import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.Outcome;
+import dev.akkad.machine.RangeParts;
 import dev.akkad.machine.Response;
+import dev.akkad.member.Reply;
+import dev.akkad.member.auth.Credentials;
+import dev.akkad.mvcc.KeyValue;
+import dev.akkad.mvcc.StoredKeyValues;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
+import dev.akkad.wire.GrpcErrors;
 import dev.akkad.wire.Origin;
 import dev.akkad.wire.RangeWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Sends a range response in pieces, as fast as the client reads. Memory holds the key-values once, plus the encoded
- * pieces in flight.
+ * Sends a range response in pieces, as fast as the client reads. Memory holds the key-values once, or of a long
+ * response one of its {@link RangeParts}, plus the encoded pieces in flight.
  */
 public final class RangeSender {
     /** Other calls of the loop wait while a piece is encrypted, which takes a young JVM milliseconds. */
     public static final int PIECE_BYTES_MAX = 64 * 1024;
 
+    private static final Logger LOG = LoggerFactory.getLogger(RangeSender.class);
+
     private final GrpcCall call;
     private final Pieces pieces;
+    private RangeParts parts;
+
+    /** Ends the call after the last piece, if the response was abandoned. */
+    private @Nullable EtcdError error;
 
     /** An encoded response, in one piece or more. */
     public interface Pieces {
         boolean isFinished();
 
+        /** Whether it has used up its key-values, and more must follow. */
+        boolean needsPart();
+
+        void add(List<KeyValue> part);
+
+        /** No part will follow. Returns whether it can finish all the same, in such a way that an error may follow. */
+        default boolean abandon() {
+            return false;
+        }
+
         ByteBuf next();
     }
 
-    private RangeSender(GrpcCall call, Pieces pieces) {
+    private RangeSender(GrpcCall call, Response.Range range, Pieces pieces) {
         this.call = call;
         this.pieces = pieces;
+        this.parts = range.parts();
     }
 
     /**
@@ -42,26 +71,15 @@ public final class RangeSender {
         if (refuseTooLong(call, writer.size())) {
             return;
         }
-        byte[] first = writer.next(Frames.PREFIX_BYTES, PIECE_BYTES_MAX);
-        Frames.prefix(first, (int) writer.size());
-        if (writer.isFinished()) {
+        FramedRange message = new FramedRange(writer);
+        byte[] first = message.first();
+        if (message.isFinished()) {
             call.onOnlyPiece(first.length);
             answer.accept(first);
-            return;
+        } else {
+            call.write(Unpooled.wrappedBuffer(first));
+            new RangeSender(call, range, message).awaitTurn();
         }
-        call.write(Unpooled.wrappedBuffer(first));
-        Pieces rest = new Pieces() {
-            @Override
-            public boolean isFinished() {
-                return writer.isFinished();
-            }
-
-            @Override
-            public ByteBuf next() {
-                return Unpooled.wrappedBuffer(writer.next(0, PIECE_BYTES_MAX));
-            }
-        };
-        new RangeSender(call, rest).awaitTurn();
     }
 
     /** @return whether the call was failed because the message exceeds gRPC's maximum size */
@@ -75,8 +93,8 @@ public final class RangeSender {
         return true;
     }
 
-    public static void send(GrpcCall call, Pieces pieces) {
-        new RangeSender(call, pieces).sendPiece();
+    public static void send(GrpcCall call, Response.Range range, Pieces pieces) {
+        new RangeSender(call, range, pieces).sendPiece();
     }
 
     private void awaitTurn() {
@@ -91,12 +109,64 @@ public final class RangeSender {
             call.onWritable(this::awaitTurn);
             return;
         }
+        if (pieces.needsPart()) {
+            // The whole range was permitted and audited once. As in etcd, a token that expires now changes nothing.
+            call.loop().member().as(Credentials.SELF).submit(parts.next(), new PartReply());
+            return;
+        }
+
         call.write(pieces.next());
-        if (pieces.isFinished()) {
-            call.onPiecesSent();
+        if (!pieces.isFinished()) {
+            awaitTurn();
+            return;
+        }
+        call.onPiecesSent();
+        if (error == null) {
             call.complete();
         } else {
-            awaitTurn();
+            call.refuse(error);
+        }
+    }
+
+    private void onPart(Outcome outcome) {
+        if (outcome instanceof Outcome.Refused refused) {
+            error = refused.error();
+            // Only here is the error worth the rest of the message: the client must not repeat this revision.
+            if (error != EtcdError.COMPACTED || !pieces.abandon()) {
+                call.refuse(error);
+            }
+        } else {
+            StoredKeyValues part = (StoredKeyValues) ((Response.Range) ((Outcome.Done) outcome).response()).kvs();
+            try {
+                parts = parts.after(part);
+                pieces.add(part);
+            } catch (IllegalStateException e) {
+                LOG.error("cannot continue a response", e);
+                call.fail(GrpcErrors.internal(String.valueOf(e.getMessage())));
+            }
+        }
+        awaitTurn();
+    }
+
+    private final class PartReply implements Reply<Outcome> {
+        private long readNanos;
+
+        @Override
+        public boolean isWanted() {
+            return !call.isEnded();
+        }
+
+        @Override
+        public void onRead(long nanos) {
+            readNanos += nanos;
+        }
+
+        @Override
+        public void complete(Outcome outcome) {
+            call.loop().inbox().execute(() -> {
+                call.record().onRead(readNanos);
+                onPart(outcome);
+            });
         }
     }
 }

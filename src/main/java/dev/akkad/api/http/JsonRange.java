@@ -8,19 +8,23 @@ import dev.akkad.wire.Origin;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Iterator;
+import java.util.List;
 
 /** A range answer as JSON, written piece by piece: the text of a long one is never in memory as a whole. */
 final class JsonRange implements RangeSender.Pieces {
     private final Response.Range range;
-    private final Iterator<KeyValue> rest;
+
     private final StringBuilder text = new StringBuilder("{\"header\":");
+    private Iterator<KeyValue> part;
+    private long unwritten;
     private boolean isFinished;
 
     JsonRange(Origin origin, Response.Range range) {
         this.range = range;
-        this.rest = range.kvs().iterator();
+        this.part = range.kvs().iterator();
+        this.unwritten = range.kvs().size() + range.parts().keys();
         JsonText.print(origin.header(range.revision()), text);
-        if (rest.hasNext()) {
+        if (unwritten > 0) {
             text.append(",\"kvs\":[");
         }
     }
@@ -31,12 +35,22 @@ final class JsonRange implements RangeSender.Pieces {
     }
 
     @Override
+    public boolean needsPart() {
+        return unwritten > 0 && !part.hasNext();
+    }
+
+    @Override
+    public void add(List<KeyValue> next) {
+        part = next.iterator();
+    }
+
+    @Override
     public ByteBuf next() {
-        while (rest.hasNext() && text.length() < RangeSender.PIECE_BYTES_MAX) {
-            JsonText.print(KeyValues.proto(rest.next()), text);
-            text.append(rest.hasNext() ? "," : "]");
+        while (part.hasNext() && text.length() < RangeSender.PIECE_BYTES_MAX) {
+            JsonText.print(KeyValues.proto(part.next()), text);
+            text.append(--unwritten > 0 ? "," : "]");
         }
-        if (!rest.hasNext()) {
+        if (unwritten == 0) {
             isFinished = true;
             if (range.more()) {
                 text.append(",\"more\":true");

@@ -233,7 +233,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     public void answer(GrpcCall call, Origin origin, Response.Range range) {
         // gRPC cannot carry it, so etcd's gateway fails too.
         if (!RangeSender.refuseTooLong(call, new RangeWriter(origin, range).size())) {
-            RangeSender.send(call, new JsonRange(origin, range));
+            RangeSender.send(call, range, new JsonRange(origin, range));
         }
     }
 

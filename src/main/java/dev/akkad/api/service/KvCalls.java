@@ -31,7 +31,7 @@ public final class KvCalls {
     }
 
     private static void read(GrpcCall call, RangeRequest range) {
-        call.submit(Requests.of(range), call.rangeReply(KvCalls::sendRange));
+        call.submit(Requests.of(range).allowingParts(), call.rangeReply(KvCalls::sendRange));
     }
 
     private static void sendRange(GrpcCall call, Response.Range range) {

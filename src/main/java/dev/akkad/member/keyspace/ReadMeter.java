@@ -58,6 +58,9 @@ final class ReadMeter {
     }
 
     private static int ranges(Request request) {
+        if (request instanceof Request.Range range) {
+            return range.delivery() == Request.Delivery.PART ? 0 : 1;
+        }
         return request instanceof Request.Txn txn
                 ? Math.max(txn.success().size(), txn.failure().size())
                 : 1;

@@ -63,7 +63,8 @@ final class SlowApply {
                 env.settings().memberId(),
                 raftState.view().term());
         if (response instanceof Response.Range range) {
-            return "range_response_count:" + range.kvs().size() + " size:" + AnswerSize.of(origin, range);
+            return "range_response_count:" + (range.kvs().size() + range.parts().keys()) + " size:"
+                    + AnswerSize.of(origin, range);
         }
         return response instanceof Response.Done ? "size:0" : "size:" + AnswerSize.of(origin, response);
     }

@@ -132,11 +132,16 @@ record Table(
         return slot < slots.count() && slots.compare(slot, revision) == 0 && !removed.get(slot) ? slot : -1;
     }
 
+    /** Its key and value. */
+    int recordBytes(int slot) {
+        return slots.begin(slot + 1) - slots.begin(slot) - TableFormat.BLOCK_OVERHEAD_BYTES;
+    }
+
     /** @param more slots that are not removed yet */
     Table without(BitSet more) {
         long bytes = removedBytes;
         for (int slot = more.nextSetBit(0); slot >= 0; slot = more.nextSetBit(slot + 1)) {
-            bytes += slots.begin(slot + 1) - slots.begin(slot) - TableFormat.BLOCK_OVERHEAD_BYTES;
+            bytes += recordBytes(slot);
         }
         BitSet all = new BitSet();
         all.or(removed);

@@ -115,4 +115,15 @@ public final class TableSet {
                 + (long) RECORD_WEIGHT
                         * (table.slots().count() - table.removed().cardinality());
     }
+
+    /** The key and the value of a revision's record; 0 if there is none. */
+    public int recordBytes(Revision revision) {
+        for (Table table : between(revision, revision)) {
+            int slot = table.find(revision);
+            if (slot >= 0) {
+                return table.recordBytes(slot);
+            }
+        }
+        return 0;
+    }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * Relays a command's connections to clusters, and passes no more responses once a condition holds. It is tested before
  * each response, so the command never learns of the change that made it true.
  */
-final class Tripwire implements AutoCloseable {
+public final class Tripwire implements AutoCloseable {
     private static final int CHUNK_BYTES = 1 << 18;
 
     private final BooleanSupplier condition;
@@ -27,12 +27,12 @@ final class Tripwire implements AutoCloseable {
     private final Queue<Closeable> sockets = new ConcurrentLinkedQueue<>();
     private volatile boolean hasTripped;
 
-    Tripwire(BooleanSupplier condition) {
+    public Tripwire(BooleanSupplier condition) {
         this.condition = condition;
     }
 
     /** Returns an endpoint for each member, separated by commas. */
-    String before(TestCluster cluster) {
+    public String before(TestCluster cluster) {
         return cluster.members().stream()
                 .map(member -> "127.0.0.1:" + listen(member.clientPort()))
                 .collect(Collectors.joining(","));

@@ -32,11 +32,16 @@ public final class SleepingClient implements AutoCloseable {
     }
 
     public void range(String prefix) {
+        range(prefix, 0);
+    }
+
+    public void range(String prefix, int limit) {
         ClientCall<RangeRequest, RangeResponse> call = channel.newCall(KVGrpc.getRangeMethod(), CallOptions.DEFAULT);
         call.start(new Sleep<>(), new Metadata());
         call.sendMessage(RangeRequest.newBuilder()
                 .setKey(KubeStorage.bytes(prefix))
                 .setRangeEnd(KubeStorage.bytes(KubeStorage.prefixEnd(prefix)))
+                .setLimit(limit)
                 .build());
         call.halfClose();
     }

@@ -41,6 +41,9 @@ final class SlowClientsIT {
     private static final int LISTS = 3;
 
     private static final int SLEEPERS = 60;
+    /** Just too few for a response in parts, which would hold less. */
+    private static final int KEYS_READ_AT_ONCE = 4_800;
+
     private static final String TOO_LARGE =
             "akkad: response exceeds available memory; request fewer keys or retry later";
 
@@ -78,7 +81,7 @@ final class SlowClientsIT {
         }
     }
 
-    /** Together they ask for ten times the heap; each holds on to what it was given. */
+    /** Together they ask for more than responses may use; each holds on to what it was given. */
     @Test
     void largeUnreadResponsesAreRefusedAndTheMemberSurvives() {
         List<SleepingClient> sleepers = new ArrayList<>();
@@ -87,7 +90,7 @@ final class SlowClientsIT {
             for (int i = 0; i < SLEEPERS; i++) {
                 SleepingClient sleeper = new SleepingClient(cluster.member(0).endpoint());
                 sleepers.add(sleeper);
-                sleeper.range(LIST);
+                sleeper.range(LIST, KEYS_READ_AT_ONCE);
                 cluster.client(0).execute(Action.Write.put("/p/" + i, "value"), LIMIT);
             }
             Eventually.holds(
