@@ -129,6 +129,11 @@ final class LabStore implements CheckpointStore {
     }
 
     @Override
+    public int length(Revision revision) {
+        return real.length(revision);
+    }
+
+    @Override
     public RecentLists recentLists() {
         return real.recentLists();
     }

@@ -13,19 +13,25 @@ import dev.akkad.mvcc.StoredKeyValues;
  * @param request selects them, at a fixed revision
  * @param keys how many they are
  * @param bytes their length in the response, which gRPC sends first
+ * @param longest the length of the longest
  */
-public record RangeParts(Request.Range request, long keys, long bytes) {
+public record RangeParts(Request.Range request, long keys, long bytes, int longest) {
     public static final RangeParts NONE = new RangeParts(
-            new Request.Range(KeyRange.single(Bytes.EMPTY), 0, true, Request.RangeOptions.DEFAULT), 0, 0);
+            new Request.Range(KeyRange.single(Bytes.EMPTY), 0, true, Request.RangeOptions.DEFAULT), 0, 0, 0);
 
-    /** A response up to this length is read at once, so that no compaction can overtake an ordinary list. */
+    /** A response that takes less memory is read at once, so that no compaction can overtake an ordinary list. */
     static final int WHOLE_BYTES_MAX = 8 << 20;
 
     /** A part ends with the key-value that reaches this length. */
-    public static final int PART_BYTES = 1 << 20;
+    static final int PART_BYTES = 1 << 20;
 
     public boolean isEmpty() {
         return keys == 0;
+    }
+
+    /** The most memory that sending them takes: a part, and a copy of its longest key-value, which JSON lengthens. */
+    public long heldBytes() {
+        return PART_BYTES + 3L * longest;
     }
 
     /** The read of the next part. The first read was linearizable if it had to be, and has fixed the revision. */
@@ -54,6 +60,6 @@ public record RangeParts(Request.Range request, long keys, long bytes) {
         KeyRange rest = new KeyRange(
                 part.get(part.size() - 1).key().successor(), request.range().end());
         return new RangeParts(
-                new Request.Range(rest, request.revision(), true, request.options()), keysLeft, bytesLeft);
+                new Request.Range(rest, request.revision(), true, request.options()), keysLeft, bytesLeft, longest);
     }
 }

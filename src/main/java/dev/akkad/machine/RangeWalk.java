@@ -7,6 +7,7 @@ import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.StoredKeyValues;
 import dev.akkad.mvcc.VersionVisitor;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 
 /**
@@ -79,15 +80,16 @@ final class RangeWalk {
     }
 
     private RangeParts measure() {
-        long[] bytes = {0};
+        IntSummaryStatistics lengths = new IntSummaryStatistics();
         scan(version -> {
-            bytes[0] += KeyValueCodec.listedSize(
+            lengths.accept(KeyValueCodec.listedSize(
                     options.keysOnly()
                             ? KeyValueCodec.encodedSize(RangeReader.withoutValue(version))
-                            : keyspace.storedLength(version));
+                            : keyspace.storedLength(version)));
             return true;
         });
-        return new RangeParts(new Request.Range(request.range(), at, true, options), selected, bytes[0]);
+        return new RangeParts(
+                new Request.Range(request.range(), at, true, options), selected, lengths.getSum(), lengths.getMax());
     }
 
     /** Visits the versions that pass the filter, up to the limit. */

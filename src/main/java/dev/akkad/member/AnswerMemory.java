@@ -1,7 +1,6 @@
 package dev.akkad.member;
 
 import dev.akkad.machine.Outcome;
-import dev.akkad.machine.RangeParts;
 import dev.akkad.machine.ReadBudget;
 import dev.akkad.machine.Request;
 import dev.akkad.machine.Response;
@@ -64,7 +63,9 @@ public final class AnswerMemory {
 
     /** Estimated memory of a range response that is waiting to be sent. */
     public static long bytes(Response.Range range) {
-        return range.parts().isEmpty() ? ReadBudget.bytes(range.kvs()) : RangeParts.PART_BYTES;
+        return range.parts().isEmpty()
+                ? ReadBudget.bytes(range.kvs())
+                : range.parts().heldBytes();
     }
 
     /** Estimated memory of a response that is encoded as a single message, as all but ranges are. */

@@ -96,7 +96,7 @@ final class DiskTrouble implements DiskFaults, DeleteRoom.Disk {
         marks = SpaceGuard.Marks.DEFAULT;
     }
 
-    private long usedBytes() {
+    long usedBytes() {
         SimMember.Process process = member.process();
         return process == null ? 0 : process.hosted().storedBytes();
     }

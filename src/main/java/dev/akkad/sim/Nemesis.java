@@ -497,8 +497,10 @@ final class Nemesis {
 
     private void shrinkVolume() {
         SimMember member = randomMember();
-        member.trouble().leaveFree(random.nextLong(FREE_BYTES_MAX));
-        freeAfter(spanNanos() * 4, member.trouble()::removeLimit);
+        if (member.trouble().usedBytes() > 0) { // else its store is not open, and the size unknown
+            member.trouble().leaveFree(random.nextLong(FREE_BYTES_MAX));
+            freeAfter(spanNanos() * 4, member.trouble()::removeLimit);
+        }
     }
 
     private void freeAfter(long nanos, Runnable free) {

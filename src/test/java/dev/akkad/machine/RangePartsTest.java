@@ -70,7 +70,7 @@ final class RangePartsTest {
             kit.done(put(key(kvs.size()) + "new", ""));
             kit.done(new Request.DeleteRange(KeyRange.single(Bytes.utf8(key(KEYS - 1 - kvs.size()))), false));
             StoredKeyValues part = (StoredKeyValues) read(parts.next()).kvs();
-            assertThat(part.heldBytes()).isLessThan(RangeParts.PART_BYTES + 32 * 1024);
+            assertThat(part.heldBytes()).isLessThan(parts.heldBytes() - parts.longest());
             kvs.addAll(part);
             parts = parts.after(part);
         }
@@ -107,8 +107,8 @@ final class RangePartsTest {
         StoredKeyValues part = (StoredKeyValues) read(parts.next()).kvs();
 
         for (RangeParts wrong : List.of(
-                new RangeParts(parts.request(), part.size(), parts.bytes()),
-                new RangeParts(parts.request(), parts.keys(), 1))) {
+                new RangeParts(parts.request(), part.size(), parts.bytes(), 0),
+                new RangeParts(parts.request(), parts.keys(), 1, 0))) {
             assertThatThrownBy(() -> wrong.after(part)).isInstanceOf(IllegalStateException.class);
         }
         assertThatThrownBy(() -> parts.after(new StoredKeyValues.Builder().build()))

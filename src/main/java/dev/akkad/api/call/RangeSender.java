@@ -131,8 +131,7 @@ public final class RangeSender {
     private void onPart(Outcome outcome) {
         if (outcome instanceof Outcome.Refused refused) {
             error = refused.error();
-            // Only here is the error worth the rest of the message: the client must not repeat this revision.
-            if (error != EtcdError.COMPACTED || !pieces.abandon()) {
+            if (!pieces.abandon()) {
                 call.refuse(error);
             }
         } else {

@@ -12,7 +12,6 @@ import dev.akkad.wire.Origin;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Map;
@@ -100,7 +99,7 @@ final class WorldTransport implements Transport {
     @Override
     public void answer(GrpcCall call, Origin origin, Response.Range range) {
         RangeSender.sendFrame(call, origin, range, frame -> {
-            addPiece(frame);
+            pieces.writeBytes(frame);
             end();
         });
     }
@@ -112,22 +111,17 @@ final class WorldTransport implements Transport {
 
     @Override
     public void send(ByteBuf piece) {
-        addPiece(ByteBufUtil.getBytes(piece));
+        pieces.writeBytes(ByteBufUtil.getBytes(piece));
         piece.release();
     }
 
-    /** A piece never goes on into the next message. */
-    private void addPiece(byte[] piece) {
-        pieces.writeBytes(piece);
-        byte[] frame = pieces.toByteArray();
-        if (frame.length == Frames.PREFIX_BYTES + ByteBuffer.wrap(frame).getInt(1)) {
-            pieces.reset();
-            exchange.fromMember(Arrays.copyOfRange(frame, Frames.PREFIX_BYTES, frame.length));
-        }
-    }
-
+    /** A message in pieces is a call's only one, and counts only if no error follows. */
     @Override
     public void end() {
+        if (pieces.size() > 0) {
+            exchange.fromMember(Arrays.copyOfRange(pieces.toByteArray(), Frames.PREFIX_BYTES, pieces.size()));
+            pieces.reset();
+        }
         exchange.endedByMember(new GrpcError(GrpcCode.OK, ""));
     }
 

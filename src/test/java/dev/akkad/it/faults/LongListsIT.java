@@ -78,7 +78,7 @@ final class LongListsIT {
         String hash = fill(100_000);
         try (SleepingClient sleepers = new SleepingClient(member.endpoint())) {
             IntStream.range(0, 10).forEach(i -> sleepers.range("/l/"));
-            Eventually.holds("each holds one part", () -> member.metric(HELD) == 10 << 20);
+            Eventually.holds("each holds one part", () -> (int) member.metric(HELD) >> 20 == 10);
 
             cluster.etcdctl().run("put", "k", "v").ok();
             assertThat(list(member.endpoint(), "").ok()).startsWith(hash);

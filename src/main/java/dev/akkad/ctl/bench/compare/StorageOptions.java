@@ -41,7 +41,8 @@ record StorageOptions(
             Flag.integer(
                     "stored-keys",
                     1_000_000,
-                    "keys of reopen, restore, follow-delete and million; of ten-million ten times as many unless given"),
+                    "keys of reopen, restore, follow-delete and million;"
+                            + " of ten-million ten times as many unless given"),
             Flag.fraction("large-gib", "32", "GiB of values in the large rows; large-catch-up takes three eighths"));
 
     static StorageOptions of(Set<StorageRow> rows, Values flags) {
