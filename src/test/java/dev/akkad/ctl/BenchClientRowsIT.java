@@ -36,6 +36,19 @@ class BenchClientRowsIT {
                 .hasSize(13);
     }
 
+    @Test
+    void aBurstAndAMillionKeysAreMeasured() {
+        assertThat(figures("--rows=burst,million", "--stored-keys=2000", "--seconds=1", "--age=0"))
+                .hasSize(17);
+    }
+
+    @Test
+    void aGrowingStoreIsMeasuredAtTwoSizes() {
+        assertThat(figures("--rows=ten-million", "--stored-keys=20000", "--seconds=5"))
+                .hasSize(18)
+                .anyMatch(line -> line.contains("2,000 keys, longest pause"));
+    }
+
     private List<String> figures(String... flags) {
         assumeFalse(Judges.isEtcd35(), "without Go, as bin/check --without-go");
         List<String> arguments = new ArrayList<>(
@@ -47,7 +60,9 @@ class BenchClientRowsIT {
         assertThat(ran.exitCode()).as(ran.err()).isZero();
         assertThat(directory).isEmptyDirectory();
         List<String> lines = ran.out().lines().skip(2).toList();
-        assertThat(lines).allMatch(line -> line.matches(".* . [0-9.]*[1-9][0-9.]* . - . - ."));
+        assertThat(lines)
+                .allMatch(line -> line.matches(".* . [0-9.]*[1-9][0-9.]* . - . - .")
+                        || line.matches(".*(elections|longest pause.*) . 0 . - . - ."));
         return lines;
     }
 }

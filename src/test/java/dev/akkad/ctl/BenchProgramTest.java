@@ -77,7 +77,7 @@ class BenchProgramTest {
                 "compare --rows overview --kubernetes k | --kubernetes is only for the rows"
                         + " kubernetes and kubernetes-old",
                 "compare --rows gateway --rate 5 | --rate is only for other rows than kubernetes, kubernetes-old,"
-                        + " fan-out, gateway",
+                        + " fan-out, gateway, burst, million, ten-million",
                 "compare --members 0 | --members: 0 (expected: 1 to 9)",
                 "compare --servers zetcd | --servers: zetcd (expected: etcd or akkad)",
             })

@@ -59,8 +59,8 @@ public final class CompareCommand {
                             "members",
                             "1,3",
                             "sizes of the clusters; unless given, 1 for kubernetes, kubernetes-old, fan-out,"
-                                    + " burst and million, and 3 for gateway and ten-million; 3 a side for follow and follow-into-etcd,"
-                                    + " and 1 for follow-delete"),
+                                    + " burst and million, and 3 for gateway and ten-million;"
+                                    + " 3 a side for follow and follow-into-etcd, and 1 for follow-delete"),
                     Flag.integer(
                             "rounds",
                             5,
@@ -71,7 +71,8 @@ public final class CompareCommand {
                             "10",
                             "length of one measurement; in the overview, of the warm rows, and 2 unless given;"
                                     + " of sustained, 120 unless given; of kubernetes-old, gateway and burst 20;"
-                                    + " of ten-million 600; of backup, follow and follow-into-etcd 20, of audit and flood 5"),
+                                    + " of ten-million 600; of backup, follow and follow-into-etcd 20,"
+                                    + " of audit and flood 5"),
                     Flag.fraction(
                             "warmup-seconds",
                             "15",

@@ -24,7 +24,7 @@ final class ScaleRows {
     private static final int STORED_KEYS_MIN = 100;
     private static final int STEP_SECONDS_MAX = 3600;
     private static final int PAGE_KEYS = 500;
-    private static final String COMPACTING = "--compact-every=5s";
+
     private static final String ANONYMOUS = "memory without mapped files";
 
     private final ClientRows clients;
@@ -63,7 +63,7 @@ final class ScaleRows {
 
     private List<Figure> burst(Cluster cluster) throws IOException, InterruptedException {
         Report puts = new Store(cluster, "--value-size=" + options.valueLength())
-                .run(options.seconds().orElse(20), "put", options.space().keys(), COMPACTING);
+                .run(options.seconds().orElse(20), "put", options.space().keys(), "--compact-every=5s");
         double loaded = cluster.residentMebibytes();
 
         TimeUnit.MILLISECONDS.sleep((long) (options.age() * 1000));
@@ -115,8 +115,12 @@ final class ScaleRows {
 
         long term = store.term();
         PauseLog pauses = new PauseLog(cluster);
-        Report puts =
-                store.run(seconds, "put", keys, COMPACTING, "--warmup=" + GoLoad.duration(Math.min(30, seconds / 2)));
+        Report puts = store.run(
+                seconds,
+                "put",
+                keys,
+                "--compact-every=" + GoLoad.duration(Math.min(30, seconds / 2)),
+                "--warmup=" + GoLoad.duration(Math.min(30, seconds / 2)));
         figures.addAll(store.putFigures("overwriting", puts));
         figures.add(new Figure("slowest put, ms", puts.latency().max()));
         figures.add(new Figure("longest pause of a JVM, ms", pauses.longestMillis()));
