@@ -136,7 +136,10 @@ public final class Salvage {
 
     private static List<RevisionHead> heads(Table table) throws IOException {
         List<RevisionHead> heads = new ArrayList<>();
-        table.heads(0, table.slots().count(), heads);
+        TableCursor.Buffer buffer = new TableCursor.Buffer();
+        for (int slot = 0; slot < table.slots().count(); ) {
+            slot = table.heads(slot, table.slots().count(), buffer, heads);
+        }
         return heads;
     }
 

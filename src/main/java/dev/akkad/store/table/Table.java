@@ -26,6 +26,9 @@ record Table(
     /** A scan reads this much at once. */
     static final int READ_BYTES = 256 << 10;
 
+    /** All heads of a table would outlive young collections, and fill the old generation. */
+    private static final int HEADS_AT_ONCE = 256;
+
     static Table empty(TableFile file) {
         return new Table(file, new Slots(), IndexEntries.NONE, 0, new BitSet(), 0);
     }
@@ -185,15 +188,19 @@ record Table(
         return (entries == null ? readIndex(file, bytes()) : entries).bytes;
     }
 
-    /** Adds the heads of the live records from slot {@code from} to {@code to}, which it returns. */
-    int heads(int from, int to, Collection<RevisionHead> heads) throws IOException {
-        byte[] index = index();
-        for (int slot = 0, at = 0, next; slot < to; slot++, at = next) {
-            next = TableFormat.nextEntry(index, at);
-            if (slot >= from && !removed.get(slot)) {
-                heads.add(TableFormat.head(index, at, next));
+    /** Adds the heads of some live records from slot {@code from} on. Returns the slot to go on from. */
+    int heads(int from, int to, TableCursor.Buffer buffer, Collection<RevisionHead> heads) throws IOException {
+        TableCursor.IndexPosition position = buffer.inIndex(this, from);
+        byte[] index = position.entries;
+        int end = Math.min(to, from + HEADS_AT_ONCE);
+        while (position.slot < end) {
+            int next = TableFormat.nextEntry(index, position.offset);
+            if (position.slot >= from && !removed.get(position.slot)) {
+                heads.add(TableFormat.head(index, position.offset, next));
             }
+            position.slot++;
+            position.offset = next;
         }
-        return to;
+        return end;
     }
 }

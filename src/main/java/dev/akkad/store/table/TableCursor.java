@@ -25,6 +25,15 @@ public final class TableCursor<T> implements AutoCloseable {
     /** Reused from read to read, unless a record is larger than they are. */
     static final class Buffer {
         private byte[] bytes = new byte[0];
+        private @Nullable IndexPosition position;
+
+        /** At this slot of the table's index, or before it. */
+        IndexPosition inIndex(Table table, int slot) throws IOException {
+            if (position == null || position.file != table.file() || position.slot > slot) {
+                position = new IndexPosition(table.file(), table.index());
+            }
+            return position;
+        }
 
         byte[] ofAtLeast(int length) {
             if (length > Table.READ_BYTES) {
@@ -37,7 +46,20 @@ public final class TableCursor<T> implements AutoCloseable {
         }
     }
 
-    static final Read<RevisionHead> HEADS = (table, slot, end, unused, heads) -> table.heads(slot, end, heads);
+    /** The entries of an index vary in length, so a scan keeps its place. */
+    static final class IndexPosition {
+        private final TableFile file;
+        final byte[] entries;
+        int slot;
+        int offset;
+
+        private IndexPosition(TableFile file, byte[] entries) {
+            this.file = file;
+            this.entries = entries;
+        }
+    }
+
+    static final Read<RevisionHead> HEADS = Table::heads;
 
     private final Revision from;
     private final Revision to;
