@@ -68,9 +68,17 @@ final class KeyLeaf implements KeyTree.Node {
         }
     }
 
-    @Override
-    public Bytes first() {
-        return PackedKeys.firstKey(packed);
+    /** This leaf as the right neighbour of another. */
+    KeyTree.Sibling after(KeyLeaf left) {
+        return new KeyTree.Sibling(Separators.between(left.key(left.count - 1), key(0)), this);
+    }
+
+    private Bytes key(int index) {
+        PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
+        while (at.index() < index) {
+            at.next();
+        }
+        return at.key();
     }
 
     int size() {
@@ -156,7 +164,8 @@ final class KeyLeaf implements KeyTree.Node {
         List<KeyHistory> histories = histories();
         histories.subList(0, cut).forEach(left::add);
         histories.subList(cut, count).forEach(right::add);
-        return new Grown(left.build(), right.build());
+        KeyLeaf first = left.build();
+        return new Grown(first, right.build().after(first));
     }
 
     List<KeyHistory> histories() {

@@ -97,7 +97,7 @@ final class KeySort {
         int shared = sharedLength(keys);
         long[] words = new long[keys.length];
         for (int i = 0; i < words.length; i++) {
-            words[i] = KeyDigest.word(keys[i], shared) & ~placeMask | i;
+            words[i] = Separators.word(keys[i], shared) & ~placeMask | i;
         }
         return words;
     }

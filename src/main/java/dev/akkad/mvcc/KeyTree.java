@@ -1,6 +1,8 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -8,13 +10,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The histories in key order, as a copy-on-write B+ tree: a reader that has read the root sees a consistent tree
- * without locking. Adding, settling or removing a key copies the path to it; updating a key, by far the most common
- * case, does not. See {@link KeyLeaf} for what settled keys are.
+ * The histories in key order, as a B+ tree that one thread changes and any thread reads without a lock. See {@link
+ * KeyLeaf} for what settled keys are.
  *
- * <p>Hand-written for memory use and restart time: it needs no object per key and can be bulk-loaded. With a million
- * keys almost every key comparison is a cache miss, so inner nodes search their {@link KeyDigest} and compare whole
- * keys only to break ties.
+ * <p>Adding, settling or removing a key replaces its leaf by a copy. An inner node is copied only when it gains or
+ * loses a child. So whichever nodes a reader meets, they hold every change that was made before it read the root.
+ *
+ * <p>Hand-written for memory use and restart time: it needs no object per key and can be bulk-loaded.
  */
 final class KeyTree {
     static final int FANOUT = 64;
@@ -22,8 +24,12 @@ final class KeyTree {
     /** Node size after a bulk load, which leaves room for inserts. */
     static final int FILL = FANOUT - FANOUT / 8;
 
+    /** A node with the separator before it, which is unused for the first. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Sibling(byte[] separator, Node node) {}
+
     /** A node and, when it had to be split, its right half. */
-    record Grown(Node left, @Nullable Node right) {}
+    record Grown(Node left, @Nullable Sibling right) {}
 
     interface LeafVisitor {
         /** Returns whether to go on. The bounds are those of {@link Node#visit}. */
@@ -31,12 +37,10 @@ final class KeyTree {
     }
 
     sealed interface Node permits KeyLeaf, Inner {
-        Bytes first();
-
-        /** Returns a copy in which the key is settled with this put, whether or not it was there. */
+        /** Returns what takes its place once the key is settled with this put, whether or not the key was there. */
         Grown with(KeyHistory settled);
 
-        /** Returns a copy without the key, or null if it would be empty. */
+        /** Returns what takes its place without the key, or null if that would be empty. */
         @Nullable
         Node without(Bytes key);
 
@@ -45,68 +49,68 @@ final class KeyTree {
     }
 
     private static final class Inner implements Node {
-        private final KeyDigest digest;
+        private static final VarHandle CHILD = MethodHandles.arrayElementVarHandle(Node[].class);
+
+        private final Separators separators;
         private final Node[] children;
 
-        private Inner(KeyDigest digest, Node[] children) {
-            this.digest = digest;
+        Inner(byte[][] separators, Node... children) {
+            this.separators = new Separators(separators);
             this.children = children;
         }
 
-        static Inner of(Node... children) {
-            return new Inner(KeyDigest.of(children.length, i -> children[i].first()), children);
-        }
-
-        @Override
-        public Bytes first() {
-            return children[0].first();
-        }
-
-        /** The child where {@code key} is, or would be. */
-        int childFor(Bytes key) {
-            int at = digest.ceiling(key, i -> children[i].first());
-            boolean begins = at < children.length && children[at].first().equals(key);
-            return begins ? at : Math.max(0, at - 1);
+        Node child(int at) {
+            return (Node) CHILD.getAcquire(children, at);
         }
 
         @Override
         public Grown with(KeyHistory settled) {
-            int at = childFor(settled.key());
+            int at = separators.childFor(settled.key());
             Grown grown = children[at].with(settled);
-            Node[] replaced = children.clone();
-            replaced[at] = grown.left();
-            if (grown.right() == null) {
-                // The digest holds the children's first keys, which can change only in the leftmost child.
-                boolean same = at > 0 || grown.left().first().equals(first());
-                return new Grown(same ? new Inner(digest, replaced) : of(replaced), null);
+            Sibling right = grown.right();
+            if (right == null) {
+                return new Grown(replace(at, grown.left()), null);
             }
-            Node[] more = inserted(replaced, at + 1, grown.right());
+
+            byte[][] keys = inserted(separators.keys(), at, right.separator());
+            Node[] more = inserted(children, at + 1, right.node());
+            more[at] = grown.left();
             if (more.length <= FANOUT) {
-                return new Grown(of(more), null);
+                return new Grown(new Inner(keys, more), null);
             }
             int cut = cut(at + 1, more.length);
-            return new Grown(of(Arrays.copyOf(more, cut)), of(Arrays.copyOfRange(more, cut, more.length)));
+            return new Grown(part(keys, more, 0, cut), new Sibling(keys[cut - 1], part(keys, more, cut, more.length)));
+        }
+
+        private static Inner part(byte[][] keys, Node[] nodes, int from, int to) {
+            return new Inner(Arrays.copyOfRange(keys, from, to - 1), Arrays.copyOfRange(nodes, from, to));
         }
 
         @Override
         public @Nullable Node without(Bytes key) {
-            int at = childFor(key);
+            int at = separators.childFor(key);
             Node rest = children[at].without(key);
-            if (rest == null) {
-                return children.length == 1 ? null : new Inner(digest.without(at), removed(children, at));
+            if (rest != null) {
+                return replace(at, rest);
             }
-            Node[] replaced = children.clone();
-            replaced[at] = rest;
-            // The digest holds the children's first keys.
-            return children[at].first().equals(key) ? of(replaced) : new Inner(digest, replaced);
+            return children.length == 1
+                    ? null
+                    : new Inner(removed(separators.keys(), Math.max(0, at - 1)), removed(children, at));
+        }
+
+        private Inner replace(int at, Node child) {
+            if (children[at] != child) {
+                CHILD.setRelease(children, at, child);
+            }
+            return this;
         }
 
         @Override
         public boolean visit(@Nullable Bytes from, @Nullable Bytes to, LeafVisitor visitor) {
-            int start = from == null ? 0 : childFor(from);
-            int end = to == null ? children.length - 1 : childFor(to);
+            int start = from == null ? 0 : separators.childFor(from);
+            int end = to == null ? children.length - 1 : separators.childFor(to);
             for (int i = start; i <= end; i++) {
-                if (!children[i].visit(i == start ? from : null, i == end ? to : null, visitor)) {
+                if (!child(i).visit(i == start ? from : null, i == end ? to : null, visitor)) {
                     return false;
                 }
             }
@@ -120,21 +124,29 @@ final class KeyTree {
     /** Bulk-loads a tree. */
     static KeyTree of(List<KeyLeaf> ascending) {
         KeyTree tree = new KeyTree();
-        Node[] level = ascending.toArray(Node[]::new);
+        Sibling[] level = new Sibling[ascending.size()];
+        Arrays.setAll(
+                level,
+                i -> i == 0
+                        ? new Sibling(new byte[0], ascending.get(0))
+                        : ascending.get(i).after(ascending.get(i - 1)));
         while (level.length > 1) {
             level = parents(level);
         }
-        tree.root = level.length == 0 ? null : level[0];
+        tree.root = level.length == 0 ? null : level[0].node();
         return tree;
     }
 
     /** Divides the nodes evenly among the fewest parents of at most {@link #FILL}. */
-    private static Node[] parents(Node[] nodes) {
-        Node[] parents = new Node[(nodes.length + FILL - 1) / FILL];
+    private static Sibling[] parents(Sibling[] nodes) {
+        Sibling[] parents = new Sibling[(nodes.length + FILL - 1) / FILL];
         for (int i = 0; i < parents.length; i++) {
             int from = (int) ((long) nodes.length * i / parents.length);
             int to = (int) ((long) nodes.length * (i + 1) / parents.length);
-            parents[i] = Inner.of(Arrays.copyOfRange(nodes, from, to));
+            Inner parent = new Inner(
+                    Arrays.stream(nodes, from + 1, to).map(Sibling::separator).toArray(byte[][]::new),
+                    Arrays.stream(nodes, from, to).map(Sibling::node).toArray(Node[]::new));
+            parents[i] = new Sibling(nodes[from].separator(), parent);
         }
         return parents;
     }
@@ -149,7 +161,7 @@ final class KeyTree {
     private @Nullable KeyLeaf leafFor(Bytes key) {
         Node node = root;
         while (node instanceof Inner inner) {
-            node = inner.children[inner.childFor(key)];
+            node = inner.child(inner.separators.childFor(key));
         }
         return (KeyLeaf) node;
     }
@@ -167,7 +179,8 @@ final class KeyTree {
             return;
         }
         Grown grown = before.with(history);
-        root = grown.right() == null ? grown.left() : Inner.of(grown.left(), grown.right());
+        Sibling right = grown.right();
+        root = right == null ? grown.left() : new Inner(new byte[][] {right.separator()}, grown.left(), right.node());
     }
 
     /** Removes the history of a key that is in the tree. */

@@ -23,13 +23,6 @@ final class PackedKeys {
 
     private PackedKeys() {}
 
-    /** The first entry shares nothing, so a long key needs no copy. */
-    static Bytes firstKey(byte[] packed) {
-        Cursor first = new Cursor(packed);
-        first.skip();
-        return Bytes.wrap(packed).slice(first.suffixBegin, first.suffixEnd);
-    }
-
     /** Reads the entries in order. It begins before the first. */
     static final class Cursor {
         private final byte[] packed;
@@ -118,6 +111,10 @@ final class PackedKeys {
             return index;
         }
 
+        Bytes key() {
+            return Bytes.wrap(key);
+        }
+
         /** Of the entry's put. */
         long main() {
             position = suffixEnd + 1;
@@ -152,14 +149,17 @@ final class PackedKeys {
         private int length;
         private byte[] lastKey = NOTHING;
 
+        /** Of the array that it continues. They are copied at the end, when the length is known. */
+        private int keptBytes;
+
         Writer(int expectedBytes) {
             this.bytes = new byte[expectedBytes];
         }
 
-        /** Begins with the entries that are below {@code sought}. @param at has just sought that key */
+        /** Continues the entries that are below {@code sought}. @param at has just sought that key */
         static Writer before(Cursor at, Bytes sought) {
-            Writer writer = new Writer(at.packed.length + sought.length() + 2 * NUMBERS_BYTES_MAX);
-            writer.copy(at.packed, 0, at.begin);
+            Writer writer = new Writer(sought.length() + 2 * NUMBERS_BYTES_MAX);
+            writer.keptBytes = at.begin;
             // Of the last key it needs only the part that sought has too: keys from sought on cannot share more.
             writer.lastKey = Arrays.copyOf(sought.unsafeArray(), at.matched);
             return writer;
@@ -182,11 +182,15 @@ final class PackedKeys {
 
         /** Ends with the entries from the cursor's on. Only the first of them gets another neighbour. */
         byte[] finishWith(Cursor rest) {
+            int tailBytes = 0;
             if (!rest.isAtEnd()) {
                 addKey(rest.key);
-                copy(rest.packed, rest.suffixEnd, rest.packed.length);
+                tailBytes = rest.packed.length - rest.suffixEnd;
             }
-            return finish();
+            byte[] whole = Arrays.copyOf(rest.packed, keptBytes + length + tailBytes);
+            System.arraycopy(bytes, 0, whole, keptBytes, length);
+            System.arraycopy(rest.packed, rest.packed.length - tailBytes, whole, keptBytes + length, tailBytes);
+            return whole;
         }
 
         byte[] finish() {
@@ -203,14 +207,9 @@ final class PackedKeys {
             makeRoom(key.length - shared + NUMBERS_BYTES_MAX);
             varint(shared);
             varint(key.length - shared);
-            copy(key, shared, key.length);
+            System.arraycopy(key, shared, bytes, length, key.length - shared);
+            length += key.length - shared;
             lastKey = key;
-        }
-
-        private void copy(byte[] source, int from, int to) {
-            makeRoom(to - from);
-            System.arraycopy(source, from, bytes, length, to - from);
-            length += to - from;
         }
 
         private void makeRoom(int more) {

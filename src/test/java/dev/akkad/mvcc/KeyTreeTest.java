@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,8 +102,9 @@ class KeyTreeTest {
         }
     }
 
+    /** It may see or miss keys that come or go meanwhile, which are invisible at its revision. */
     @Test
-    void aWalkSeesTheTreeAsItWas() {
+    void aWalkSeesEachKeyThatStaysOnceAndInOrder() {
         for (int i = 0; i < 1_000; i++) {
             add(Bytes.utf8("k%04d".formatted(i)));
         }
@@ -114,7 +116,11 @@ class KeyTreeTest {
             }
             return walked.add(history.key());
         });
-        assertThat(walked).hasSize(1_000).allMatch(key -> key.utf8().startsWith("k"));
+        assertThat(walked)
+                .filteredOn(key -> key.utf8().matches("k.*[13579]"))
+                .containsExactlyElementsOf(IntStream.range(0, 500)
+                        .mapToObj(i -> Bytes.utf8("k%04d".formatted(2 * i + 1)))
+                        .toList());
         assertThat(visited(Bytes.EMPTY, null)).hasSize(1_000);
     }
 
