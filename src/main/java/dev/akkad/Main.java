@@ -11,9 +11,8 @@ import dev.akkad.ctl.SnapshotProgram;
 import dev.akkad.input.Typed;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.Hangup;
+import dev.akkad.server.HeapSizing;
 import dev.akkad.server.Launcher;
-import dev.akkad.server.MemberFactory;
-import dev.akkad.server.OldGeneration;
 import dev.akkad.server.Preload;
 import dev.akkad.server.Stopper;
 import dev.akkad.server.log.LogProvider;
@@ -58,10 +57,9 @@ public final class Main {
         // A restarted pod has a new address behind its name, and the JDK would cache the old one for 30 s.
         Security.setProperty("networkaddress.cache.ttl", "1");
         Security.setProperty("networkaddress.cache.negative.ttl", "1");
-        OldGeneration heap = OldGeneration.watch();
-        MemberFactory members = settings -> heap.counting(ActorMember.start(settings));
-        Launcher launcher =
-                new Launcher(stopper, members, DiscoveryClient::join, Typed.environment(), System.out, System.err);
+        HeapSizing.start();
+        Launcher launcher = new Launcher(
+                stopper, ActorMember::start, DiscoveryClient::join, Typed.environment(), System.out, System.err);
         if (program.equals("help")) {
             Stopper.end(launcher.member(List.of("--help"), hangup));
         }

@@ -28,8 +28,6 @@ public final class Leases {
     /** Never iterated, so its order cannot affect determinism. */
     private final Map<Bytes, Long> leaseOfKey = new HashMap<>();
 
-    private volatile int attachedKeys;
-
     public void grant(Lease lease) {
         grant(lease, 0);
     }
@@ -70,7 +68,6 @@ public final class Leases {
             return;
         }
         Long before = leaseOfKey.put(key, lease);
-        attachedKeys = leaseOfKey.size();
         if (before != null && before == lease) {
             return;
         }
@@ -93,15 +90,9 @@ public final class Leases {
             return;
         }
         Long before = leaseOfKey.remove(key);
-        attachedKeys = leaseOfKey.size();
         if (before != null) {
             holder(before).keys().remove(key);
         }
-    }
-
-    /** Of all leases. */
-    public int attachedKeys() {
-        return attachedKeys;
     }
 
     /** The lease that {@code key} is attached to, 0 = none. Writer thread only. */

@@ -437,11 +437,6 @@ public final class Machine {
         return keyspace.indexedKeys();
     }
 
-    /** A key with a lease is objects even if the index has packed it. */
-    public long indexWeight() {
-        return keyspace.indexWeight() + leases.attachedKeys();
-    }
-
     public long liveBytes() {
         return keyspace.liveBytes();
     }

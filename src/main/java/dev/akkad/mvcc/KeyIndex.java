@@ -24,7 +24,8 @@ final class KeyIndex {
 
     private final KeyTree tree;
     private final AtomicLong size = new AtomicLong();
-    private final AtomicLong changedCount = new AtomicLong();
+    /** Writer thread only. */
+    private long changedCount;
 
     /** @param leaves in key order */
     KeyIndex(List<KeyLeaf> leaves) {
@@ -63,7 +64,7 @@ final class KeyIndex {
 
     private void addChanged(KeyHistory history) {
         changed.add(history);
-        changedCount.incrementAndGet();
+        changedCount++;
     }
 
     /** Drops a key's oldest revisions. @param position of {@link #changed}, which has just returned the history */
@@ -77,7 +78,7 @@ final class KeyIndex {
         }
         if (history.isEmpty() || history.isSinglePut()) {
             position.remove();
-            changedCount.decrementAndGet();
+            changedCount--;
         }
     }
 
@@ -89,7 +90,7 @@ final class KeyIndex {
     }
 
     long changedCount() {
-        return changedCount.get();
+        return changedCount;
     }
 
     /** Visits what a reader at {@code atMain} sees of {@code range}, in key order, until the visitor returns false. */

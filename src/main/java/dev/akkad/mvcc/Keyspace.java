@@ -24,8 +24,6 @@ public final class Keyspace {
     /** Compact revision of a store that was never compacted. */
     public static final long NEVER_COMPACTED = -1;
 
-    private static final int PACKED_KEYS_PER_WEIGHT = 16;
-
     private static final KeyRange EVERYTHING = new KeyRange(Bytes.of(0), KeyRange.OPEN_END);
 
     /** Published once per request, so that readers always see a consistent pair. */
@@ -104,11 +102,6 @@ public final class Keyspace {
     /** Live keys, and deleted ones that no compaction has removed. */
     public long indexedKeys() {
         return index.size();
-    }
-
-    /** What the index costs a full garbage collection, in keys that are objects. A packed key costs far less. */
-    public long indexWeight() {
-        return index.changedCount() + index.size() / PACKED_KEYS_PER_WEIGHT;
     }
 
     public @Nullable KeyVersion find(Bytes key, long revision) {
@@ -338,6 +331,11 @@ public final class Keyspace {
             compaction = null;
         }
         return !isFinished || finishedCompactRevision < target;
+    }
+
+    /** Those that are objects, and that a compaction must visit. */
+    long unsettledKeys() {
+        return index.changedCount();
     }
 
     /** The number of revisions that {@link #compactSome} has deleted so far. */

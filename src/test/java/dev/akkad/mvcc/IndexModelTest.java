@@ -100,19 +100,19 @@ final class IndexModelTest {
     }
 
     @Test
-    void onlyChangedKeysWeighAsObjects() {
+    void onlyChangedKeysAreObjects() {
         for (int round = 0; round < 2; round++) {
             keyspace.begin();
             IntStream.range(0, 1_600).forEach(i -> keyspace.put(Bytes.utf8("k" + i), Bytes.EMPTY, 0));
             keyspace.end();
-            assertThat(keyspace.indexWeight()).isEqualTo(100 + round * 1_600);
+            assertThat(keyspace.unsettledKeys()).isEqualTo(round * 1_600);
         }
-        assertThat(load(1_000).indexWeight()).isEqualTo(1_700);
+        assertThat(load(1_000).unsettledKeys()).isEqualTo(1_600);
 
         keyspace.compact(keyspace.revision());
         keyspace.compactSome(Integer.MAX_VALUE, Long.MAX_VALUE);
 
-        assertThat(keyspace.indexWeight()).isEqualTo(100);
+        assertThat(keyspace.unsettledKeys()).isZero();
     }
 
     private Keyspace load(long runBytes) {

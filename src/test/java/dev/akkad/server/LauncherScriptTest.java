@@ -148,29 +148,26 @@ class LauncherScriptTest {
     }
 
     @Test
-    void theYoungGenerationBeginsSmallUnlessTheUserSizedIt() throws Exception {
-        Path script = echoingLauncher();
-
-        environment.put("AKKAD_JAVA_OPTS", "-Xmx256m");
-        assertThat(run(script, 0)).contains("-XX:NewSize=12m");
-        for (String own : List.of("-Xmn200m", "-XX:NewRatio=1", "-XX:+UseG1GC")) {
-            environment.put("AKKAD_JAVA_OPTS", own);
-            assertThat(run(script, 0)).contains(own).doesNotContain("-XX:NewSize");
-        }
-    }
-
-    @Test
-    void theYoungGenerationsLimitFollowsTheHeapAndTheJava() throws Exception {
+    void theCollectorsSettingsYieldToTheUsers() throws Exception {
         Path script = echoingLauncher();
 
         environment.put("AKKAD_JAVA_OPTS", "-Xmx2g");
-        assertThat(run(script, 0)).contains("-XX:MaxNewSize=128m");
-        Files.writeString(directory.resolve("release"), "JAVA_VERSION=25\n");
-        assertThat(run(script, 0)).contains("-XX:MaxNewSize=256m");
-        environment.put("AKKAD_JAVA_OPTS", "-Xmx2047m");
-        assertThat(run(script, 0)).contains("-XX:MaxNewSize=128m");
+        assertThat(run(script, 0)).contains("-XX:+UseG1GC", "-XX:MaxNewSize=128m");
+        for (String own : List.of("-Xmn200m", "-XX:NewRatio=1", "-XX:+UseParallelGC")) {
+            environment.put("AKKAD_JAVA_OPTS", "-Xmx2g " + own);
+            assertThat(run(script, 0)).contains(own).doesNotContain("-XX:MaxNewSize");
+        }
+        assertThat(run(script, 0)).doesNotContain("G1", "GCTimeRatio");
+    }
+
+    @Test
+    void theYoungGenerationAndTheRegionsFollowTheHeap() throws Exception {
+        Path script = echoingLauncher();
+
         environment.put("AKKAD_JAVA_OPTS", "-Xmx511m");
-        assertThat(run(script, 0)).doesNotContain("-XX:MaxNewSize");
+        assertThat(run(script, 0)).contains("-XX:G1HeapRegionSize=1m").doesNotContain("-XX:MaxNewSize");
+        environment.put("AKKAD_JAVA_OPTS", "-Xmx8g");
+        assertThat(run(script, 0)).contains("-XX:MaxNewSize=128m").doesNotContain("G1HeapRegionSize");
     }
 
     @Test

@@ -139,7 +139,6 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     /** Reopens the store to discard staged changes, which may be half of an entry's effect. The log restores them. */
     private static CheckpointStore openStore(Shared shared, Parts parts) throws IOException {
         parts.guardian().tell(GuardianCommand.KeyspaceLoading.INSTANCE);
-        shared.env().meters().keys().onLoading();
         shared.machineState().closeStore();
         CheckpointStore store = parts.stores().open();
         shared.machineState().storeOpened(store);

@@ -66,10 +66,8 @@ final class MachinePublisher {
         env.meters().autopilot().bindPaused(machine.meta()::isAutopilotPaused);
         env.meters()
                 .keys()
-                .bindMachine(
-                        machine::liveKeys,
-                        machine::indexWeight,
-                        () -> machine.accounts().revision());
+                .bindMachine(machine::liveKeys, () -> machine.accounts().revision());
+
         // Must precede publishing the index, so that a lease revoked up to that index cannot be renewed.
         announceStandby();
         machineState.publishApplied(machine.appliedIndex());

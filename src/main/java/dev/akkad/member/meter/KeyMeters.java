@@ -1,10 +1,8 @@
 package dev.akkad.member.meter;
 
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** What applied entries did to the keys. Durations in nanoseconds. */
 public final class KeyMeters {
@@ -45,23 +43,12 @@ public final class KeyMeters {
     public final AtomicLong lastCompactionSeconds = new AtomicLong();
 
     private volatile LongSupplier live = () -> 0;
-    private volatile @Nullable LongSupplier indexWeight;
+
     private volatile LongSupplier authRevision = () -> 1;
 
     /** How many keys there are now. */
     public long live() {
         return live.getAsLong();
-    }
-
-    /** See {@code Machine.indexWeight}; empty while a store is being loaded. */
-    public OptionalLong indexWeight() {
-        LongSupplier bound = indexWeight;
-        return bound == null ? OptionalLong.empty() : OptionalLong.of(bound.getAsLong());
-    }
-
-    /** A store is being loaded, until {@link #bindMachine}. */
-    public void onLoading() {
-        indexWeight = null;
     }
 
     /** The auth revision, which every change of users or roles raises; initially 1. */
@@ -70,9 +57,9 @@ public final class KeyMeters {
     }
 
     /** Reads the gauges from a newly published machine. */
-    public void bindMachine(LongSupplier liveKeys, LongSupplier weight, LongSupplier currentAuthRevision) {
+    public void bindMachine(LongSupplier liveKeys, LongSupplier currentAuthRevision) {
         live = liveKeys;
-        indexWeight = weight;
+
         authRevision = currentAuthRevision;
     }
 

@@ -1,0 +1,140 @@
+package dev.akkad.server;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.VMOption;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/**
+ * Gives G1 room while the process works, and returns that memory to the system when it rests.
+ *
+ * <p>G1 resizes the heap only when it has marked it, by the share that is free. No one share suits both cases: a small
+ * one makes a loaded member collect all the time, and a large one keeps what a burst has taken.
+ */
+public final class HeapSizing {
+    /** What this class needs of the JVM. */
+    interface Heap {
+        void keepFree(int percentMin, int percentMax);
+
+        /** Whether the heap is marked every few seconds, beside the other threads. */
+        void markPeriodically(boolean isOn);
+
+        long usedBytes();
+
+        /** Stops all threads. */
+        void compact();
+    }
+
+    static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    /** A process that uses less than a fifth of a processor rests. */
+    static final Duration WORK_MIN = INTERVAL.dividedBy(5);
+
+    /** For the young generation, and for what it promotes until the next marking. */
+    private static final long ROOM_BYTES = 256L << 20;
+
+    private static final int ROOM_PERCENT_MIN = 25;
+
+    /** The heap may hold much more at the next marking than now. */
+    private static final int ROOM_PERCENT_MAX = 60;
+
+    static final int CHECKS_UNTIL_MARKING = 4;
+    static final int CHECKS_UNTIL_COMPACTION = 7;
+
+    /** Marking frees only regions that are all garbage. Compacting frees the rest, and up to this size it is quick. */
+    static final long COMPACTED_BYTES_MAX = 96L << 20;
+
+    private final Heap heap;
+    private Duration processorTime = Duration.ZERO;
+    private long restingChecks;
+
+    HeapSizing(Heap heap) {
+        this.heap = heap;
+    }
+
+    /** Runs until the process ends. It does nothing with another collector, or if the user has set G1's options. */
+    public static void start() {
+        Thread thread = new Thread(HeapSizing::run, "akkad-heap");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static void run() {
+        try {
+            Thread.sleep(INTERVAL.toMillis()); // loading the management classes would delay the start
+            G1 heap = new G1();
+            HeapSizing sizing = new HeapSizing(heap);
+            for (boolean isOurs = heap.isOurs(); isOurs; Thread.sleep(INTERVAL.toMillis())) {
+                ProcessHandle.current().info().totalCpuDuration().ifPresent(sizing::check);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** @param total the processor time of the process so far */
+    void check(Duration total) {
+        boolean isWorking = total.minus(processorTime).compareTo(WORK_MIN) >= 0;
+        processorTime = total;
+        restingChecks = isWorking ? 0 : restingChecks + 1;
+
+        if (isWorking) {
+            int percent = (int) (100 * ROOM_BYTES / (ROOM_BYTES + heap.usedBytes()));
+            int bounded = Math.max(ROOM_PERCENT_MIN, Math.min(ROOM_PERCENT_MAX, percent));
+            heap.keepFree(bounded, bounded + 10);
+            heap.markPeriodically(false);
+        } else if (restingChecks == CHECKS_UNTIL_MARKING) {
+            heap.keepFree(5, 10);
+            heap.markPeriodically(true);
+        } else if (restingChecks == CHECKS_UNTIL_COMPACTION) {
+            heap.markPeriodically(false);
+            if (heap.usedBytes() <= COMPACTED_BYTES_MAX) {
+                heap.compact();
+            }
+        }
+    }
+
+    /** Uses the options that a JVM lets a program change. */
+    private static final class G1 implements Heap {
+        private static final String FREE_MIN = "MinHeapFreeRatio";
+        private static final String FREE_MAX = "MaxHeapFreeRatio";
+        private static final String PERIOD = "G1PeriodicGCInterval";
+
+        private final HotSpotDiagnosticMXBean options =
+                ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+
+        boolean isOurs() {
+            try {
+                return Boolean.parseBoolean(options.getVMOption("UseG1GC").getValue())
+                        && Stream.of(FREE_MIN, FREE_MAX, PERIOD)
+                                .allMatch(name -> options.getVMOption(name).getOrigin() == VMOption.Origin.DEFAULT);
+            } catch (IllegalArgumentException noSuchOption) {
+                return false;
+            }
+        }
+
+        @Override
+        public void keepFree(int percentMin, int percentMax) {
+            // The JVM refuses a minimum above the maximum at any moment.
+            options.setVMOption(FREE_MAX, "100");
+            options.setVMOption(FREE_MIN, Integer.toString(percentMin));
+            options.setVMOption(FREE_MAX, Integer.toString(percentMax));
+        }
+
+        @Override
+        public void markPeriodically(boolean isOn) {
+            options.setVMOption(PERIOD, isOn ? "3000" : "0");
+        }
+
+        @Override
+        public long usedBytes() {
+            return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+        }
+
+        @Override
+        public void compact() {
+            System.gc();
+        }
+    }
+}
