@@ -39,7 +39,7 @@ var scripts = map[string]func(*load, context.Context) (window func() error, err 
 	"first":      once((*load).listFirst),
 	"hashkv":     once((*load).hashKV),
 	"snapshot":   once((*load).snapshot),
-	"defragment": once((*load).defragment),
+	"defragment": once((*load).defragmentWhole),
 }
 
 // A letter of the prefix and ten digits.

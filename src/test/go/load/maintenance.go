@@ -29,7 +29,7 @@ var maintenance = map[string]*task{
 }
 
 // perform returns when the first endpoint, which must serve plain HTTP, has finished the task.
-func (l *load) perform(ctx context.Context, t *task) error {
+func (l *load) perform(ctx context.Context, t *task, interval time.Duration) error {
 	url := "http://" + strings.TrimPrefix(l.endpoints[0], "http://") + "/metrics"
 	before, err := metric(ctx, url, t.finished)
 	if err != nil {
@@ -42,7 +42,7 @@ func (l *load) perform(ctx context.Context, t *task) error {
 		if now, err := metric(ctx, url, t.finished); err != nil || now != before {
 			return err
 		}
-		time.Sleep(metricsInterval)
+		time.Sleep(interval)
 	}
 }
 

@@ -35,6 +35,11 @@ func (l *load) listFirst(ctx context.Context) error {
 	return err
 }
 
+// defragmentWhole waits for the work, which may outlast its call.
+func (l *load) defragmentWhole(ctx context.Context) error {
+	return l.perform(ctx, maintenance["defragmentation"], metricsInterval/5)
+}
+
 func (l *load) hashKV(ctx context.Context) error {
 	_, err := l.conns[0].HashKV(ctx, l.endpoints[0], 0)
 	return err

@@ -174,7 +174,7 @@ func (l *load) awaitEnd(clientsEnded <-chan struct{}) {
 	ctx, cancel := context.WithTimeout(context.Background(), l.duration)
 	defer cancel()
 	if l.during != "" {
-		if err := l.perform(ctx, maintenance[l.during]); err != nil {
+		if err := l.perform(ctx, maintenance[l.during], metricsInterval); err != nil {
 			l.tally.failed(fmt.Errorf("%s: %w", l.during, err))
 		}
 		return

@@ -22,6 +22,8 @@ public final class HeapSizing {
 
         long usedBytes();
 
+        long committedBytes();
+
         /** Stops all threads. */
         void compact();
     }
@@ -30,6 +32,9 @@ public final class HeapSizing {
 
     /** A process that uses less than a fifth of a processor rests. */
     static final Duration WORK_MIN = INTERVAL.dividedBy(5);
+
+    /** A few large requests take much memory in little time, and count as work too. */
+    static final long GROWTH_BYTES = 32L << 20;
 
     /** For the young generation, and for what it promotes until the next marking. */
     private static final long ROOM_BYTES = 256L << 20;
@@ -48,6 +53,9 @@ public final class HeapSizing {
     private final Heap heap;
     private Duration processorTime = Duration.ZERO;
     private long restingChecks;
+
+    /** The smallest that the heap has been since the last work. */
+    private long restingBytes;
 
     HeapSizing(Heap heap) {
         this.heap = heap;
@@ -75,8 +83,11 @@ public final class HeapSizing {
 
     /** @param total the processor time of the process so far */
     void check(Duration total) {
-        boolean isWorking = total.minus(processorTime).compareTo(WORK_MIN) >= 0;
+        long committed = heap.committedBytes();
+        boolean isWorking =
+                total.minus(processorTime).compareTo(WORK_MIN) >= 0 || committed - restingBytes >= GROWTH_BYTES;
         processorTime = total;
+        restingBytes = isWorking ? committed : Math.min(restingBytes, committed);
         restingChecks = isWorking ? 0 : restingChecks + 1;
 
         if (isWorking) {
@@ -130,6 +141,11 @@ public final class HeapSizing {
         @Override
         public long usedBytes() {
             return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+        }
+
+        @Override
+        public long committedBytes() {
+            return Runtime.getRuntime().totalMemory();
         }
 
         @Override

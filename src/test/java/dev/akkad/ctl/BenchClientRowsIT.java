@@ -46,7 +46,7 @@ class BenchClientRowsIT {
     void aGrowingStoreIsMeasuredAtTwoSizes() {
         assertThat(figures("--rows=ten-million", "--stored-keys=20000", "--seconds=5"))
                 .hasSize(18)
-                .anyMatch(line -> line.contains("2,000 keys, longest pause"));
+                .anyMatch(line -> line.contains("2,000 keys, overwriting, longest pause"));
     }
 
     private List<String> figures(String... flags) {

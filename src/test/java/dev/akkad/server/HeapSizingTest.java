@@ -15,6 +15,7 @@ final class HeapSizingTest {
 
     private static final class FakeHeap implements HeapSizing.Heap {
         long used = 40 << 20;
+        long committed;
         List<Integer> free = List.of();
         boolean isMarking;
         int compactions;
@@ -32,6 +33,11 @@ final class HeapSizingTest {
         @Override
         public long usedBytes() {
             return used;
+        }
+
+        @Override
+        public long committedBytes() {
+            return committed;
         }
 
         @Override
@@ -80,6 +86,16 @@ final class HeapSizingTest {
             assertThat(heap.isMarking).isFalse();
             assertThat(heap.compactions).isEqualTo(burst);
         }
+    }
+
+    @Test
+    void aHeapThatGrowsWithoutWorkIsReturnedAgain() {
+        rest(100);
+
+        heap.committed += HeapSizing.GROWTH_BYTES;
+        rest(100);
+
+        assertThat(heap.compactions).isEqualTo(2);
     }
 
     @Test

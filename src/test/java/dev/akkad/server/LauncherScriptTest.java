@@ -151,9 +151,9 @@ class LauncherScriptTest {
     void theCollectorsSettingsYieldToTheUsers() throws Exception {
         Path script = echoingLauncher();
 
-        environment.put("AKKAD_JAVA_OPTS", "-Xmx2g");
+        environment.put("AKKAD_JAVA_OPTS", "-Xmx2g -XX:+UseContainerSupport -XX:+DisableExplicitGC");
         assertThat(run(script, 0)).contains("-XX:+UseG1GC", "-XX:MaxNewSize=128m");
-        for (String own : List.of("-Xmn200m", "-XX:NewRatio=1", "-XX:+UseParallelGC")) {
+        for (String own : List.of("-Xmn200m", "-XX:NewRatio=1", "-XX:-UseG1GC", "-XX:+UseParallelGC")) {
             environment.put("AKKAD_JAVA_OPTS", "-Xmx2g " + own);
             assertThat(run(script, 0)).contains(own).doesNotContain("-XX:MaxNewSize");
         }
@@ -165,7 +165,7 @@ class LauncherScriptTest {
         Path script = echoingLauncher();
 
         environment.put("AKKAD_JAVA_OPTS", "-Xmx511m");
-        assertThat(run(script, 0)).contains("-XX:G1HeapRegionSize=1m").doesNotContain("-XX:MaxNewSize");
+        assertThat(run(script, 0)).contains("-XX:G1HeapRegionSize=4m").doesNotContain("-XX:MaxNewSize");
         environment.put("AKKAD_JAVA_OPTS", "-Xmx8g");
         assertThat(run(script, 0)).contains("-XX:MaxNewSize=128m").doesNotContain("G1HeapRegionSize");
     }

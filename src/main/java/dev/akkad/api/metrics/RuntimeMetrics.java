@@ -144,7 +144,8 @@ public final class RuntimeMetrics {
     }
 
     private static boolean stopsTheWorld(String collector) {
-        return !collector.contains("Concurrent") && !collector.endsWith("Cycles");
+        // "G1 Concurrent GC" reports the two pauses of a marking.
+        return collector.startsWith("G1") || !collector.contains("Concurrent") && !collector.endsWith("Cycles");
     }
 
     private void subscribe(GarbageCollectorMXBean collector, Consumer<GarbageCollectionNotificationInfo> onGc) {

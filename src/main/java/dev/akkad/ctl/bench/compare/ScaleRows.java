@@ -110,10 +110,10 @@ final class ScaleRows {
     private static List<Figure> grow(Store store, int from, int keys, double seconds)
             throws IOException, InterruptedException {
         Cluster cluster = store.cluster;
+        long term = store.term();
         store.run("fill", keys - from, "--first-key=" + from, "--batch=100");
         List<Figure> figures = new ArrayList<>();
 
-        long term = store.term();
         PauseLog pauses = new PauseLog(cluster);
         Report puts = store.run(
                 seconds,
@@ -122,8 +122,8 @@ final class ScaleRows {
                 "--compact-every=" + GoLoad.duration(Math.min(30, seconds / 2)),
                 "--warmup=" + GoLoad.duration(Math.min(30, seconds / 2)));
         figures.addAll(store.putFigures("overwriting", puts));
-        figures.add(new Figure("slowest put, ms", puts.latency().max()));
-        figures.add(new Figure("longest pause of a JVM, ms", pauses.longestMillis()));
+        figures.add(new Figure("overwriting, slowest put, ms", puts.latency().max()));
+        figures.add(new Figure("overwriting, longest pause of a JVM, ms", pauses.longestMillis()));
         figures.add(new Figure("elections", (double) (store.term() - term)));
 
         store.compact();
@@ -131,8 +131,7 @@ final class ScaleRows {
                 new Figure("count all keys, ms", 1000 * store.run("count", keys).seconds()));
         if (cluster.product().isAkkad()) {
             figures.add(new Figure(
-                    "whole live heap, bytes a key",
-                    LiveHeap.mebibytes(cluster.pids().get(0)) * (1 << 20) / keys));
+                    "whole live heap, bytes a key", LiveHeap.mebibytes(store.leaderPid()) * (1 << 20) / keys));
         }
         figures.add(store.restart());
         return figures.stream()
@@ -175,6 +174,11 @@ final class ScaleRows {
                     new Figure(doing + ", puts a second", puts.perSecond()),
                     new Figure(doing + ", 99th percentile, ms", puts.latency().p99()),
                     new Figure(doing + ", " + ANONYMOUS + ", MiB", cluster.mean(ProcessFigures::anonymousMebibytes)));
+        }
+
+        long leaderPid() throws IOException, InterruptedException {
+            List<Target> endpoints = cluster.endpoints();
+            return cluster.pids().get(endpoints.indexOf(Members.leader(endpoints)));
         }
 
         long term() throws IOException, InterruptedException {
