@@ -180,10 +180,10 @@ func TestATaskLastsUntilItsMetricRisesNotUntilItsCallReturns(t *testing.T) {
 	l := load{options: options{endpoints: []string{member.URL}}}
 	returnAtOnce := func(*load, context.Context) error { return nil }
 
-	if err := l.perform(t.Context(), &task{returnAtOnce, "done"}); err != nil || scrapes.Load() != 3 {
+	if err := l.perform(t.Context(), &task{returnAtOnce, "done"}, metricsInterval); err != nil || scrapes.Load() != 3 {
 		t.Errorf("ended after %d scrapes: %v", scrapes.Load(), err)
 	}
-	if err := l.perform(t.Context(), &task{returnAtOnce, "other"}); fmt.Sprint(err) != member.URL+"/metrics lacks other" {
+	if err := l.perform(t.Context(), &task{returnAtOnce, "other"}, metricsInterval); fmt.Sprint(err) != member.URL+"/metrics lacks other" {
 		t.Errorf("without the metric: %v", err)
 	}
 }
