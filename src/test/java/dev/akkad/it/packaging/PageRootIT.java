@@ -15,7 +15,6 @@ import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Every screen with authentication on, on a follower, which must ask the leader on root's behalf. */
@@ -36,9 +35,10 @@ final class PageRootIT {
                     .forEach(i -> cluster.member(i).flags("--listen-page-url=http://127.0.0.1:" + ports.get(i)));
             int follower = cluster.started().follower();
             fill(cluster);
+            cluster.enableAuthentication();
             String page = "http://127.0.0.1:" + ports.get(follower);
             Eventually.holds("the page listens", () -> catchThrowable(() -> HttpPage.get(page)) == null);
-            try (Etcdctl.Running watch = cluster.etcdctl(follower).start("--user=root:secret", "watch", "web")) {
+            try (Etcdctl.Running watch = cluster.etcdctl(follower).start("watch", "web")) {
                 browser.open(page).shows("Healthy", "3 of 3", "Request latency, p99");
 
                 browser.open(page + "/#/leases").shows("1 lease", "deploy");
@@ -63,9 +63,6 @@ final class PageRootIT {
             subject.put("deploy/" + Long.toHexString(lease), "", lease);
             subject.put("web", OBJECT.formatted(2));
             subject.put("web", OBJECT.formatted(3));
-            Stream.of("user add root:secret", "user grant-role root root", "auth enable")
-                    .forEach(command ->
-                            subject.akkadctl((Object[]) command.split(" ", -1)).ok());
         }
     }
 }
