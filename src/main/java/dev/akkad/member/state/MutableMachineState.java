@@ -7,6 +7,7 @@ import dev.akkad.store.CheckpointStore;
 import dev.akkad.wire.EntryCodec;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
@@ -36,6 +37,7 @@ public final class MutableMachineState implements MachineState {
     private volatile ObjLongConsumer<MemberChange> memberChangeListener = (change, requestId) -> {};
     private volatile Runnable standbyListener = () -> {};
     private volatile long lastWanted = Long.MAX_VALUE;
+    private final AtomicInteger writesSinceStop = new AtomicInteger();
 
     public MutableMachineState(BooleanSupplier spaceLow) {
         this.spaceLow = spaceLow;
@@ -109,13 +111,23 @@ public final class MutableMachineState implements MachineState {
     public CompletableFuture<Void> storeBeforeStop() {
         lastWanted = appliedIndex;
         storeSoon();
-        stored();
+        completeIfStored();
         return lastWrite;
     }
 
     /** Call after each write to the store. */
     public void stored() {
-        if (durableIndex() >= lastWanted) {
+        if (lastWanted != Long.MAX_VALUE) {
+            writesSinceStop.incrementAndGet();
+        }
+        completeIfStored();
+    }
+
+    /** A compaction's removals have no index. It may go on for long, but the second write has all that it had made. */
+    private void completeIfStored() {
+        CheckpointStore open = store();
+        boolean hasRemovals = open != null && open.pendingBytes() > 0 && writesSinceStop.get() < 2;
+        if (durableIndex() >= lastWanted && !hasRemovals) {
             lastWrite.complete(null);
         }
     }
