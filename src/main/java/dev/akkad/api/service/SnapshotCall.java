@@ -12,8 +12,8 @@ import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code Maintenance/Snapshot}: the store as an etcd database file, in blobs of at most 32 KiB, then its SHA-256. Read
- * as fast as the client receives it.
+ * {@code Maintenance/Snapshot}: the store as an etcd database file, in blobs of at most 32 KiB, then its SHA-256. The
+ * next piece is read while one is sent, and no more, so the client sets the pace.
  */
 public final class SnapshotCall implements SnapshotStreamListener {
     static final int BLOB_BYTES_MAX = 32 * 1024;
@@ -26,6 +26,9 @@ public final class SnapshotCall implements SnapshotStreamListener {
     private String version = "";
     private long remaining;
     private ByteString piece = ByteString.EMPTY;
+
+    /** Read while {@link #piece} was sent. */
+    private @Nullable Bytes waiting;
 
     private SnapshotCall(GrpcCall call) {
         this.call = call;
@@ -51,9 +54,22 @@ public final class SnapshotCall implements SnapshotStreamListener {
     public void onPiece(Bytes read) {
         sha.write(read.unsafeArray(), 0, read.length());
         call.loop().inbox().execute(() -> {
-            piece = UnsafeByteOperations.unsafeWrap(read.unsafeArray());
-            sendPiece();
+            waiting = read;
+            if (piece.isEmpty()) {
+                takeWaiting();
+            }
         });
+    }
+
+    private void takeWaiting() {
+        if (waiting != null) {
+            piece = UnsafeByteOperations.unsafeWrap(waiting.unsafeArray());
+            waiting = null;
+            if (remaining > piece.size()) {
+                next();
+            }
+            sendPiece();
+        }
     }
 
     @Override
@@ -80,7 +96,7 @@ public final class SnapshotCall implements SnapshotStreamListener {
             send(blob);
         }
         if (remaining > 0) {
-            next();
+            takeWaiting();
             return;
         }
         if (!call.isEnded()) {
