@@ -4,6 +4,9 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -63,21 +66,22 @@ public final class HeapSizing {
 
     /** Runs until the process ends. It does nothing with another collector, or if the user has set G1's options. */
     public static void start() {
-        Thread thread = new Thread(HeapSizing::run, "akkad-heap");
-        thread.setDaemon(true);
-        thread.start();
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(work -> {
+            Thread thread = new Thread(work, "akkad-heap");
+            thread.setDaemon(true);
+            return thread;
+        });
+        // Not at once: loading the management classes would delay the start.
+        var unused = timer.schedule(() -> begin(timer), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static void run() {
-        try {
-            Thread.sleep(INTERVAL.toMillis()); // loading the management classes would delay the start
-            G1 heap = new G1();
+    private static void begin(ScheduledExecutorService timer) {
+        G1 heap = new G1();
+        if (heap.isOurs()) {
             HeapSizing sizing = new HeapSizing(heap);
-            for (boolean isOurs = heap.isOurs(); isOurs; Thread.sleep(INTERVAL.toMillis())) {
-                ProcessHandle.current().info().totalCpuDuration().ifPresent(sizing::check);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            Runnable check =
+                    () -> ProcessHandle.current().info().totalCpuDuration().ifPresent(sizing::check);
+            var unused = timer.scheduleWithFixedDelay(check, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
