@@ -105,7 +105,7 @@ final class IndexModelTest {
             keyspace.begin();
             IntStream.range(0, 1_600).forEach(i -> keyspace.put(Bytes.utf8("k" + i), Bytes.EMPTY, 0));
             keyspace.end();
-            assertThat(keyspace.unsettledKeys()).isEqualTo(round * 1_600);
+            assertThat(keyspace.unsettledKeys()).isEqualTo(round * 1_600L);
         }
         assertThat(load(1_000).unsettledKeys()).isEqualTo(1_600);
 
