@@ -68,7 +68,8 @@ final class PastedAdviceIT {
 
     @Test
     void aWipedMemberIsAddedAgainWithAuthentication() {
-        TestCluster cluster = TestCluster.impatient(3, "--bcrypt-cost=4");
+        // The strict check refuses a change until the members have been connected for five seconds.
+        TestCluster cluster = TestCluster.of(3, "--bcrypt-cost=4", "--strict-reconfig-check=false");
         cluster.enableAuthentication();
         ClusterMember wiped = cluster.member(2);
         wiped.kill();
