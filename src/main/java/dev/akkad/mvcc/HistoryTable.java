@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ final class HistoryTable {
 
     @Nullable
     KeyHistory find(Bytes key) {
+        if (histories.isEmpty()) {
+            return null;
+        }
         int hash = hash(key);
         for (int probe = 0; probe < PROBES_MAX; probe++) {
             long slot = slots[place(hash, probe)];
@@ -47,8 +51,8 @@ final class HistoryTable {
     }
 
     /** In the order of allocation, which is the fastest to traverse. */
-    KeyHistory[] toArray() {
-        return histories.toArray(KeyHistory[]::new);
+    void forEach(Consumer<KeyHistory> action) {
+        histories.forEach(action);
     }
 
     private void grow() {

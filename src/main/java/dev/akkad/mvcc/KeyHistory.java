@@ -41,21 +41,33 @@ final class KeyHistory {
     /** Slots in use; writer thread only. */
     private int size;
 
-    private KeyHistory(Bytes key, long create, long version, Revision first, boolean tombstone) {
-        this.key = key.unsafeArray();
+    private KeyHistory(byte[] key, long main, long sub, long create, long version, boolean tombstone) {
+        this.key = key;
         int distance = tombstone ? 0 : (int) Math.min(version - 1, DISTANCE_MAX);
-        this.cells = new long[] {create, version, first.main(), detail(first.sub(), tombstone, distance)};
+        this.cells = new long[] {create, version, main, detail(sub, tombstone, distance)};
         this.size = 1;
     }
 
     /** The history of a key put for the first time. */
     static KeyHistory createdAt(Bytes key, Revision revision) {
-        return new KeyHistory(key, revision.main(), 1, revision, false);
+        return restored(key, revision, false, revision.main(), 1);
     }
 
     /** A history whose beginning may have been compacted away: it starts with the oldest revision still stored. */
     static KeyHistory restored(Bytes key, Revision revision, boolean tombstone, long create, long version) {
-        return new KeyHistory(key, create, version, revision, tombstone);
+        return new KeyHistory(key.unsafeArray(), revision.main(), revision.sub(), create, version, tombstone);
+    }
+
+    /** The history of a settled key, from the numbers that {@link #firstMain} and the methods after it return. */
+    static KeyHistory ofPut(byte[] key, long main, long sub, long create, long version, int bytes) {
+        KeyHistory history = new KeyHistory(key, main, sub, create, version, false);
+        history.cells[1] |= rounded(bytes) << VERSION_BITS;
+        return history;
+    }
+
+    /** Must not be changed. */
+    byte[] keyBytes() {
+        return key;
     }
 
     Bytes key() {
@@ -136,10 +148,30 @@ final class KeyHistory {
     /** Sets the size of the live version, 0 = none. @return by how much it has grown */
     long resize(int bytes) {
         long before = liveBytes();
-        long rounded = (long) Float.floatToRawIntBits((float) bytes) >>> DROPPED_SIZE_BITS;
+
         long[] current = cells;
-        current[1] = rounded << VERSION_BITS | current[1] & VERSION_MASK;
+        current[1] = rounded(bytes) << VERSION_BITS | current[1] & VERSION_MASK;
         return liveBytes() - before;
+    }
+
+    private static long rounded(int bytes) {
+        return (long) Float.floatToRawIntBits((float) bytes) >>> DROPPED_SIZE_BITS;
+    }
+
+    long firstMain() {
+        return main(cells, 0);
+    }
+
+    long firstSub() {
+        return sub(cells, 0);
+    }
+
+    long firstCreate() {
+        return create(cells, 0);
+    }
+
+    long firstVersion() {
+        return version(cells, 0);
     }
 
     long liveBytes() {

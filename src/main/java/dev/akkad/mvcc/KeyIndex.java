@@ -49,7 +49,7 @@ final class KeyIndex {
 
     /** Adds a key's first put. Later changes of this object do not reach the index. */
     void add(KeyHistory history) {
-        tree.settle(history);
+        tree.put(history);
         size.incrementAndGet();
     }
 

@@ -3,6 +3,8 @@ package dev.akkad.mvcc;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import dev.akkad.mvcc.KeyTree.Grown;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,8 +18,11 @@ import org.jspecify.annotations.Nullable;
  * and no objects, so the garbage collector does not walk them, and a reader gets a new history for each. Only the other
  * keys have a history that stays.
  *
- * <p>Only {@link #attach} changes a leaf. A reader that misses the change sees the packed put, which is right for every
- * revision that was published before.
+ * <p>Overwriting a key changes its leaf in place, because a copy for each put would fill the old generation. First
+ * {@link #attach} gives the key a history. A reader that misses it sees the packed put, which is right for every
+ * revision that was published before. After a compaction, {@link #settleInPlace} writes the new put over the packed
+ * one. A reader that was reading just then finds {@link #overwrites} changed, and reads again; it never waits for the
+ * writer.
  */
 final class KeyLeaf implements KeyTree.Node {
     /** Each new key copies the array, so a leaf of long keys has fewer. */
@@ -25,14 +30,18 @@ final class KeyLeaf implements KeyTree.Node {
 
     private static final int USUAL_BYTES = 2 << 10;
 
+    private static final VarHandle HISTORY = MethodHandles.arrayElementVarHandle(KeyHistory[].class);
+
     private final byte[] packed;
     private final int count;
 
     /** No packed put is newer. */
-    private final long newestMain;
+    private volatile long newestMain;
 
-    /** By the index of the key; null if all keys are settled. Replaced, never changed. */
+    /** By the index of the key; null if all keys are settled. */
     private volatile @Nullable KeyHistory @Nullable [] unsettled;
+
+    private volatile int overwrites;
 
     private KeyLeaf(byte[] packed, int count, long newestMain, @Nullable KeyHistory @Nullable [] unsettled) {
         this.packed = packed;
@@ -51,7 +60,7 @@ final class KeyLeaf implements KeyTree.Node {
         void add(KeyHistory history) {
             writer.add(history);
             if (history.isSinglePut()) {
-                newestMain = Math.max(newestMain, history.newest().modRevision());
+                newestMain = Math.max(newestMain, history.firstMain());
             } else {
                 unsettled[count] = history;
             }
@@ -95,22 +104,61 @@ final class KeyLeaf implements KeyTree.Node {
     @Nullable
     KeyHistory find(Bytes key) {
         PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
-        return at.seek(key) ? history(at, unsettled) : null;
+        return at.seek(key) ? history(at) : null;
     }
 
-    private static KeyHistory history(PackedKeys.Cursor at, @Nullable KeyHistory @Nullable [] unsettled) {
-        KeyHistory history = unsettled == null ? null : unsettled[at.index()];
-        return history != null ? history : at.history();
+    private KeyHistory history(PackedKeys.Cursor at) {
+        while (true) {
+            int before = overwrites;
+            KeyHistory attached = attached(at.index());
+            if (attached != null) {
+                return attached;
+            }
+            KeyHistory unpacked = at.history();
+            if (isUnchanged(before)) {
+                return unpacked;
+            }
+        }
+    }
+
+    private @Nullable KeyHistory attached(int index) {
+        @Nullable KeyHistory[] seen = unsettled;
+        return seen == null ? null : (KeyHistory) HISTORY.getAcquire(seen, index);
+    }
+
+    /** Whether the puts that were read since {@link #overwrites} had this value are whole. */
+    private boolean isUnchanged(int before) {
+        VarHandle.acquireFence();
+        return overwrites == before;
     }
 
     /** Makes this the history of a key that was settled. */
     void attach(KeyHistory history) {
-        @Nullable KeyHistory[] before = unsettled;
-        @Nullable KeyHistory[] after = before == null ? new KeyHistory[count] : before.clone();
         PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
-        Checks.check(at.seek(history.key()) && after[at.index()] == null, "the key is not settled here");
-        after[at.index()] = history;
-        unsettled = after;
+        Checks.check(at.seek(history.key()) && attached(at.index()) == null, "the key is not settled here");
+        @Nullable KeyHistory[] histories = Objects.requireNonNullElseGet(unsettled, () -> new KeyHistory[count]);
+        HISTORY.setRelease(histories, at.index(), history);
+        unsettled = histories;
+    }
+
+    /** Packs an attached history that is one put again. Returns false, and changes nothing, if the put is too long. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes
+    boolean settleInPlace(KeyHistory history) {
+        PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
+        Checks.check(at.seek(history.key()) && attached(at.index()) != null, "the key is not attached here");
+        byte[] put = PackedKeys.Writer.putOf(history);
+        if (!at.hasRoomFor(put)) {
+            return false;
+        }
+        newestMain = Math.max(newestMain, history.firstMain());
+        overwrites++;
+        VarHandle.storeStoreFence();
+        at.overwrite(put);
+
+        @Nullable KeyHistory[] histories = Objects.requireNonNull(unsettled);
+        HISTORY.setRelease(histories, at.index(), (KeyHistory) null);
+        unsettled = orNull(histories);
+        return true;
     }
 
     @Override
@@ -151,9 +199,7 @@ final class KeyLeaf implements KeyTree.Node {
         return new KeyLeaf(
                 spliced,
                 count - removed + added,
-                settled == null
-                        ? newestMain
-                        : Math.max(newestMain, settled.newest().modRevision()),
+                settled == null ? newestMain : Math.max(newestMain, settled.firstMain()),
                 after);
     }
 
@@ -181,11 +227,10 @@ final class KeyLeaf implements KeyTree.Node {
 
     /** Returns false if the visitor has stopped it. */
     boolean visitKeys(@Nullable Bytes from, @Nullable Bytes to, Predicate<KeyHistory> visitor) {
-        @Nullable KeyHistory[] seen = unsettled;
         int end = to == null ? count : ceiling(to);
         PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
         for (at.seek(from == null ? Bytes.EMPTY : from); at.index() < end; at.next()) {
-            if (!visitor.test(history(at, seen))) {
+            if (!visitor.test(history(at))) {
                 return false;
             }
         }
@@ -194,11 +239,20 @@ final class KeyLeaf implements KeyTree.Node {
 
     /** The keys that exist at this revision. */
     int countKeys(@Nullable Bytes from, @Nullable Bytes to, long atMain) {
-        @Nullable KeyHistory[] seen = unsettled;
         int begin = from == null ? 0 : ceiling(from);
         int end = to == null ? count : ceiling(to);
+        while (true) {
+            int before = overwrites;
+            int live = countKeys(begin, end, atMain);
+            if (isUnchanged(before)) {
+                return live;
+            }
+        }
+    }
+
+    private int countKeys(int begin, int end, long atMain) {
         boolean hasLaterPut = atMain < newestMain;
-        if (seen == null && !hasLaterPut) {
+        if (unsettled == null && !hasLaterPut) {
             return end - begin;
         }
         PackedKeys.Cursor at = new PackedKeys.Cursor(packed);
@@ -207,7 +261,7 @@ final class KeyLeaf implements KeyTree.Node {
             if (hasLaterPut) {
                 at.skip();
             }
-            KeyHistory history = seen == null ? null : seen[i];
+            KeyHistory history = attached(i);
             boolean isLive = history != null ? history.isLiveAt(atMain) : !hasLaterPut || at.main() <= atMain;
             live += i >= begin && isLive ? 1 : 0;
         }

@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sorts more histories than would fit into the heap as objects. Each run of them is sorted and packed, and at the end
- * the runs are merged. A key may be in several runs, with its later revisions in the later ones.
+ * the runs are merged. A key may come in several pieces, which must be added in the order of their revisions.
  */
 final class KeyRuns {
     /** It lets go of each leaf that it has read, so that merging needs little more memory than its result. */
@@ -42,46 +43,65 @@ final class KeyRuns {
 
         @Override
         public int compareTo(Run other) {
-            int byKey = head.key().compareTo(other.head.key());
+            int byKey = Arrays.compareUnsigned(head.keyBytes(), other.head.keyBytes());
             return byKey != 0 ? byKey : Integer.compare(number, other.number);
         }
     }
 
+    private final long runBytes;
+    private final KeyBatch batch = new KeyBatch();
     private final Queue<Run> runs = new PriorityQueue<>();
 
-    /** Adds the histories of the next revisions, one for each key. Sorts the array in place. */
-    void add(KeyHistory[] histories) {
-        KeySort.sort(histories);
-        if (histories.length > 0) {
-            runs.add(new Run(runs.size(), KeyLeaves.of(histories)));
+    /** @param runBytes the memory in which one run is sorted */
+    KeyRuns(long runBytes) {
+        this.runBytes = runBytes;
+    }
+
+    void add(KeyHistory piece) {
+        batch.add(piece);
+        if (batch.bytes() >= runBytes) {
+            endRun();
         }
     }
 
-    /** Passes on the whole history of each key, in key order. @param last the final run, which may be the only one */
-    void merge(KeyHistory[] last, Consumer<KeyHistory> sink) {
-        if (runs.isEmpty()) {
-            KeySort.sort(last);
-            Arrays.asList(last).forEach(sink);
-        } else {
-            add(last);
+    private void endRun() {
+        KeyLeaves leaves = new KeyLeaves();
+        batch.drain(leaves::add);
+        List<KeyLeaf> ascending = leaves.finish();
+        if (!ascending.isEmpty()) {
+            runs.add(new Run(runs.size(), ascending));
         }
-        while (!runs.isEmpty()) {
-            KeyHistory history = take();
-            while (!runs.isEmpty() && runs.element().head.key().equals(history.key())) {
-                if (!history.extend(take())) {
-                    throw Checks.violation("a stored version of %s does not follow the one before", history.key());
-                }
+    }
+
+    /** Passes on the whole history of each key, in key order. */
+    void merge(Consumer<KeyHistory> sink) {
+        endRun();
+        KeyHistory history = null;
+        for (Run run = runs.poll(); run != null; run = lowestAfter(run)) {
+            if (history == null) {
+                history = run.head;
+            } else if (!Arrays.equals(history.keyBytes(), run.head.keyBytes())) {
+                sink.accept(history);
+                history = run.head;
+            } else if (!history.extend(run.head)) {
+                throw Checks.violation("a stored version of %s does not follow the one before", history.key());
             }
+        }
+        if (history != null) {
             sink.accept(history);
         }
     }
 
-    private KeyHistory take() {
-        Run run = runs.remove();
-        KeyHistory history = run.head;
-        if (run.advance()) {
-            runs.add(run);
+    /** Keys that were written together are often neighbours, so a run stays out of the queue while it is the lowest. */
+    private @Nullable Run lowestAfter(Run run) {
+        if (!run.advance()) {
+            return runs.poll();
         }
-        return history;
+        if (runs.isEmpty() || run.compareTo(runs.element()) < 0) {
+            return run;
+        }
+        Run lowest = runs.remove();
+        runs.add(run);
+        return lowest;
     }
 }

@@ -1,14 +1,13 @@
 package dev.akkad.mvcc;
 
 import java.util.Arrays;
-import java.util.Comparator;
 
 /**
- * Sorts histories by key with few memory accesses per key, to speed up a restart.
+ * A stable sort of keys that reads each key only a few times, to speed up a restart.
  *
- * <p>Sorting a million keys takes twenty million comparisons, each with a cache miss or two. Instead, the bytes after
- * the common prefix are packed into a word together with the history's position, and the words are sorted. Runs of
- * equal words are then sorted recursively by the following bytes.
+ * <p>Sorting a million keys takes twenty million comparisons. Instead, the bytes after the common prefix are packed
+ * into a word together with the key's position, and the words are sorted. Runs of equal words are then sorted
+ * recursively by the following bytes.
  *
  * <pre>
  * k/bb k/a k/ba  ⇒  shared "k/"; words (bb,0) (a,1) (ba,2)  ⇒  (a,1) (ba,2) (bb,0)
@@ -16,41 +15,66 @@ import java.util.Comparator;
  */
 final class KeySort {
     /** Below this size a plain comparison sort is as fast. */
-    private static final int FEW = 32;
+    private static final int FEW = 5;
+
     /** Bounds the recursion for adversarial keys that share one more chunk at each level. */
     private static final int DEPTH_MAX = 64;
 
     private static final int RADIX_BITS = 11;
     private static final int RADIX = 1 << RADIX_BITS;
 
-    private static final Comparator<KeyHistory> BY_KEY = Comparator.comparing(KeyHistory::key);
+    private final byte[] keys;
+    private final int[] bounds;
+    private final int[] order;
 
-    private KeySort() {}
-
-    /** Sorts in place. */
-    static void sort(KeyHistory[] histories) {
-        sort(histories, 0, histories.length, 0);
+    private KeySort(byte[] keys, int[] bounds, int count) {
+        this.keys = keys;
+        this.bounds = bounds;
+        this.order = new int[count];
+        Arrays.setAll(order, index -> index);
     }
 
-    private static void sort(KeyHistory[] histories, int from, int to, int depth) {
+    /** The keys' indexes in key order. @param bounds key i is from {@code bounds[i]} to {@code bounds[i + 1]} */
+    static int[] order(byte[] keys, int[] bounds, int count) {
+        KeySort sort = new KeySort(keys, bounds, count);
+        sort.sort(0, count, 0);
+        return sort.order;
+    }
+
+    private void sort(int from, int to, int depth) {
+        if (to - from < 2) {
+            return;
+        }
         if (to - from < FEW || depth == DEPTH_MAX) {
-            Arrays.sort(histories, from, to, BY_KEY);
+            sortByComparison(from, to);
             return;
         }
         int placeBits = Integer.SIZE - Integer.numberOfLeadingZeros(to - from - 1);
         long placeMask = (1L << placeBits) - 1;
-        long[] words = sorted(words(histories, from, to, placeMask), placeBits);
-        KeyHistory[] before = Arrays.copyOfRange(histories, from, to);
+        long[] words = sorted(words(from, to, placeMask), placeBits);
+
+        int[] before = Arrays.copyOfRange(order, from, to);
         int begin = 0;
         for (int i = 0; i < words.length; i++) {
-            histories[from + i] = before[(int) (words[i] & placeMask)];
-            if (i > begin && (words[i] ^ words[begin]) >>> placeBits != 0) {
-                sort(histories, from + begin, from + i, depth + 1);
+            order[from + i] = before[(int) (words[i] & placeMask)];
+            if ((words[i] ^ words[begin]) >>> placeBits != 0) {
+                sort(from + begin, from + i, depth + 1);
                 begin = i;
             }
         }
         // If all words are equal, a key ends here and was padded; fall back to comparing whole keys.
-        sort(histories, from + begin, to, begin == 0 ? DEPTH_MAX : depth + 1);
+        sort(from + begin, to, begin == 0 ? DEPTH_MAX : depth + 1);
+    }
+
+    private void sortByComparison(int from, int to) {
+        Integer[] indexes = new Integer[to - from];
+        Arrays.setAll(indexes, i -> order[from + i]);
+        Arrays.sort(
+                indexes,
+                (a, b) -> Arrays.compareUnsigned(keys, bounds[a], bounds[a + 1], keys, bounds[b], bounds[b + 1]));
+        for (int i = 0; i < indexes.length; i++) {
+            order[from + i] = indexes[i];
+        }
     }
 
     /** A radix sort: linear, and its few short loops are compiled long before those of {@code Arrays.sort}. */
@@ -88,26 +112,23 @@ final class KeySort {
         return (int) ((word ^ Long.MIN_VALUE) >>> shift) & (RADIX - 1);
     }
 
-    private static long[] words(KeyHistory[] histories, int from, int to, long placeMask) {
-        // A loop of its own, so that the processor overlaps its cache misses.
-        byte[][] keys = new byte[to - from][];
-        for (int i = 0; i < keys.length; i++) {
-            keys[i] = histories[from + i].key().unsafeArray();
-        }
-        int shared = sharedLength(keys);
-        long[] words = new long[keys.length];
+    private long[] words(int from, int to, long placeMask) {
+        int shared = sharedLength(from, to);
+        long[] words = new long[to - from];
         for (int i = 0; i < words.length; i++) {
-            words[i] = Separators.word(keys[i], shared) & ~placeMask | i;
+            int key = order[from + i];
+            words[i] = Separators.word(keys, bounds[key] + shared, bounds[key + 1]) & ~placeMask | i;
         }
         return words;
     }
 
-    private static int sharedLength(byte[][] keys) {
-        byte[] pattern = keys[0];
-        int shared = pattern.length;
-        for (int i = 1; i < keys.length && shared > 0; i++) {
-            byte[] key = keys[i];
-            int mismatch = Arrays.mismatch(pattern, 0, shared, key, 0, Math.min(shared, key.length));
+    private int sharedLength(int from, int to) {
+        int pattern = bounds[order[from]];
+        int shared = bounds[order[from] + 1] - pattern;
+        for (int i = from + 1; i < to && shared > 0; i++) {
+            int begin = bounds[order[i]];
+            int end = Math.min(begin + shared, bounds[order[i] + 1]);
+            int mismatch = Arrays.mismatch(keys, pattern, pattern + shared, keys, begin, end);
             shared = mismatch < 0 ? shared : mismatch;
         }
         return shared;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The histories in key order, as a B+ tree that one thread changes and any thread reads without a lock. See {@link
  * KeyLeaf} for what settled keys are.
  *
- * <p>Adding, settling or removing a key replaces its leaf by a copy. An inner node is copied only when it gains or
+ * <p>Adding or removing a key replaces its leaf by a copy. An inner node is copied only when it gains or
  * loses a child. So whichever nodes a reader meets, they hold every change that was made before it read the root.
  *
  * <p>Hand-written for memory use and restart time: it needs no object per key and can be bulk-loaded.
@@ -171,8 +171,15 @@ final class KeyTree {
         Objects.requireNonNull(leafFor(history.key())).attach(history);
     }
 
-    /** Packs a history of one put, of a new key or of one that had more. */
+    /** Packs an attached history that is one put again. */
     void settle(KeyHistory history) {
+        if (!Objects.requireNonNull(leafFor(history.key())).settleInPlace(history)) {
+            put(history);
+        }
+    }
+
+    /** Packs a history of one put, whether or not its key is there. */
+    void put(KeyHistory history) {
         Node before = root;
         if (before == null) {
             root = KeyLeaves.of(history).get(0);

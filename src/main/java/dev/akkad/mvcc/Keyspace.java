@@ -74,7 +74,7 @@ public final class Keyspace {
 
     /** Rebuilds the index from the store. @param loaded called for every stored version, oldest first */
     public static Keyspace open(RevisionStore store, Compacted compacted, LoadListener loaded) {
-        return new KeyspaceLoader(store, loaded, KeyspaceLoader.RUN_BYTES).load(compacted);
+        return new KeyspaceLoader(store, compacted, loaded, KeyspaceLoader.RUN_BYTES).load();
     }
 
     // Any thread.

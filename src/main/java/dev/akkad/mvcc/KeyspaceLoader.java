@@ -1,73 +1,46 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Checks;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Rebuilds the index in one scan of the revisions' heads, and verifies that they are consistent.
  *
- * <p>Revisions are in time order, so keys arrive in random order. A hash table finds their histories five times faster
- * than the tree, which is bulk-loaded at the end. From time to time the single puts leave the table, as one of {@link
- * KeyRuns}.
+ * <p>Revisions are in time order, so keys arrive in random order. They are sorted as {@link KeyRuns}, and the tree is
+ * bulk-loaded at the end. A key that was changed since the last compaction will be an object anyway, and may have many
+ * revisions: a hash table collects those, so that they are sorted as one.
  */
 final class KeyspaceLoader {
-    /** The heap that new keys may take as objects before they are packed. */
-    static final long RUN_BYTES = 48 << 20;
-
-    private static final int HISTORY_BYTES = 128;
+    /** A run of this size is sorted within the processor's cache. */
+    static final long RUN_BYTES = 8 << 20;
 
     private final RevisionStore store;
+    private final Keyspace.Compacted compacted;
     private final LoadListener loaded;
     private final Bumps bumps = new Bumps();
-    private final long runBytes;
-    private final KeyRuns runs = new KeyRuns();
-    private HistoryTable histories = new HistoryTable();
+    private final KeyRuns runs;
+    private final HistoryTable changed = new HistoryTable();
     private long revision = Keyspace.EMPTY_REVISION;
-    private long bytesUntilRun;
     private long liveKeys;
     private long liveBytes;
 
-    KeyspaceLoader(RevisionStore store, LoadListener loaded, long runBytes) {
-        this.runBytes = runBytes;
-        this.bytesUntilRun = runBytes;
+    KeyspaceLoader(RevisionStore store, Keyspace.Compacted compacted, LoadListener loaded, long runBytes) {
         this.store = store;
+        this.compacted = compacted;
         this.loaded = loaded;
+        this.runs = new KeyRuns(runBytes);
     }
 
-    Keyspace load(Keyspace.Compacted compacted) {
+    Keyspace load() {
         store.scanHeads(0, Long.MAX_VALUE, this::add);
+        changed.forEach(runs::add);
         KeyLeaves leaves = new KeyLeaves();
-        runs.merge(takeHistories(), history -> {
+        runs.merge(history -> {
             count(history);
             leaves.add(history);
         });
         KeyIndex index = new KeyIndex(leaves.finish());
         long current = Math.max(revision, compacted.revision());
         return new Keyspace(store, index, bumps, current, liveKeys, liveBytes, compacted);
-    }
-
-    /** Longer histories stay objects anyway, and in a run they would be objects once for each run. */
-    private void packSinglePuts() {
-        List<KeyHistory> singles = new ArrayList<>();
-        long stayed = 0;
-        for (KeyHistory history : takeHistories()) {
-            if (history.isSinglePut()) {
-                singles.add(history);
-            } else {
-                histories.add(history);
-                stayed++;
-            }
-        }
-        runs.add(singles.toArray(KeyHistory[]::new));
-        // Those that stay are copied each time, which must not become quadratic.
-        bytesUntilRun = Math.max(runBytes, stayed * HISTORY_BYTES / 4);
-    }
-
-    private KeyHistory[] takeHistories() {
-        KeyHistory[] all = histories.toArray();
-        histories = new HistoryTable();
-        return all;
     }
 
     private void count(KeyHistory history) {
@@ -78,29 +51,33 @@ final class KeyspaceLoader {
     private boolean add(RevisionHead head) {
         Revision at = head.revision();
         boolean tombstone = head.tombstone();
+        revision = at.main();
         if (KeyValueCodec.isBlank(head.withoutValue())) {
             bumps.add(at.main());
-            revision = at.main();
             return true;
         }
+
         KeyValue kv = KeyValueCodec.decodeWithoutValue(head.withoutValue());
-        KeyHistory history = histories.find(kv.key());
-        if (history == null) {
-            history = KeyHistory.restored(kv.key(), at, tombstone, kv.createRevision(), kv.version());
-            histories.add(history);
-            bytesUntilRun -= HISTORY_BYTES + kv.key().length();
-        } else {
-            history.append(at, tombstone);
+        KeyHistory known = changed.find(kv.key());
+        KeyHistory history =
+                known != null ? known : KeyHistory.restored(kv.key(), at, tombstone, kv.createRevision(), kv.version());
+        if (known != null) {
+            known.append(at, tombstone);
         }
         if (!tombstone) {
             checkFits(history.newest(), kv, at);
         }
         history.resize(tombstone ? 0 : head.length());
         loaded.loaded(history.key(), kv.lease());
-        if (bytesUntilRun <= 0) {
-            packSinglePuts();
+
+        if (known == null) {
+            boolean isChange = tombstone || kv.version() > 1 && at.main() > compacted.finishedRevision();
+            if (isChange) {
+                changed.add(history);
+            } else {
+                runs.add(history);
+            }
         }
-        revision = at.main();
         return true;
     }
 

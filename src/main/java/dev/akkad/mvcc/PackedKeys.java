@@ -9,7 +9,7 @@ import java.util.Arrays;
  *
  * <pre>
  * {bytes shared with the key before, length of the suffix, suffix, length of the put, put}
- * put = {main, sub, main − create revision, version, size}
+ * put = {main, sub, main − create revision, version, size, padding}
  * </pre>
  *
  * <p>All numbers are varints. An entry shares as much as it can, which lets a search skip most entries unread.
@@ -20,6 +20,9 @@ final class PackedKeys {
 
     /** The seven numbers of an entry, and the length of its put. */
     private static final int NUMBERS_BYTES_MAX = 7 * VARINT_BYTES_MAX + 1;
+
+    /** Nearly every later put of the key fits into this many bytes, and so can be written over the earlier one. */
+    private static final int PUT_BYTES_MIN = 14;
 
     private PackedKeys() {}
 
@@ -124,22 +127,30 @@ final class PackedKeys {
         /** A new history of the entry's put. */
         KeyHistory history() {
             position = suffixEnd + 1;
-            Revision revision = new Revision(varint(), varint());
-            KeyHistory history =
-                    KeyHistory.restored(Bytes.wrap(key), revision, false, revision.main() - varint(), varint());
-            history.resize((int) varint());
-            return history;
+            long main = varint();
+            return KeyHistory.ofPut(key, main, varint(), main - varint(), varint(), (int) varint());
         }
 
+        /** @param put from {@link Writer#putOf} */
+        boolean hasRoomFor(byte[] put) {
+            return put.length <= end - suffixEnd - 1;
+        }
+
+        void overwrite(byte[] put) {
+            System.arraycopy(put, 0, packed, suffixEnd + 1, put.length);
+        }
+
+        /** A put that is being overwritten reads as nonsense, but must not throw: its reader will try again. */
         private long varint() {
             long value = 0;
-            for (int shift = 0; ; shift += 7) {
+            for (int shift = 0; position < packed.length; shift += 7) {
                 byte next = packed[position++];
                 value |= (long) (next & 0x7f) << shift;
                 if (next >= 0) {
-                    return value;
+                    break;
                 }
             }
+            return value;
         }
     }
 
@@ -165,19 +176,29 @@ final class PackedKeys {
             return writer;
         }
 
-        /** Of a history that is more than one put, it writes only the key. */
+        static byte[] putOf(KeyHistory singlePut) {
+            Writer writer = new Writer(NUMBERS_BYTES_MAX);
+            writer.addPut(singlePut);
+            return writer.finish();
+        }
+
+        /** Of a history that is more than one put, it writes only the key and the padding. */
         void add(KeyHistory history) {
-            addKey(history.key().unsafeArray());
-            int lengthAt = length++;
+            addKey(history.keyBytes());
+            int putAt = ++length;
             if (history.isSinglePut()) {
-                KeyVersion put = history.newest();
-                varint(put.modRevision());
-                varint(put.revision().sub());
-                varint(put.modRevision() - put.createRevision());
-                varint(put.version());
-                varint(history.liveBytes());
+                addPut(history);
             }
-            bytes[lengthAt] = (byte) (length - lengthAt - 1);
+            length = Math.max(length, putAt + PUT_BYTES_MIN);
+            bytes[putAt - 1] = (byte) (length - putAt);
+        }
+
+        private void addPut(KeyHistory history) {
+            varint(history.firstMain());
+            varint(history.firstSub());
+            varint(history.firstMain() - history.firstCreate());
+            varint(history.firstVersion());
+            varint(history.liveBytes());
         }
 
         /** Ends with the entries from the cursor's on. Only the first of them gets another neighbour. */

@@ -22,7 +22,7 @@ final class Separators {
         this.keys = keys;
         this.prefix = keys.length == 0 ? Bytes.EMPTY : sharedPrefix(keys[0], keys[keys.length - 1]);
         this.words = new long[keys.length];
-        Arrays.setAll(words, i -> word(keys[i], prefix.length()));
+        Arrays.setAll(words, i -> word(keys[i], prefix.length(), keys[i].length));
     }
 
     /** The shortest that is above {@code last} and not above {@code first}, which is greater. */
@@ -41,7 +41,7 @@ final class Separators {
             return key.compareTo(prefix) < 0 ? 0 : keys.length;
         }
         byte[] sought = key.unsafeArray();
-        long word = word(sought, prefix.length());
+        long word = word(sought, prefix.length(), sought.length);
         int low = 0;
         int high = keys.length;
         while (low < high) {
@@ -61,10 +61,10 @@ final class Separators {
         return Bytes.wrap(mismatch < 0 ? first : Arrays.copyOf(first, mismatch));
     }
 
-    /** Eight bytes starting at {@code from}, zero-padded, encoded like {@link #words}. */
-    static long word(byte[] bytes, int from) {
+    /** Eight bytes starting at {@code from}, zeros from {@code to} on, encoded like {@link #words}. */
+    static long word(byte[] bytes, int from, int to) {
         long word = 0;
-        int end = Math.min(bytes.length, from + Long.BYTES);
+        int end = Math.min(to, from + Long.BYTES);
         for (int i = from; i < end; i++) {
             word |= (bytes[i] & 0xffL) << (56 - 8 * (i - from));
         }

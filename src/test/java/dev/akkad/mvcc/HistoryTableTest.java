@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.base.Bytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -31,7 +32,9 @@ class HistoryTableTest {
         }
 
         assertThat(all).allMatch(history -> table.find(history.key()) == history);
-        assertThat(List.of(table.toArray())).isEqualTo(all);
+        List<KeyHistory> visited = new ArrayList<>();
+        table.forEach(visited::add);
+        assertThat(visited).isEqualTo(all);
     }
 
     @Test

@@ -116,8 +116,8 @@ final class IndexModelTest {
     }
 
     private Keyspace load(long runBytes) {
-        return new KeyspaceLoader(store, (key, lease) -> {}, runBytes)
-                .load(new Keyspace.Compacted(keyspace.compactRevision(), keyspace.finishedCompactRevision()));
+        var compacted = new Keyspace.Compacted(keyspace.compactRevision(), keyspace.finishedCompactRevision());
+        return new KeyspaceLoader(store, compacted, (key, lease) -> {}, runBytes).load();
     }
 
     /** The keyspace grows, shrinks, and grows again. */

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,11 +20,33 @@ class KeySortTest {
     private static List<Bytes> sorted(Collection<Bytes> keys, Random random) {
         List<Bytes> mixed = new ArrayList<>(keys);
         Collections.shuffle(mixed, random);
-        KeyHistory[] histories = mixed.stream()
-                .map(key -> KeyHistory.createdAt(key, new Revision(2, 0)))
-                .toArray(KeyHistory[]::new);
-        KeySort.sort(histories);
-        return Arrays.stream(histories).map(KeyHistory::key).toList();
+        return drained(mixed.stream().map(key -> KeyHistory.createdAt(key, new Revision(2, 0)))).stream()
+                .map(KeyHistory::key)
+                .toList();
+    }
+
+    private static List<KeyHistory> drained(Stream<KeyHistory> histories) {
+        KeyBatch batch = new KeyBatch();
+        histories.forEach(batch::add);
+        List<KeyHistory> sorted = new ArrayList<>();
+        batch.drain(sorted::add);
+        return sorted;
+    }
+
+    /** The pieces of a key are joined in this order. */
+    @ParameterizedTest
+    @ValueSource(ints = {4, 100, 20_000})
+    void equalKeysKeepTheOrderOfTheirArrival(int count) {
+        Random random = new Random(count);
+        List<KeyHistory> histories = IntStream.range(0, count)
+                .mapToObj(i -> KeyHistory.restored(key(random, 9, 2), new Revision(2 + i, 0), i % 7 == 0, 2, 1))
+                .toList();
+
+        assertThat(drained(histories.stream()).stream().map(KeyHistory::firstMain))
+                .containsExactlyElementsOf(histories.stream()
+                        .sorted(Comparator.comparing(KeyHistory::key))
+                        .map(KeyHistory::firstMain)
+                        .toList());
     }
 
     private static Bytes key(Random random, int lengthMax, int letters) {

@@ -17,7 +17,7 @@ class KeyTreeTest {
     private KeyTree tree = new KeyTree();
 
     private void add(Bytes key) {
-        tree.settle(KeyHistory.createdAt(key, new Revision(2, 0)));
+        tree.put(KeyHistory.createdAt(key, new Revision(2, 0)));
     }
 
     private List<Bytes> visited(Bytes from, Bytes to) {

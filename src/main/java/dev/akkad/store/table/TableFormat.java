@@ -4,7 +4,10 @@ import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.level.LogScan;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +46,9 @@ final class TableFormat {
 
     private static final long MAGIC = Long.reverseBytes(0xdb4775248b80fb57L);
 
+    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
     private TableFormat() {}
 
     /** What precedes the value in a record's block. */
@@ -66,7 +72,7 @@ final class TableFormat {
     static boolean isIntact(byte[] bytes, int begin, int end) {
         CRC32C crc = new CRC32C();
         crc.update(bytes, begin, end - begin - Integer.BYTES);
-        return Integer.reverseBytes(ByteBuffer.wrap(bytes).getInt(end - Integer.BYTES)) == LogScan.masked(crc);
+        return Integer.reverseBytes((int) INT.get(bytes, end - Integer.BYTES)) == LogScan.masked(crc);
     }
 
     /**
@@ -178,14 +184,14 @@ final class TableFormat {
                 revision(index, at),
                 index[at + KIND_AT] == 't',
                 copy(index, at + HEAD_AT, next - HANDLE_BYTES - Long.BYTES),
-                ByteBuffer.wrap(index).getInt(at + KIND_AT + 1),
+                (int) INT.get(index, at + KIND_AT + 1),
                 blockBytes(index, next) - BLOCK_OVERHEAD_BYTES);
     }
 
     /** The revision of the block or index entry at {@code at}. */
     static Revision revision(byte[] bytes, int at) {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        return new Revision(in.getLong(at + KEY_AT + 1), in.getLong(at + KEY_AT + 1 + Long.BYTES));
+        return new Revision(
+                (long) LONG.get(bytes, at + KEY_AT + 1), (long) LONG.get(bytes, at + KEY_AT + 1 + Long.BYTES));
     }
 
     /** @param recordBytes of the records' blocks @param entryBytes of the index entries */

@@ -1,0 +1,77 @@
+package dev.akkad.mvcc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.base.Bytes;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** Settling a key over its packed put. */
+final class KeyLeafTest {
+    private static final Bytes KEY = Bytes.utf8("k");
+    private static final long NEWEST = Long.MAX_VALUE - 1;
+
+    /** Their numbers have other lengths, so a mixture of the two is neither. */
+    private static final KeyVersion SHORT = new KeyVersion(KEY, new Revision(2, 0), 2, 1);
+
+    private static final KeyVersion USUAL = new KeyVersion(KEY, new Revision(200_000_000, 100), 2, 10_000);
+    private static final KeyVersion LONG = new KeyVersion(KEY, new Revision(1L << 60, 1 << 30), 2, 1L << 40);
+
+    private final KeyLeaf leaf = KeyLeaves.of(history(SHORT)).get(0);
+
+    private static KeyHistory history(KeyVersion put) {
+        KeyHistory history = KeyHistory.restored(KEY, put.revision(), false, put.createRevision(), put.version());
+        history.resize(5_000);
+        return history;
+    }
+
+    private boolean replaceBy(KeyVersion put) {
+        KeyHistory history = history(put);
+        leaf.attach(history);
+        return leaf.settleInPlace(history);
+    }
+
+    @Test
+    void aUsualPutTakesThePlaceOfTheShortest() {
+        assertThat(replaceBy(USUAL)).isTrue();
+
+        assertThat(leaf.find(KEY).versionAt(NEWEST)).isEqualTo(USUAL);
+        assertThat(leaf.find(KEY)).as("packed, and so a copy").isNotSameAs(leaf.find(KEY));
+        assertThat(leaf.countKeys(null, null, USUAL.modRevision())).isOne();
+        assertThat(leaf.countKeys(null, null, USUAL.modRevision() - 1)).isZero();
+    }
+
+    @Test
+    void aPutThatDoesNotFitGetsANewLeaf() {
+        KeyTree tree = KeyTree.of(KeyLeaves.of(history(SHORT)));
+        KeyHistory history = history(LONG);
+        tree.attach(history);
+
+        tree.settle(history);
+
+        assertThat(tree.find(KEY)).isNotSameAs(history);
+        assertThat(tree.find(KEY).versionAt(NEWEST)).isEqualTo(LONG);
+    }
+
+    @Test
+    void aReaderNeverSeesHalfOfAPut() {
+        AtomicLong rounds = new AtomicLong();
+        CompletableFuture<Void> reader = CompletableFuture.runAsync(
+                () -> {
+                    while (rounds.get() < 1_000_000) {
+                        KeyVersion seen = leaf.find(KEY).versionAt(NEWEST);
+                        if (!SHORT.equals(seen) && !USUAL.equals(seen)) {
+                            throw new AssertionError("read " + seen);
+                        }
+                    }
+                },
+                work -> new Thread(work).start());
+
+        while (!reader.isDone()) {
+            replaceBy(rounds.incrementAndGet() % 2 == 0 ? SHORT : USUAL);
+        }
+
+        assertThat(reader).isCompleted();
+    }
+}
