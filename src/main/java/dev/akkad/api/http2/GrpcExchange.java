@@ -41,6 +41,11 @@ final class GrpcExchange implements Transport {
     private static final Http2Headers HEAD =
             ReadOnlyHttp2Headers.serverHeaders(false, OK, CONTENT_TYPE, APPLICATION_GRPC);
 
+    /** A snapshot's messages are of this size. Shorter ones share a buffer, and longer ones belong into the heap. */
+    private static final int DIRECT_BYTES_MIN = 16 << 10;
+
+    private static final int DIRECT_BYTES_MAX = 64 << 10;
+
     private final GrpcConnection connection;
     private final Http2Stream stream;
     private final Http2Headers headers;
@@ -231,7 +236,12 @@ final class GrpcExchange implements Transport {
 
     @Override
     public void send(MessageLite message) {
-        send(Frames.encode(message), message.getParserForType());
+        int size = message.getSerializedSize();
+        if (size >= DIRECT_BYTES_MIN && size <= DIRECT_BYTES_MAX) {
+            send(Frames.direct(connection.context().alloc(), message));
+        } else {
+            send(Frames.encode(message), message.getParserForType());
+        }
     }
 
     @Override

@@ -9,14 +9,18 @@ import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
 import dev.akkad.store.Sha256Stream;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
  * {@code Maintenance/Snapshot}: the store as an etcd database file, in blobs of at most 32 KiB, then its SHA-256. The
- * next piece is read while one is sent, and no more, so the client sets the pace.
+ * next few pieces are read while one is sent, and no more, so the client sets the pace.
  */
 public final class SnapshotCall implements SnapshotStreamListener {
     static final int BLOB_BYTES_MAX = 32 * 1024;
+
+    private static final int PIECES_AHEAD = 4;
 
     private final GrpcCall call;
     /** Used by the thread that reads, and after the last piece by the loop. */
@@ -24,11 +28,15 @@ public final class SnapshotCall implements SnapshotStreamListener {
 
     private @Nullable SnapshotStream export;
     private String version = "";
-    private long remaining;
-    private ByteString piece = ByteString.EMPTY;
 
-    /** Read while {@link #piece} was sent. */
-    private @Nullable Bytes waiting;
+    /** Bytes that are not yet sent, and those of them that are not yet read. */
+    private long remaining;
+
+    private long unread;
+    private boolean isReading;
+
+    /** Read and not yet sent. While there are any, the call is sending, or waits until it can. */
+    private final Deque<ByteString> pieces = new ArrayDeque<>();
 
     private SnapshotCall(GrpcCall call) {
         this.call = call;
@@ -45,8 +53,9 @@ public final class SnapshotCall implements SnapshotStreamListener {
     public void onOpened(long bytes, String storageVersion) {
         call.loop().inbox().execute(() -> {
             remaining = bytes;
+            unread = bytes;
             version = storageVersion;
-            next();
+            readAhead();
         });
     }
 
@@ -54,22 +63,14 @@ public final class SnapshotCall implements SnapshotStreamListener {
     public void onPiece(Bytes read) {
         sha.write(read.unsafeArray(), 0, read.length());
         call.loop().inbox().execute(() -> {
-            waiting = read;
-            if (piece.isEmpty()) {
-                takeWaiting();
+            isReading = false;
+            unread -= read.length();
+            pieces.add(UnsafeByteOperations.unsafeWrap(read.unsafeArray()));
+            readAhead();
+            if (pieces.size() == 1) {
+                sendPieces();
             }
         });
-    }
-
-    private void takeWaiting() {
-        if (waiting != null) {
-            piece = UnsafeByteOperations.unsafeWrap(waiting.unsafeArray());
-            waiting = null;
-            if (remaining > piece.size()) {
-                next();
-            }
-            sendPiece();
-        }
     }
 
     @Override
@@ -77,29 +78,29 @@ public final class SnapshotCall implements SnapshotStreamListener {
         call.loop().inbox().execute(() -> call.refuse(error));
     }
 
-    private void next() {
-        SnapshotStream open = export;
-        if (open != null && !call.isEnded()) {
-            open.next();
+    private void readAhead() {
+        if (export != null && !call.isEnded() && !isReading && unread > 0 && pieces.size() < PIECES_AHEAD) {
+            isReading = true;
+            export.next();
         }
     }
 
-    private void sendPiece() {
-        while (!piece.isEmpty()) {
+    private void sendPieces() {
+        while (!pieces.isEmpty()) {
             if (!call.isWritable()) {
-                call.onWritable(this::sendPiece);
+                call.onWritable(this::sendPieces);
                 return;
             }
+            ByteString piece = pieces.removeFirst();
             ByteString blob = piece.substring(0, Math.min(piece.size(), BLOB_BYTES_MAX));
-            piece = piece.substring(blob.size());
+            if (blob.size() < piece.size()) {
+                pieces.addFirst(piece.substring(blob.size()));
+            }
             remaining -= blob.size();
             send(blob);
+            readAhead();
         }
-        if (remaining > 0) {
-            takeWaiting();
-            return;
-        }
-        if (!call.isEnded()) {
+        if (remaining == 0 && !call.isEnded()) {
             send(ByteString.copyFrom(sha.digest()));
             call.complete();
         }
