@@ -134,7 +134,7 @@ public final class CompareCommand {
                     "bench compare --rows kubernetes --kubernetes DIR",
                     "under a real control plane: about 5 minutes",
                     "bench compare --rows million",
-                    "a million keys: about 20 minutes",
+                    "a million keys: about 30 minutes",
                     "bench compare --rows storage",
                     "large values, bytes written and starts with a million keys: about 30 minutes",
                     "bench compare --rows large",
