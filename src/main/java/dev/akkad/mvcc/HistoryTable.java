@@ -50,9 +50,12 @@ final class HistoryTable {
         insert((long) hash(history.key()) << Integer.SIZE | histories.size());
     }
 
-    /** In the order of allocation, which is the fastest to traverse. */
-    void forEach(Consumer<KeyHistory> action) {
-        histories.forEach(action);
+    /** Passes on all histories and lets go of them; in the order of allocation, which is the fastest to traverse. */
+    void drain(Consumer<KeyHistory> sink) {
+        slots = new long[PROBES_MAX];
+        overflow.clear();
+        histories.forEach(sink);
+        histories.clear();
     }
 
     private void grow() {

@@ -58,7 +58,7 @@ final class KeyHistory {
         return new KeyHistory(key.unsafeArray(), revision.main(), revision.sub(), create, version, tombstone);
     }
 
-    /** The history of a settled key, from the numbers that {@link #firstMain} and the methods after it return. */
+    /** The history of a settled key. */
     static KeyHistory ofPut(byte[] key, long main, long sub, long create, long version, int bytes) {
         KeyHistory history = new KeyHistory(key, main, sub, create, version, false);
         history.cells[1] |= rounded(bytes) << VERSION_BITS;

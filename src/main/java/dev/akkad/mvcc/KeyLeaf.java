@@ -150,6 +150,7 @@ final class KeyLeaf implements KeyTree.Node {
         if (!at.hasRoomFor(put)) {
             return false;
         }
+        // One count is enough: a reader that comes later finds the history, which is detached last.
         newestMain = Math.max(newestMain, history.firstMain());
         overwrites++;
         VarHandle.storeStoreFence();

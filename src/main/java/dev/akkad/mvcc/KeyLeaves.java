@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Packs histories, which must ascend, into as many leaves as they need. */
+/** Packs sorted histories into as many leaves as they need. Only leaves that are never searched may repeat a key. */
 final class KeyLeaves {
     private final List<KeyLeaf> leaves = new ArrayList<>();
     private KeyLeaf.@Nullable Builder open;

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * The histories in key order, as a B+ tree that one thread changes and any thread reads without a lock. See {@link
  * KeyLeaf} for what settled keys are.
  *
- * <p>Adding or removing a key replaces its leaf by a copy. An inner node is copied only when it gains or
- * loses a child. So whichever nodes a reader meets, they hold every change that was made before it read the root.
+ * <p>Adding or removing a key replaces its leaf by a copy, and so does settling a put that is unusually long. An inner
+ * node is copied only when it gains or loses a child. So whichever nodes a reader meets, they hold every change that
+ * was made before it read the root.
  *
  * <p>Hand-written for memory use and restart time: it needs no object per key and can be bulk-loaded.
  */

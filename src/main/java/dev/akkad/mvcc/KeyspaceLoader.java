@@ -7,7 +7,7 @@ import dev.akkad.base.Checks;
  *
  * <p>Revisions are in time order, so keys arrive in random order. They are sorted as {@link KeyRuns}, and the tree is
  * bulk-loaded at the end. A key that was changed since the last compaction will be an object anyway, and may have many
- * revisions: a hash table collects those, so that they are sorted as one.
+ * revisions: a hash table collects those, so that they are sorted as one piece, after the key's first put.
  */
 final class KeyspaceLoader {
     /** A run of this size is sorted within the processor's cache. */
@@ -32,7 +32,7 @@ final class KeyspaceLoader {
 
     Keyspace load() {
         store.scanHeads(0, Long.MAX_VALUE, this::add);
-        changed.forEach(runs::add);
+        changed.drain(runs::add);
         KeyLeaves leaves = new KeyLeaves();
         runs.merge(history -> {
             count(history);
@@ -71,6 +71,8 @@ final class KeyspaceLoader {
         loaded.loaded(history.key(), kv.lease());
 
         if (known == null) {
+            // Only such a revision is sure to follow another. A wrong guess costs time, as the pieces are joined
+            // anyway.
             boolean isChange = tombstone || kv.version() > 1 && at.main() > compacted.finishedRevision();
             if (isChange) {
                 changed.add(history);

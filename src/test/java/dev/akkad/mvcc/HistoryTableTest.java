@@ -33,8 +33,9 @@ class HistoryTableTest {
 
         assertThat(all).allMatch(history -> table.find(history.key()) == history);
         List<KeyHistory> visited = new ArrayList<>();
-        table.forEach(visited::add);
+        table.drain(visited::add);
         assertThat(visited).isEqualTo(all);
+        assertThat(all).allMatch(history -> table.find(history.key()) == null);
     }
 
     @Test

@@ -41,7 +41,7 @@ final class GrpcExchange implements Transport {
     private static final Http2Headers HEAD =
             ReadOnlyHttp2Headers.serverHeaders(false, OK, CONTENT_TYPE, APPLICATION_GRPC);
 
-    /** A snapshot's messages are of this size. Shorter ones share a buffer, and longer ones belong into the heap. */
+    /** The range of a snapshot's messages. Shorter ones share a buffer; longer ones could exhaust direct memory. */
     private static final int DIRECT_BYTES_MIN = 16 << 10;
 
     private static final int DIRECT_BYTES_MAX = 64 << 10;

@@ -29,7 +29,7 @@ public final class SnapshotCall implements SnapshotStreamListener {
     private @Nullable SnapshotStream export;
     private String version = "";
 
-    /** Bytes that are not yet sent, and those of them that are not yet read. */
+    /** Bytes that are not yet sent. */
     private long remaining;
 
     private long unread;
