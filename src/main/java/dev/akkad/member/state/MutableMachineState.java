@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * incarnations, to adopt a snapshot, and the member's host when it stops.
  */
 public final class MutableMachineState implements MachineState {
+    /** One write may be under way already. The next is sealed later, and so has all that was pending before. */
+    private static final int WRITES_TO_DRAIN = 2;
+
     public final StartupTask initialCorruptionCheck = new StartupTask();
     public final StartupTask bootstrapDefragmentation = new StartupTask();
 
@@ -107,10 +110,11 @@ public final class MutableMachineState implements MachineState {
         memberChangeListener.accept(change, requestId);
     }
 
-    /** For a member that stops: completes when what is applied now is in the store; never, if the store is stuck. */
+    /**
+     * For a member that stops: completes when what is applied or removed now is stored; never, if the store is stuck.
+     */
     public CompletableFuture<Void> storeBeforeStop() {
         lastWanted = appliedIndex;
-        storeSoon();
         completeIfStored();
         return lastWrite;
     }
@@ -119,16 +123,18 @@ public final class MutableMachineState implements MachineState {
     public void stored() {
         if (lastWanted != Long.MAX_VALUE) {
             writesSinceStop.incrementAndGet();
+            completeIfStored();
         }
-        completeIfStored();
     }
 
-    /** A compaction's removals have no index. It may go on for long, but the second write has all that it had made. */
     private void completeIfStored() {
+        // A compaction's removals have no index, so any pending bytes may be some.
         CheckpointStore open = store();
-        boolean hasRemovals = open != null && open.pendingBytes() > 0 && writesSinceStop.get() < 2;
-        if (durableIndex() >= lastWanted && !hasRemovals) {
+        boolean mayLackRemovals = open != null && open.pendingBytes() > 0 && writesSinceStop.get() < WRITES_TO_DRAIN;
+        if (durableIndex() >= lastWanted && !mayLackRemovals) {
             lastWrite.complete(null);
+        } else {
+            storeSoon();
         }
     }
 
