@@ -1,6 +1,6 @@
 # Images of one member: Debian with akkad and a trimmed Java 25 runtime. Build them in the checkout:
 #   docker build -f deploy/docker/Dockerfile --build-arg VERSION="$(deploy/version)" -t "akkad:$(deploy/version --tag)" .
-# `--target etcd` builds the one for kubeadm. ImageIT runs deploy/docker/install without a container engine.
+# `--target etcd` builds the one for kubeadm. HelmIT builds this file with buildah, and runs the result.
 FROM debian:12-slim AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends openjdk-17-jdk-headless curl unzip ca-certificates
 # For the runtime: Debian 12 has no Java 25.
