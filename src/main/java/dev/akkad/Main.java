@@ -8,6 +8,7 @@ import dev.akkad.ctl.GuideProgram;
 import dev.akkad.ctl.LabProgram;
 import dev.akkad.ctl.SimProgram;
 import dev.akkad.ctl.SnapshotProgram;
+import dev.akkad.input.NameCache;
 import dev.akkad.input.Typed;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.Hangup;
@@ -18,7 +19,6 @@ import dev.akkad.server.Stopper;
 import dev.akkad.server.log.LogProvider;
 import dev.akkad.tls.TlsContext;
 import java.io.PrintWriter;
-import java.security.Security;
 import java.util.List;
 
 /** The jar's entry point. The first argument selects the program; the default is a cluster member. */
@@ -54,9 +54,7 @@ public final class Main {
             hangup.install();
         }
         TlsContext.configureProcess();
-        // A restarted pod has a new address behind its name, and the JDK would cache the old one for 30 s.
-        Security.setProperty("networkaddress.cache.ttl", "1");
-        Security.setProperty("networkaddress.cache.negative.ttl", "1");
+        NameCache.shorten();
         HeapSizing.start();
         Launcher launcher = new Launcher(
                 stopper, ActorMember::start, DiscoveryClient::join, Typed.environment(), System.out, System.err);

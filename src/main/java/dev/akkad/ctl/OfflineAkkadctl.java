@@ -11,8 +11,13 @@ import dev.akkad.ctl.command.Io;
 import dev.akkad.ctl.command.Session;
 import dev.akkad.ctl.command.Tree;
 import dev.akkad.ctl.follow.FollowCommand;
+import dev.akkad.ctl.kubernetes.Controller;
+import dev.akkad.ctl.kubernetes.PreStop;
+import dev.akkad.ctl.kubernetes.Preparation;
+import dev.akkad.ctl.kubernetes.Recovery;
 import dev.akkad.ctl.utl.Job;
 import dev.akkad.ctl.utl.SnapshotFiles;
+import dev.akkad.input.NameCache;
 import dev.akkad.input.Typed;
 import dev.akkad.server.log.LogProvider;
 import java.util.List;
@@ -28,6 +33,10 @@ public final class OfflineAkkadctl {
     private static final String BACKUP = "akkadctl backup run";
     private static final String UNDO = "akkadctl undo";
     private static final String FOLLOW = "akkadctl follow";
+    private static final String CONTROL = "akkadctl kubernetes control";
+    private static final String PREPARE = "akkadctl kubernetes prepare";
+    private static final String STOP = "akkadctl kubernetes stop";
+    private static final String RECOVER = "akkadctl kubernetes recover";
 
     private OfflineAkkadctl() {}
 
@@ -39,6 +48,7 @@ public final class OfflineAkkadctl {
             return;
         }
         LogProvider.install();
+        NameCache.shorten();
         // After a signal, exit would wait for the hook that waits for this thread.
         Runtime.getRuntime().halt(run(arguments, Typed.environment(), Runner.standardIo()));
     }
@@ -53,6 +63,10 @@ public final class OfflineAkkadctl {
                     case BACKUP -> RunCommand.run(session);
                     case UNDO -> UndoCommand.run(session);
                     case FOLLOW -> FollowCommand.run(session);
+                    case CONTROL -> Controller.run(session);
+                    case PREPARE -> Preparation.run(session);
+                    case STOP -> PreStop.run(session);
+                    case RECOVER -> Recovery.run(session);
                     default -> action.run(session);
                 }
             }
@@ -62,7 +76,7 @@ public final class OfflineAkkadctl {
     /** The launcher cannot tell a flag's value from a command, so it may send other lines here too. */
     private static boolean isOffline(Command<Session> tree, List<String> arguments) {
         try {
-            return List.of(RESTORE, STATUS, BACKUP, UNDO, FOLLOW)
+            return List.of(RESTORE, STATUS, BACKUP, UNDO, FOLLOW, CONTROL, PREPARE, STOP, RECOVER)
                     .contains(
                             new Parser<>(tree, GlobalFlags.ALL).parse(arguments).title());
         } catch (Failure e) {

@@ -126,7 +126,7 @@ public final class Server {
     }
 
     private static void warnOfOtherFiles(Path directory) {
-        Set<String> own = Set.of("member", RebuildFiles.NOTE, RebuildFiles.ASIDE);
+        Set<String> own = Set.of("member", RebuildFiles.NOTE, RebuildFiles.EPOCH, RebuildFiles.ASIDE);
         String[] others = directory.toFile().list((parent, name) -> !own.contains(name));
         for (String name : others == null ? new String[0] : others) {
             LOG.atWarn()

@@ -15,11 +15,13 @@ import java.util.OptionalLong;
  * <pre>{@code
  * DIR/member/damaged   these files must not serve again; holds the reason, then the id of their history
  * DIR/.rejoin          a cluster has run, so none may be founded
+ * DIR/.epoch           under the Helm chart, the recovery that these files belong to
  * DIR/member.damaged/  the marked files, once the member is removed; never deleted
  * }</pre>
  */
 public final class RebuildFiles {
     public static final String NOTE = ".rejoin";
+    public static final String EPOCH = ".epoch";
     public static final String ASIDE = "member.damaged";
 
     private static final String HISTORY = "history=";

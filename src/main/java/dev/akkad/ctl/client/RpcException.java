@@ -71,7 +71,7 @@ public final class RpcException extends Exception {
     }
 
     /** A voter would have answered. */
-    boolean isFromLearner() {
+    public boolean isFromLearner() {
         return text.equals(ETCD + "rpc not supported for learner");
     }
 

@@ -1,6 +1,7 @@
 package dev.akkad.ctl.client;
 
 import dev.akkad.wire.pb.autopilotpb.AutopilotStatusResponse;
+import dev.akkad.wire.pb.autopilotpb.HandOverResponse;
 import dev.akkad.wire.pb.clientspb.AuditResponse;
 import dev.akkad.wire.pb.clientspb.TopResponse;
 import dev.akkad.wire.pb.etcdserverpb.AlarmResponse;
@@ -174,6 +175,8 @@ public final class Rpcs {
 
         public static final Rpc<AutopilotStatusResponse> PAUSE =
                 Rpc.read("/autopilotpb.Autopilot/Pause", AutopilotStatusResponse.parser());
+        public static final Rpc<HandOverResponse> HAND_OVER =
+                Rpc.write("/autopilotpb.Autopilot/HandOver", HandOverResponse.parser());
 
         private AutopilotCalls() {}
     }

@@ -33,6 +33,7 @@ public final class Tree {
                         LockCommands.ELECT,
                         AuthCommands.AUTH.or("aut"), // unambiguous in etcdctl, which has no autopilot
                         AutopilotCommands.AUTOPILOT,
+                        KubernetesCommands.KUBERNETES,
                         UserCommands.USER.or("u"), // unambiguous in etcdctl, which has no undo
                         RoleCommands.ROLE,
                         MirrorCommand.MAKE_MIRROR,

@@ -11,10 +11,10 @@ import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.ctl.backup.storage.MinIo;
-import dev.akkad.ctl.bench.kube.ApiClient;
 import dev.akkad.ctl.bench.kube.ControlPlane;
 import dev.akkad.ctl.bench.kube.Pki;
 import dev.akkad.ctl.bench.kube.Programs;
+import dev.akkad.ctl.kubernetes.ApiClient;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
@@ -114,8 +114,12 @@ final class KubeBackupIT {
 
     private static void assertThatTheManifestsAreAccepted(ApiClient api) throws IOException {
         for (String name : List.of("akkad-backup.yaml", "akkad-backup-kubeadm.yaml")) {
-            JsonNode manifest =
-                    new YAMLMapper().readTree(Path.of("deploy/kubernetes", name).toFile());
+            // The Deployment follows its service account.
+            JsonNode manifest = new YAMLMapper()
+                    .readerFor(JsonNode.class)
+                    .<JsonNode>readValues(Path.of("deploy/kubernetes", name).toFile())
+                    .readAll()
+                    .get(1);
             assertThat(api.create(
                             "/apis/apps/v1/namespaces/kube-system/deployments?dryRun=All&fieldValidation=Strict",
                             manifest.toString()))

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.Eventually;
 import dev.akkad.ctl.bench.BenchException;
-import dev.akkad.ctl.bench.kube.ApiClient;
+import dev.akkad.ctl.kubernetes.ApiClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

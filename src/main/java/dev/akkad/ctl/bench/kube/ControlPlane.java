@@ -3,6 +3,7 @@ package dev.akkad.ctl.bench.kube;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.akkad.ctl.bench.BenchException;
+import dev.akkad.ctl.kubernetes.ApiClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,8 @@ public final class ControlPlane implements AutoCloseable {
     private static final long READY_SECONDS_MAX = 300;
     private static final long POLL_MILLIS = 50;
     private static final String NODE = """
-            {"metadata":{"name":"node-%d"},"status":{"capacity":{"cpu":"64","memory":"256Gi","pods":"250"},
+            {"metadata":{"name":"node-%d"},
+             "status":{"capacity":{"cpu":"64","memory":"256Gi","ephemeral-storage":"1Ti","pods":"250"},
              "conditions":[{"type":"Ready","status":"True"}]}}""";
     private static final String POD = """
             {"metadata":{"name":"probe"},"spec":{"containers":[{"name":"app","image":"app"}]}}""";
@@ -74,6 +76,7 @@ public final class ControlPlane implements AutoCloseable {
                 Programs.CONTROLLER_MANAGER,
                 common,
                 "--controllers=*,-node-lifecycle-controller",
+                "--root-ca-file=" + pki.authority(),
                 "--flex-volume-plugin-dir=" + directory.resolve("volume-plugins"));
         launch(Programs.SCHEDULER, common);
         if (++starts == 1) {

@@ -1,15 +1,18 @@
 package dev.akkad.ctl.bench.kube;
 
 import dev.akkad.ctl.bench.BenchException;
+import dev.akkad.ctl.kubernetes.ApiClient;
 import dev.akkad.tls.ClientTls;
 import dev.akkad.tls.TlsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** kubeadm's certificates (RSA 2048) for a control plane and its store, and an administrator's token. */
@@ -30,6 +33,9 @@ public final class Pki {
             certificatesDir: '%s'
             apiServer: {certSANs: [127.0.0.1]}
             """;
+
+    /** Above the API server's own limit for a request. */
+    private static final Duration SILENCE_MAX = Duration.ofMinutes(2);
 
     private final Path directory;
     private final String token = UUID.randomUUID().toString();
@@ -80,7 +86,7 @@ public final class Pki {
     }
 
     /** Writes the administrator's kubeconfig. Its paths are relative to itself. */
-    Path kubeconfig(String server) throws IOException {
+    public Path kubeconfig(String server) throws IOException {
         return Files.writeString(Files.createTempFile(directory, "admin", ".conf"), """
                 apiVersion: v1
                 kind: Config
@@ -97,7 +103,8 @@ public final class Pki {
     }
 
     ApiClient apiClient(String server) throws BenchException {
-        return new ApiClient(server, context(authority(), null, null), token);
+        SSLSocketFactory sockets = context(authority(), null, null).getSocketFactory();
+        return new ApiClient(server, () -> sockets, () -> token, SILENCE_MAX);
     }
 
     /** Of the API server's certificate. */

@@ -133,7 +133,7 @@ public final class MinIo implements AutoCloseable {
         return pki.certificate();
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
