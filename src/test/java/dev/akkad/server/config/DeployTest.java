@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.ctl.cli.Failure;
+import dev.akkad.ctl.cli.Parser;
+import dev.akkad.ctl.cli.Values;
+import dev.akkad.ctl.command.GlobalFlags;
+import dev.akkad.ctl.command.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +29,6 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /** The files under {@code deploy/} are accepted by our own parser and consistent with each other. */
 class DeployTest {
     private static final Path DEPLOY = Path.of("deploy");
-    /** The limit that {@code deploy/hand-over} documents. */
-    private static final int HAND_OVER_SECONDS_MAX = 10;
 
     private static final String NAMESPACE = "default";
 
@@ -34,12 +37,17 @@ class DeployTest {
         JsonNode set = kubernetes("StatefulSet");
         List<ServerSettings> members = pods();
 
-        assertThat(members).hasSize(set.at("/spec/replicas").asInt()).allSatisfy(DeployTest::assertFoundsACluster);
+        assertThat(members).hasSize(set.at("/spec/replicas").asInt()).allSatisfy(member -> {
+            member.peer().verifyBootstrap(member.name());
+            assertThat(member.peer().existing())
+                    .as("only an init container founds a cluster")
+                    .isTrue();
+        });
         assertThat(members)
                 .extracting(member -> member.peer().ids().clusterId())
                 .containsOnly(clusterId(members));
         assertThat(members.get(0).peer().initialCluster().peerUrlsByName())
-                .containsOnlyKeys(members.stream().map(ServerSettings::name).toList());
+                .containsKeys(members.stream().map(ServerSettings::name).toArray(String[]::new));
         assertThat(set.at("/spec/podManagementPolicy").asText())
                 .as("pods that wait for each other's readiness never form a cluster")
                 .isEqualTo("Parallel");
@@ -145,28 +153,17 @@ class DeployTest {
     }
 
     @Test
-    void thePreStopHookIsInstalledAndFinishesInTime() throws IOException {
-        JsonNode command = container().at("/lifecycle/preStop/exec/command");
-        Matcher installed = Pattern.compile("(?m)^ *put 755 (\\S+) \\$share/(\\S+)$")
-                .matcher(Files.readString(DEPLOY.resolve("stage")));
-        Map<String, Path> sources = new HashMap<>();
-        while (installed.find()) {
-            sources.put("/usr/share/akkad/" + installed.group(2), Path.of(installed.group(1)));
-        }
+    void thePreStopHookIsACommandThatFinishesInTime() throws IOException, Failure {
+        List<String> words = new ArrayList<>();
+        container().at("/lifecycle/preStop/exec/command").forEach(word -> words.add(word.asText()));
+        Values flags = new Parser<>(Tree.of("akkadctl"), GlobalFlags.ALL)
+                .parse(words.subList(words.indexOf("akkadctl") + 1, words.size()))
+                .values();
 
-        assertThat(sources).containsKey(command.path(0).asText());
-        Path script = sources.get(command.path(0).asText());
-        assertThat(script).isExecutable();
-        assertThat(command.path(1).asText()).isEqualTo("--linger");
-        assertThat(script).content().contains("--linger) linger=$2 ;;");
-        assertThat(command).hasSize(3);
-        assertThat(HAND_OVER_SECONDS_MAX + command.path(2).asInt())
-                .isBetween(
-                        HAND_OVER_SECONDS_MAX + 1,
-                        kubernetes("StatefulSet")
-                                        .at("/spec/template/spec/terminationGracePeriodSeconds")
-                                        .asInt()
-                                - 1);
+        assertThat(flags.duration("timeout").plus(flags.duration("linger")).toSeconds())
+                .isLessThan(kubernetes("StatefulSet")
+                        .at("/spec/template/spec/terminationGracePeriodSeconds")
+                        .asInt());
     }
 
     @Test

@@ -1,0 +1,1 @@
+../../../prometheus/akkad-backup-rules.yml

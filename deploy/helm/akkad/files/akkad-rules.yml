@@ -1,0 +1,1 @@
+../../../prometheus/akkad-rules.yml
