@@ -129,6 +129,18 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Manual {}
 
+    @Tag("helm")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Helm {}
+
+    @Tag("helm-recovery")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface HelmRecovery {}
+
     @Tag("browser")
     @Tag("packaging")
     @Target({ElementType.TYPE, ElementType.METHOD})

@@ -101,6 +101,11 @@ public final class Judges {
         return findAnywhere("AKKAD_OPENSSL", "openssl");
     }
 
+    /** Installs the chart. */
+    public static Path helm() {
+        return find("AKKAD_HELM", "helm");
+    }
+
     /** SeaweedFS, an S3 server. */
     public static Path weed() {
         return find("AKKAD_WEED", "weed");
