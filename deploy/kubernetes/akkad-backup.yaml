@@ -58,7 +58,7 @@ spec:
           command: [akkadctl, backup, run]
           args:
             - $(BACKUP_TARGET)
-            - --endpoints=http://akkad-0.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-1.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-2.akkad.$(POD_NAMESPACE).svc:2379
+            - --endpoints=http://akkad-0.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-1.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-2.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-3.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-4.akkad.$(POD_NAMESPACE).svc:2379
             - --listen-metrics-url=http://0.0.0.0:2383
           envFrom:
             - secretRef: {name: "akkad-backup"}

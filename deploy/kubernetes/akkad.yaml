@@ -361,7 +361,7 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - {name: AKKAD_STATEFULSET, value: akkad}
             - name: ETCDCTL_ENDPOINTS
-              value: http://akkad-0.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-1.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-2.akkad.$(POD_NAMESPACE).svc:2379
+              value: http://akkad-0.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-1.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-2.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-3.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-4.akkad.$(POD_NAMESPACE).svc:2379
             - {name: AKKAD_JAVA_OPTS, value: "-Xmx96m -XX:TieredStopAtLevel=1"}
           resources:
             limits:

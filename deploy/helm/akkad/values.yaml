@@ -66,7 +66,8 @@ audit:
   enabled: false
   level: changes
 
-# The rules of docs/CLIENTS.md, such as {client: batch, calls-per-second: 200}. Changing them restarts no pod.
+# The rules of docs/CLIENTS.md, such as {client: batch, calls-per-second: 200}.
+# The pods restart for the first rule, and read later changes while they run.
 limits: []
 
 backup:

@@ -60,12 +60,11 @@ http://{{ $host }}:2380
 {{- end -}}
 
 {{/*
-Whatever replicaCount is, members and tools look for the cluster at its first three pods, one of which belongs to every
-majority of up to five. So scaling changes no pod's spec, and restarts none. Without a certificate, only a member that
-is listed here may join, so then all five are.
+Whatever replicaCount is, members and tools look for the cluster at all five pods that may vote. So scaling changes no
+pod's spec and restarts none, and any voter may be the survivor that the others join.
 */}}
 {{- define "akkad.initialCluster" -}}
-{{- range $i := until (ternary 3 5 .Values.tls.peer.enabled) -}}
+{{- range $i := until 5 -}}
 {{- $pod := printf "%s-%d" (include "akkad.fullname" $) $i -}}
 {{ if $i }},{{ end }}{{ $pod }}={{ include "akkad.peerUrl" (list $ "" $pod) }}
 {{- end -}}
@@ -73,7 +72,7 @@ is listed here may join, so then all five are.
 
 {{- define "akkad.endpoints" -}}
 {{- $name := include "akkad.fullname" . -}}
-{{- range $i := until 3 -}}
+{{- range $i := until 5 -}}
 {{ if $i }},{{ end }}{{ include "akkad.clientScheme" $ }}://{{ $name }}-{{ $i }}.{{ $name }}.$(POD_NAMESPACE).svc:2379
 {{- end -}}
 {{- end -}}

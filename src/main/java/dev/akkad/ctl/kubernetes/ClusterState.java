@@ -32,8 +32,8 @@ final class ClusterState {
     /** A backup is at most ten seconds behind, so it has any revision that is this old. */
     static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(30);
 
-    /** Longer than a member that has lost its majority stays ready. */
-    static final Duration UNSEEN_MAX = Duration.ofMinutes(1);
+    /** Longer than a pod stays ready after its member has lost the majority, or its node has died. */
+    static final Duration UNSEEN_MAX = Duration.ofMinutes(2);
 
     private static final String STATUS = "status";
     private static final String EPOCH = "epoch";
@@ -232,6 +232,11 @@ final class ClusterState {
         if (!uid.equals(data.put(PROBLEM_UID, uid))) {
             data.put(PROBLEM_SINCE, Long.toString(now.getEpochSecond()));
         }
+    }
+
+    /** The seed tries again. */
+    void clearProblem() {
+        data.remove(PROBLEM);
     }
 
     boolean hasFailedBefore(Pod seed, Instant time) {

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  */
 public final class Preparation {
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final Duration PAUSE_AFTER_PROBLEM = Duration.ofSeconds(15);
+    private static final Duration PAUSE_AFTER_PROBLEM = Duration.ofSeconds(20);
 
     /** What to do after a look at the state. */
     enum Next {
@@ -103,6 +103,7 @@ public final class Preparation {
 
         if (order.filter(given -> given.seed().equals(pod)).isPresent()
                 && state.stopping().filter(List::isEmpty).isPresent()) {
+            state.clearProblem();
             return Next.SEED;
         }
         log.say((volume.hasData() ? "waiting: " : "this volume has no data; waiting: ")

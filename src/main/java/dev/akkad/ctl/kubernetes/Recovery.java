@@ -7,6 +7,7 @@ import dev.akkad.ctl.command.Session;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 
 /** {@code akkadctl kubernetes recover}: an operator's {@link Order}. */
@@ -55,12 +56,13 @@ public final class Recovery {
             throw new Failure(Failure.ERROR, "the cluster is scaled to zero");
         }
         long epoch = state.nextEpoch(Instant.now());
-        // A pod whose node is gone would never begin.
-        String first = scale.voterPods().stream()
-                .filter(name -> pods.stream()
-                        .anyMatch(pod ->
-                                pod.name().equals(name) && !pod.isDeleted() && (pod.isPreparing() || pod.isRunning())))
-                .findFirst()
+        // A pod whose node is gone would never begin. It may still seem to run, but will hardly have just reported.
+        String first = pods.stream()
+                .filter(pod -> scale.voterPods().contains(pod.name()) && !pod.isDeleted())
+                .filter(pod -> pod.isPreparing() || pod.isRunning())
+                .min(Comparator.comparing((Pod pod) -> !state.isEmpty(pod.name(), pod.uid()))
+                        .thenComparing(Pod::name))
+                .map(Pod::name)
                 .orElse(scale.voterPods().get(0));
         if (word.equals(Order.Source.BACKUP.word())) {
             return new Order(epoch, first, Order.Source.BACKUP, false, flags.number("generation"), flags.number("rev"));

@@ -20,7 +20,6 @@ import java.nio.file.Path;
  * </pre>
  */
 record Volume(Path data) {
-    
 
     /** Damaged files count, because they may hold what no backup has. */
     boolean hasData() {

@@ -65,6 +65,7 @@ final class ChartIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             replicaCount=3 | kind: NetworkPolicy
+            replicaCount=5 | akkad-4=https://akkad-4.akkad.
             replicaCount=1,antiAffinity=preferred,persistence.storageClass=fast | WARNING: with replicaCount=1
             tls.peer.enabled=false,networkPolicy.enabled=false,podDisruptionBudget.enabled=false | akkad-0.akkad:2380
             tls.client.enabled=true,tls.client.extraDnsNames={store.example.org} | --client-cert-auth

@@ -6,10 +6,13 @@ import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.it.cluster.Shell;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A release with the default values, under writes: upgraded, scaled, and losing volumes. */
 final class LifeScenario extends Scenario {
@@ -27,6 +30,7 @@ final class LifeScenario extends Scenario {
         scenario.renewTheCertificate();
         scenario.loseOneVolume();
         scenario.loseAllVolumes();
+        scenario.assertThatNoHookHasFailed();
         pass();
     }
 
@@ -152,6 +156,14 @@ final class LifeScenario extends Scenario {
         writer.check();
         assertThat(writer.revision()).isGreaterThan(1_000_000_000);
         awaitBackupOf(writer.revision());
+    }
+
+    private void assertThatNoHookHasFailed() throws IOException {
+        try (Stream<Path> logs = Files.list(directory.resolve("logs"))) {
+            assertThat(logs)
+                    .isNotEmpty()
+                    .allSatisfy(log -> assertThat(log).content().doesNotContain("\nError: "));
+        }
     }
 
     private Map<String, String> peerSecret() {

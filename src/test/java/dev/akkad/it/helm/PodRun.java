@@ -69,14 +69,17 @@ final class PodRun {
                     initStatuses.addObject().put("name", init.path("name").asText());
             status.putObject("state").putObject("running");
             report("Pending", false);
-            while (!isEnding() && runOnce(init, false) != 0 && !isEnding()) {
-                Eventually.pass(BACK_OFF);
+            if (!isEnding()) {
+                runOnce(init, false);
             }
             status.putObject("state").putObject("terminated").put("exitCode", 0);
         }
         while (!isEnding()) {
-            int exitCode = runOnce(main, true);
-            containerStatus.putObject("lastState").putObject("terminated").put("exitCode", exitCode);
+            runOnce(main, true);
+            containerStatus
+                    .putObject("lastState")
+                    .putObject("terminated")
+                    .put("exitCode", container().exitCode());
             containerStatus.put(
                     "restartCount", containerStatus.path("restartCount").asInt() + 1);
             containerStatus.putObject("state").putObject("waiting");
@@ -89,8 +92,8 @@ final class PodRun {
         home.kube().erase(Kube.CORE + "pods/" + name, uid);
     }
 
-    /** Returns the exit code. */
-    private int runOnce(JsonNode spec, boolean isMain) throws IOException {
+    /** A container that crashes fails the test. One that exits with code 0 is a removed member. */
+    private void runOnce(JsonNode spec, boolean isMain) throws IOException {
         Path log = logs.resolve("%s.%s.%s.log"
                 .formatted(name, home.sandbox().name(), spec.path("name").asText()));
         Container container = new Container(home, spec, log);
@@ -114,8 +117,10 @@ final class PodRun {
             }
             Eventually.pass(TICK);
         }
+        assertThat(isEnding() || container.exitCode() == 0)
+                .as("%s has crashed", log)
+                .isTrue();
         stop(container, log);
-        return container.exitCode();
     }
 
     private void stop(Container container, Path log) throws IOException {

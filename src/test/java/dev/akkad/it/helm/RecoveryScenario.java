@@ -8,6 +8,7 @@ import dev.akkad.it.cluster.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -41,6 +42,7 @@ final class RecoveryScenario extends Scenario {
         scenario.installWithEverySwitch();
         scenario.recoverFromTheSurvivor();
         scenario.recoverFromTheBackup();
+        scenario.runTheManualsDrill();
         scenario.shrinkToOne();
         scenario.installAgainWithoutVolumes();
         pass();
@@ -111,12 +113,11 @@ final class RecoveryScenario extends Scenario {
 
     private void recoverFromTheBackup() {
         step("lose the majority, and recover from the backup once its key is there");
-        String put = exec("akkad-0", "akkadctl put third 3 -w json").ok();
-        awaitBackupOf(Long.parseLong(put.replaceAll(".*\"revision\":(\\d+).*", "$1")));
+        putIntoTheBackup("third 3");
         loseVolumes("akkad-1", "akkad-2");
         awaitLostMajority("akkad-1, akkad-2");
 
-        assertThat(recover("backup --yes").stderr()).contains("akkad-0 is to restore the backup, but", "identity");
+        assertThat(recover("backup --yes").stderr()).contains("akkad-1 is to restore the backup, but", "identity");
         kube.createSecret("backup-key", Map.of("identity", privateKey));
 
         awaitVoters(3);
@@ -124,6 +125,28 @@ final class RecoveryScenario extends Scenario {
                 .isEqualTo("3");
         exec("akkad-0", "test -d /var/lib/akkad/data.before-" + state().get("epoch") + "/member")
                 .ok();
+    }
+
+    private void putIntoTheBackup(String keyAndValue) {
+        String put = exec("akkad-0", "akkadctl put -w json " + keyAndValue).ok();
+        awaitBackupOf(Long.parseLong(put.replaceAll(".*\"revision\":(\\d+).*", "$1")));
+    }
+
+    /** The pods stop in their own time, so a new one may meet the last of the old. */
+    private void runTheManualsDrill() {
+        step("delete all claims and pods");
+        putIntoTheBackup("drill survived");
+        String epoch = state().get("epoch");
+
+        for (String pod : List.of("akkad-0", "akkad-1", "akkad-2", "akkad-replica-0")) {
+            kube.delete(Kube.CORE + "persistentvolumeclaims/data-" + pod);
+            kube.delete(Kube.CORE + "pods/" + pod);
+        }
+
+        Eventually.holds("it is restored", Kube.LIMIT, () -> !epoch.equals(state().get("epoch")));
+        awaitVoters(3);
+        assertThat(exec("akkad-2", "akkadctl get drill --print-value-only").ok())
+                .isEqualTo("survived");
     }
 
     /** The two that leave are needed for the majority that removes them. */
