@@ -54,7 +54,7 @@ spec:
         key: node-role.kubernetes.io/control-plane
       containers:
         - name: backup
-          image: "akkad:VERSION"
+          image: akkad:VERSION
           imagePullPolicy: IfNotPresent
           # The root is read-only, and commands write their files here.
           workingDir: /tmp

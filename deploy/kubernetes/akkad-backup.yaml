@@ -45,7 +45,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: backup
-          image: "akkad:VERSION"
+          image: akkad:VERSION
           imagePullPolicy: IfNotPresent
           # The root is read-only, and commands write their files here.
           workingDir: /tmp

@@ -80,7 +80,7 @@ spec:
               topologyKey: kubernetes.io/hostname
       initContainers:
         - name: prepare
-          image: "akkad:VERSION"
+          image: akkad:VERSION
           imagePullPolicy: IfNotPresent
           # The root is read-only, and commands write their files here.
           workingDir: /tmp
@@ -131,7 +131,7 @@ spec:
             - {name: tmp, mountPath: /tmp}
       containers:
         - name: akkad
-          image: "akkad:VERSION"
+          image: akkad:VERSION
           imagePullPolicy: IfNotPresent
           # The root is read-only, and commands write their files here.
           workingDir: /tmp
@@ -345,7 +345,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: controller
-          image: "akkad:VERSION"
+          image: akkad:VERSION
           imagePullPolicy: IfNotPresent
           # The root is read-only, and commands write their files here.
           workingDir: /tmp

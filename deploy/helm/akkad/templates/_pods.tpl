@@ -11,7 +11,7 @@ securityContext: {{- toYaml .Values.podSecurityContext | nindent 2 }}
 {{/* What every container has. */}}
 {{- define "akkad.container" -}}
 {{- $repository := required "set image.repository to an image built from deploy/docker/Dockerfile" .Values.image.repository -}}
-image: {{ printf "%s:%s" $repository (.Values.image.tag | default .Chart.AppVersion | toString) | quote }}
+image: {{ $repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 # The root is read-only, and commands write their files here.
 workingDir: /tmp

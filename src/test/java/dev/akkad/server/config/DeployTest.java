@@ -9,6 +9,7 @@ import dev.akkad.ctl.cli.Parser;
 import dev.akkad.ctl.cli.Values;
 import dev.akkad.ctl.command.GlobalFlags;
 import dev.akkad.ctl.command.Tree;
+import dev.akkad.member.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -181,6 +182,11 @@ class DeployTest {
         assertThat(command.path(command.size() - 1).asText())
                 .as("alive, not ready")
                 .isEqualTo("http://127.0.0.1:2379/livez");
+    }
+
+    @Test
+    void theChartsDefaultImageIsOfThisVersion() throws IOException {
+        assertThat(Build.VERSION).startsWith(yaml("helm/akkad/Chart.yaml").get(0).get("appVersion").asText());
     }
 
     @Test
