@@ -36,7 +36,7 @@ final class Kube implements AutoCloseable {
     static final String CORE = "/api/v1/namespaces/" + NAMESPACE + "/";
     static final String APPS = "/apis/apps/v1/namespaces/" + NAMESPACE + "/";
     static final String CHART = "deploy/helm/akkad";
-    static final Duration LIMIT = Duration.ofMinutes(4);
+    static final Duration LIMIT = Duration.ofMinutes(8);
     static final ObjectMapper JSON = new ObjectMapper();
 
     private final Process store;

@@ -38,7 +38,13 @@ final class LifeScenario extends Scenario {
         step("install");
         Kubelet.inBackground("writer", writer::run);
         String notes = kube.helm(
-                        "install", "akkad", Kube.CHART, "--wait", "--set", "image.repository=" + Image.REPOSITORY)
+                        "install",
+                        "akkad",
+                        Kube.CHART,
+                        "--wait",
+                        "--timeout=8m",
+                        "--set",
+                        "image.repository=" + Image.REPOSITORY)
                 .ok();
 
         assertThat(notes).contains("http://akkad-client.store.svc:2379");

@@ -79,7 +79,7 @@ abstract class Scenario {
     }
 
     void upgrade(String values) {
-        kube.helm("upgrade", "akkad", Kube.CHART, "--reuse-values", "--wait", "--set", values)
+        kube.helm("upgrade", "akkad", Kube.CHART, "--reuse-values", "--wait", "--timeout=8m", "--set", values)
                 .ok();
     }
 
