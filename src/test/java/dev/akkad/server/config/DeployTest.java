@@ -186,7 +186,9 @@ class DeployTest {
 
     @Test
     void theChartsDefaultImageIsOfThisVersion() throws IOException {
-        assertThat(Build.VERSION).startsWith(yaml("helm/akkad/Chart.yaml").get(0).get("appVersion").asText());
+        assertThat(Build.VERSION)
+                .startsWith(
+                        yaml("helm/akkad/Chart.yaml").get(0).get("appVersion").asText());
     }
 
     @Test
