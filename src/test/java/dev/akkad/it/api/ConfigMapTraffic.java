@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.Eventually;
-import dev.akkad.ctl.bench.BenchException;
 import dev.akkad.ctl.kubernetes.ApiClient;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -77,7 +76,7 @@ final class ConfigMapTraffic implements AutoCloseable {
             long began = System.nanoTime();
             try {
                 write("map-" + names.incrementAndGet());
-            } catch (BenchException e) {
+            } catch (ApiClient.Refusal e) {
                 // Not acknowledged: the store may have it or not.
                 failures.add(e.getMessage());
             }
