@@ -48,7 +48,7 @@ class DeployTest {
                 .extracting(member -> member.peer().ids().clusterId())
                 .containsOnly(clusterId(members));
         assertThat(members.get(0).peer().initialCluster().peerUrlsByName())
-                .containsKeys(members.stream().map(ServerSettings::name).toArray(String[]::new));
+                .containsOnlyKeys("akkad-0", "akkad-1", "akkad-2", "akkad-3", "akkad-4");
         assertThat(set.at("/spec/podManagementPolicy").asText())
                 .as("pods that wait for each other's readiness never form a cluster")
                 .isEqualTo("Parallel");
