@@ -16,6 +16,7 @@ import dev.akkad.server.HeapSizing;
 import dev.akkad.server.Launcher;
 import dev.akkad.server.Preload;
 import dev.akkad.server.Stopper;
+import dev.akkad.server.TrainingRun;
 import dev.akkad.server.log.LogProvider;
 import dev.akkad.tls.TlsContext;
 import java.io.PrintWriter;
@@ -62,7 +63,9 @@ public final class Main {
             Stopper.end(launcher.member(List.of("--help"), hangup));
         }
         Stopper.end(
-                program.equals("local") ? launcher.local(all.subList(1, all.size())) : launcher.member(all, hangup));
+                program.equals("local")
+                        ? launcher.local(all.subList(1, all.size()), TrainingRun::train)
+                        : launcher.member(all, hangup));
     }
 
     private static boolean isGuide(String program, List<String> all) {

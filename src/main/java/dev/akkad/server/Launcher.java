@@ -72,12 +72,12 @@ public final class Launcher {
     }
 
     /** Runs a cluster on loopback until it ends; returns the exit code. */
-    public int local(List<String> arguments) throws InterruptedException {
-        return exitCodeOf(() -> runLocal(arguments));
+    public int local(List<String> arguments, Trainer trainer) throws InterruptedException {
+        return exitCodeOf(() -> runLocal(arguments, trainer));
     }
 
-    private int runLocal(List<String> arguments) throws InterruptedException {
-        return new LocalProgram(factory, LocalOptions.parse(arguments), out).run(stopper);
+    private int runLocal(List<String> arguments, Trainer trainer) throws InterruptedException {
+        return new LocalProgram(factory, LocalOptions.parse(arguments), out).run(stopper, trainer);
     }
 
     private int exitCodeOf(Callable<Integer> program) throws InterruptedException {

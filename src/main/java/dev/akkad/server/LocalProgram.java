@@ -31,7 +31,7 @@ final class LocalProgram {
     }
 
     /** Runs until a signal or a member ends it; returns the exit code. */
-    int run(Stopper stopper) throws InterruptedException {
+    int run(Stopper stopper, Trainer trainer) throws InterruptedException {
         Path directory = options.ephemeral() ? temporaryDirectory() : options.dataDir();
         if (options.ephemeral()) {
             stopper.afterwards(() -> delete(directory));
@@ -58,7 +58,7 @@ final class LocalProgram {
                     .toCompletableFuture();
         }
         if (options.training()) {
-            new TrainingRun(server, stopper::add).run(all, members, directory);
+            trainer.train(server, stopper::add, all, members, directory);
             return stopper.stopAll();
         }
         if (isInteractive) {

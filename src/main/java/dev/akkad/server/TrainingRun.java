@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import javax.net.SocketFactory;
 
 /** Takes a new cluster through what members do, for the class-data archive: requests, TLS, gossip and a restart. */
-final class TrainingRun {
+public final class TrainingRun {
     private static final long WAIT_SECONDS_MAX = 60;
     private static final String HOST = "127.0.0.1";
     private static final long POLL_NANOS = 50_000_000;
@@ -31,18 +31,28 @@ final class TrainingRun {
     private final Server server;
     private final Consumer<RunningMember> started;
 
-    /** @param started is given each member that this run starts, and has to stop it */
-    TrainingRun(Server server, Consumer<RunningMember> started) {
+    private TrainingRun(Server server, Consumer<RunningMember> started) {
         this.server = server;
         this.started = started;
     }
 
     /**
-     * @param members those of {@code all}, just started
-     * @param directory takes the data of further members
+     * The server's {@link Trainer}.
+     *
      * @throws StartupException when a step fails
      */
-    void run(List<ServerSettings> all, List<RunningMember> members, Path directory) throws InterruptedException {
+    public static void train(
+            Server server,
+            Consumer<RunningMember> started,
+            List<ServerSettings> all,
+            List<RunningMember> members,
+            Path directory)
+            throws InterruptedException {
+        new TrainingRun(server, started).run(all, members, directory);
+    }
+
+    private void run(List<ServerSettings> all, List<RunningMember> members, Path directory)
+            throws InterruptedException {
         try {
             SecureRandom random = new SecureRandom();
             TlsFiles rsa = SelfSigned.rsaFiles(directory.resolve("rsa"), List.of(HOST), Instant.now(), random);

@@ -369,8 +369,8 @@ final class Flags {
                         "false",
                         "Continue as a cluster of one with the existing data; removes all other members."),
                 honoured("unsafe-no-fsync", BOOL, "false", "Never fsync: a power loss loses data."),
-                honoured(LabFlags.LAB, BOOL, "false", "For tests only: let akkad lab and gofail inject faults."),
-                honoured(LabFlags.LISTEN, URLS, "http://127.0.0.1:0", "Where the lab listens; port 0 = a free port."));
+                honoured("lab", BOOL, "false", "For tests only: let akkad lab and gofail inject faults."),
+                honoured("listen-lab-url", URLS, "http://127.0.0.1:0", "Where the lab listens; port 0 = a free port."));
     }
 
     private static List<Flag> hidden() {

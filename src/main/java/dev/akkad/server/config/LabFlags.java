@@ -15,27 +15,24 @@ import org.jspecify.annotations.Nullable;
  * @param failpoints {@code GOFAIL_FAILPOINTS}, {@code name=terms;name=terms}
  */
 public record LabFlags(EtcdUrl listenUrl, String gofailHttp, String failpoints) {
-    static final String LAB = "lab";
-    static final String LISTEN = "listen-lab-url";
-
     /** @return null unless the command line says {@code --lab} */
     static @Nullable LabFlags read(
             boolean isAsked, FlagValues values, Map<String, String> environment, List<String> warnings) {
         if (!isAsked) {
-            if (values.bool(LAB)) {
+            if (values.bool("lab")) {
                 throw StartupException.settings("--lab: only on the command line, not in a variable or file");
             }
-            if (values.isSet(LISTEN)) {
+            if (values.isSet("listen-lab-url")) {
                 throw StartupException.settings("--listen-lab-url: only together with --lab");
             }
             return null;
         }
         warnings.add("--lab: faults can be injected into this member; it is for tests, never for production");
-        List<EtcdUrl> urls = values.urls(LISTEN);
+        List<EtcdUrl> urls = values.urls("listen-lab-url");
         if (urls.size() != 1
                 || !urls.get(0).scheme().equals("http")
                 || !urls.get(0).isBindable()) {
-            throw StartupException.settings("--listen-lab-url=" + values.text(LISTEN) + " (expected: http://IP:PORT)");
+            throw StartupException.settings("--listen-lab-url=" + values.text("listen-lab-url") + " (expected: http://IP:PORT)");
         }
         LabFlags flags = new LabFlags(
                 urls.get(0),

@@ -48,7 +48,7 @@ public final class SettingsReader {
     public static ServerSettings read(
             CommandLine commandLine, Map<String, String> environment, DiscoveryService service) {
         List<String> warnings = new ArrayList<>();
-        boolean isLab = commandLine.values().bool(LabFlags.LAB); // before variables are merged in
+        boolean isLab = commandLine.values().bool("lab"); // before variables are merged in
         FlagValues values = sources(commandLine, environment, warnings);
         boolean isFile = values != commandLine.values();
         try {
