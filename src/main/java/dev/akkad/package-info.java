@@ -1,4 +1,4 @@
-/** The programs' front door: {@link dev.akkad.Main} picks which one runs. The floors below are in the README. */
+/** The entry point: {@link dev.akkad.Main} picks the program to run. docs/ARCHITECTURE.md maps the packages. */
 @NullMarked
 package dev.akkad;
 

@@ -47,7 +47,7 @@ final class ArchitectureTest {
     private static final String ADAPTERS = tree("member.system");
 
     /** The threads of the real disks, which the simulation replaces by those of {@code store.memory}. */
-    private static final String DISK_THREADS = "dev.akkad.store.(journal.GenerationKeeper|table.TablesBuilder)";
+    private static final String DISK_THREADS = "dev.akkad.store.(journal.SegmentKeeper|table.TablesBuilder)";
 
     /** Loaded only by a test that has gRPC itself. */
     private static final String GRPC_ADAPTERS = "dev.akkad.embed.sim.Simulated";

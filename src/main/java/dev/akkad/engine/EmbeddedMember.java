@@ -149,7 +149,7 @@ final class EmbeddedMember {
             running = null;
             port.refuse();
             if (exitReason == null) {
-                last.fence();
+                last.writeBarrier();
             }
             last.kill();
         }

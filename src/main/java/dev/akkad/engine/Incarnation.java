@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 final class Incarnation {
     private static final Logger LOG = LoggerFactory.getLogger(Incarnation.class);
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Duration FENCE_LIMIT = Duration.ofSeconds(2);
+    private static final Duration BARRIER_LIMIT = Duration.ofSeconds(2);
     private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private static final MemberPorts.ClusterView NO_GOSSIP = new MemberPorts.ClusterView() {
@@ -141,17 +141,17 @@ final class Incarnation {
      * Call before the {@link #kill} of a member that has not failed. Unlike a process, it can record what it has
      * applied, so that its restart serves without a majority.
      */
-    void fence() {
+    void writeBarrier() {
         silence();
-        CompletableFuture<Void> fenced = node().fenceBeforeStop();
-        long deadline = System.nanoTime() + FENCE_LIMIT.toNanos();
-        while (!fenced.isDone() && System.nanoTime() - deadline < 0) {
+        CompletableFuture<Void> written = node().writeBarrierBeforeStop();
+        long deadline = System.nanoTime() + BARRIER_LIMIT.toNanos();
+        while (!written.isDone() && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(POLL_NANOS);
         }
-        if (!fenced.isDone()) {
+        if (!written.isDone()) {
             LOG.warn(
-                    "the journal was not fenced within {} s; after a restart this member may need a majority to serve",
-                    FENCE_LIMIT.toSeconds());
+                    "the apply barrier was not written within {} s; after a restart this member may need a majority to serve",
+                    BARRIER_LIMIT.toSeconds());
         }
     }
 

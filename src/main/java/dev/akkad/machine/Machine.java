@@ -314,7 +314,7 @@ public final class Machine {
         return keyspace.anySurvives(revision);
     }
 
-    /** Whether a release before {@link Protocol#NINTH} computes the same hash; it counts superseded bumps. */
+    /** Whether a release before {@link Protocol#ABORTING_MODE} computes the same hash; it counts superseded bumps. */
     public boolean hashesAsFormerReleases() {
         return keyspace.bumps() < 2;
     }

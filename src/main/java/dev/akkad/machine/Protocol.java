@@ -8,8 +8,8 @@ import java.util.Optional;
  * ones. Each member announces its protocol once a second; when all support a newer one, the leader records that in the
  * log, where it never decreases.
  *
- * <p>To add something that an older member cannot read or would apply differently, append a constant (one per release
- * that needs it) and check before use:
+ * <p>To add something that an older member cannot read or would apply differently, append a constant that is named
+ * after the feature, and check before use:
  *
  * <ul>
  *   <li>before proposing an entry: {@code protocols.allSpeak};
@@ -25,22 +25,22 @@ public enum Protocol {
     SECOND("3.7.0"),
 
     /** Adds permissions of unknown types. */
-    THIRD("3.7.0"),
+    UNKNOWN_PERMISSIONS("3.7.0"),
     /** Adds the reports that a member's page asks the others for. */
-    FOURTH("3.7.0"),
+    REPORTS("3.7.0"),
     /**
      * Adds the client's name to the calls that a member forwards to the leader. A follower also reports in its
      * heartbeat responses whether it is loading its store.
      */
-    FIFTH("3.7.0"),
+    FORWARDED_CALLERS("3.7.0"),
     /** Adds the standby's state and entries. It is recorded only in a cluster that has used them. */
-    SIXTH("3.7.0"),
+    STANDBY("3.7.0"),
     /** Adds the request for the leader's order of leases. */
-    SEVENTH("3.7.0"),
+    LEASE_ORDER("3.7.0"),
     /** Adds the history's id and the pause of autopilot. Older members skip both entries, so it is never recorded. */
-    EIGHTH("3.7.0"),
+    HISTORY_ID("3.7.0"),
     /** Adds a standby's mode ABORTING, and is recorded only then. HashKV omits superseded bumps of the revision. */
-    NINTH("3.7.0");
+    ABORTING_MODE("3.7.0");
 
     /** The protocol of this release. */
     public static final Protocol CURRENT = values()[values().length - 1];
@@ -76,7 +76,7 @@ public enum Protocol {
 
     /** The protocol to record in the log. The later ones are rarely needed, and recording them prevents rollbacks. */
     public Protocol logged() {
-        return includes(THIRD) ? SECOND : this;
+        return includes(UNKNOWN_PERMISSIONS) ? SECOND : this;
     }
 
     public boolean includes(Protocol other) {

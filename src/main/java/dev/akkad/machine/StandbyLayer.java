@@ -7,7 +7,7 @@ import dev.akkad.mvcc.Keyspace;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps the {@link StandbyState}. Unless the cluster serves, it applies only what a follower copies. */
+/** Keeps the {@link StandbyState}. Unless the cluster serves, it applies only what a replicator copies. */
 final class StandbyLayer implements Applier {
     private static final Dispatch<StandbyLayer, StandbyRequest.Change, Outcome> APPLY =
             Dispatch.<StandbyLayer, StandbyRequest.Change, Outcome>over(StandbyRequest.Change.class)

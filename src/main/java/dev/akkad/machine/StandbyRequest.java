@@ -5,7 +5,7 @@ import dev.akkad.check.Op;
 import java.util.List;
 
 /**
- * The requests of a follower and of a cut-over. All need root, are answered with {@link Response.Standby}, and can be
+ * The requests of a replicator and of a cut-over. All need root, are answered with {@link Response.Standby}, and can be
  * repeated without harm.
  */
 public sealed interface StandbyRequest extends Request.Standby {
@@ -14,7 +14,7 @@ public sealed interface StandbyRequest extends Request.Standby {
 
     /** Goes through the log. */
     sealed interface Change extends StandbyRequest {
-        /** The change is refused in any other state, so a transition fences all earlier callers. */
+        /** The change is refused in any other state, so a transition locks out all earlier callers. */
         long stateId();
     }
 
@@ -25,7 +25,7 @@ public sealed interface StandbyRequest extends Request.Standby {
 
         /** The first whose members can apply it. */
         public Protocol protocol() {
-            return mode == StandbyState.Mode.ABORTING ? Protocol.NINTH : Protocol.SIXTH;
+            return mode == StandbyState.Mode.ABORTING ? Protocol.ABORTING_MODE : Protocol.STANDBY;
         }
     }
 

@@ -16,7 +16,7 @@ public record StandbyState(Mode mode, long id, long peer, long handovers) {
     /** In the order of their numbers on the wire and on disk. */
     public enum Mode {
         SERVING,
-        /** Only a follower writes. */
+        /** Only a replicator writes. */
         STANDBY,
         /** The target of a cut-over in progress: only that cut-over writes. */
         HELD,

@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every revision of one key, oldest first, divided into generations; each delete ends a generation.
+ * Every revision of one key, oldest first, divided into lifetimes; each delete ends a lifetime.
  *
  * <pre>
  * put(2) put(3) delete(4) put(5)  ⇒  [2, 3, 4†] [5];   compact(3) leaves [3, 4†] [5]; compact(5) leaves [5]
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Compaction drops a prefix, by swapping in a shorter copy.
  *
  * <p>Layout: {@code [create of slot 0, version of slot 0, main 0, detail 0, main 1, detail 1 …]}. A detail is the sub
- * revision (upper half), a tombstone bit, and how many slots back the generation began (31 bits, saturating). That
- * gives create revision and version of every slot; only a generation whose beginning was dropped needs the first two
+ * revision (upper half), a tombstone bit, and how many slots back the lifetime began (31 bits, saturating). That
+ * gives create revision and version of every slot; only a lifetime whose beginning was dropped needs the first two
  * numbers. 16 bytes a revision, since a member keeps millions. For the same reason the upper 20 bits of the version
  * hold the size of the live value.
  */

@@ -50,8 +50,8 @@ final class Viewers {
     /** {@code GET /api/follow}. */
     void follow(Exchange exchange) {
         if (hasRoom(exchange)) {
-            PrefixFollower follower = new PrefixFollower(member.member(), exchange);
-            open(exchange, line -> follower.flush());
+            PrefixWatch watch = new PrefixWatch(member.member(), exchange);
+            open(exchange, line -> watch.flush());
         }
     }
 

@@ -13,7 +13,7 @@ final class Core {
     final RaftSettings settings;
     final RaftLog log;
     final Durability durability;
-    private final ApplyFence fence;
+    private final ApplyBarrier barrier;
     final StepBuilder out = new StepBuilder();
 
     /** As of the last {@link Input.Overflowed}. */
@@ -39,7 +39,7 @@ final class Core {
         this.released = Math.max(log.baseIndex(), appliedIndex);
         long recorded = Math.max(released, Math.min(log.committedIndex(), log.lastIndex()));
         this.commit = hasLedAlone(recorded) ? log.lastIndex() : recorded;
-        this.fence = new ApplyFence(log, commit);
+        this.barrier = new ApplyBarrier(log, commit);
         this.role = new Follower(this, NOBODY);
     }
 
@@ -51,7 +51,7 @@ final class Core {
         return log.membership().voters().equals(Set.of(id()))
                 && log.changeOfVoters() <= recordedCommit
                 && log.hardState().equals(new HardState(log.lastTerm(), id()))
-                && log.fence() == ApplyFence.NONE;
+                && log.barrier() == ApplyBarrier.NONE;
     }
 
     long id() {
@@ -76,7 +76,7 @@ final class Core {
     }
 
     long recoveryIndex() {
-        return fence.recoveryIndex();
+        return barrier.recoveryIndex();
     }
 
     Role role() {
@@ -123,17 +123,17 @@ final class Core {
     void emit(RaftEvent event) {
         if (event instanceof RaftEvent.EntriesAppended appended) {
             durability.clip(appended.entries().get(0).index() - 1);
-            fence.truncated(appended.entries().get(0).index() - 1);
+            barrier.truncated(appended.entries().get(0).index() - 1);
         }
         if (event instanceof RaftEvent.SnapshotInstalled installed) {
             durability.clip(installed.index() - 1);
-            fence.truncated(installed.index());
+            barrier.truncated(installed.index());
         }
-        long fenced = log.fence();
+        long barrierBefore = log.barrier();
         log.apply(event);
         out.event(event);
-        if (log.fence() != fenced) {
-            fence.changed(durability.nextSequence(), log.fence());
+        if (log.barrier() != barrierBefore) {
+            barrier.changed(durability.nextSequence(), log.barrier());
         }
     }
 
@@ -188,7 +188,7 @@ final class Core {
             if (change > commit && change <= index && log.changeOfVoters() == change) {
                 noteCommit(change);
             }
-            if (index > log.fence()) {
+            if (index > log.barrier()) {
                 noteCommit(index);
             }
             commit = index;
@@ -198,18 +198,18 @@ final class Core {
 
     void onPersisted(long sequence) {
         durability.persisted(sequence);
-        fence.persisted(sequence);
+        barrier.persisted(sequence);
         role.onPersisted();
         release();
     }
 
-    /** A fence below a recorded commit, or below what an earlier incarnation may have applied, would be false. */
-    boolean mayFence() {
-        return log.fence() == ApplyFence.NONE && commit >= Math.max(recoveryIndex(), log.committedIndex());
+    /** A barrier below a recorded commit, or below what an earlier incarnation may have applied, would be false. */
+    boolean mayWriteBarrier() {
+        return log.barrier() == ApplyBarrier.NONE && commit >= Math.max(recoveryIndex(), log.committedIndex());
     }
 
-    void fence() {
-        if (mayFence()) {
+    void writeBarrier() {
+        if (mayWriteBarrier()) {
             emit(new RaftEvent.Committed(commit, true));
         }
     }
@@ -257,6 +257,6 @@ final class Core {
     /** Releases committed entries only once they are durable here, so that the store is never ahead of the journal. */
     private void release() {
         long upTo = Math.min(commit, durability.index());
-        released = Math.max(released, Math.min(upTo, fence.limit()));
+        released = Math.max(released, Math.min(upTo, barrier.limit()));
     }
 }

@@ -54,8 +54,8 @@ public sealed interface Input {
     /** A message to {@code to} is known to be lost: stop pipelining to it until it answers again. */
     record Unreachable(long to) implements Input {}
 
-    /** Record that nothing after the commit index is applied; see {@link ApplyFence}. */
-    enum Fence implements Input {
+    /** Record that nothing after the commit index is applied; see {@link ApplyBarrier}. */
+    enum WriteBarrier implements Input {
         INSTANCE
     }
 

@@ -38,7 +38,7 @@ public final class Raft {
             .on(Input.Overflowed.class, run((r, i) -> r.core.overflowAfter = i.after()))
             .on(Input.OverflowRead.class, run((r, i) -> r.currentRole().onOverflowRead(i)))
             .on(Input.Unreachable.class, run((r, i) -> r.currentRole().onUnreachable(i.to())))
-            .on(Input.Fence.class, run((r, i) -> r.core.fence()))
+            .on(Input.WriteBarrier.class, run((r, i) -> r.core.writeBarrier()))
             .on(Input.Campaign.class, run((r, i) -> r.campaign()))
             .build();
 
@@ -113,9 +113,9 @@ public final class Raft {
         return core.recoveryIndex();
     }
 
-    /** Whether {@link Input.Fence} would have an effect. */
-    public boolean mayFence() {
-        return core.mayFence();
+    /** Whether {@link Input.WriteBarrier} would have an effect. */
+    public boolean mayWriteBarrier() {
+        return core.mayWriteBarrier();
     }
 
     /** Last index that is known to be durable here. */

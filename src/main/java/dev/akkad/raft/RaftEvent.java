@@ -20,11 +20,11 @@ public sealed interface RaftEvent {
     /**
      * The entries up to {@code index} are committed. Recorded for a change of the voters, because a removed member
      * shuts down, and a member that forgot the commit in a restart would wait for its vote forever. Also sets and
-     * lifts the {@link ApplyFence}.
+     * lifts the {@link ApplyBarrier}.
      *
-     * @param isFence whether no later entry is applied until another event changes the log or its commit index
+     * @param isBarrier whether no later entry is applied until another event changes the log or its commit index
      */
-    record Committed(long index, @LaterField boolean isFence) implements RaftEvent {
+    record Committed(long index, @LaterField boolean isBarrier) implements RaftEvent {
         public Committed(long index) {
             this(index, false);
         }

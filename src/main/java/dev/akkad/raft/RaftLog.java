@@ -44,7 +44,7 @@ public final class RaftLog {
     private Membership baseMembership = Membership.NONE;
     private Membership membership = Membership.NONE;
     private long committedIndex;
-    private long fence = ApplyFence.NONE;
+    private long barrier = ApplyBarrier.NONE;
     private final EntryRing entries = new EntryRing();
     // The resulting membership, by the index of each CONFIG entry in the log.
     private final NavigableMap<Long, Membership> configs = new TreeMap<>();
@@ -169,9 +169,9 @@ public final class RaftLog {
         return next == null ? Long.MAX_VALUE : next;
     }
 
-    /** The index of the {@link ApplyFence} that the events so far leave in place. */
-    long fence() {
-        return fence;
+    /** The index of the {@link ApplyBarrier} that the events so far leave in place. */
+    long barrier() {
+        return barrier;
     }
 
     /** Last index whose commit is recorded in the journal, 0 = none. */
@@ -249,7 +249,7 @@ public final class RaftLog {
     }
 
     private RaftLog entriesAppended(RaftEvent.EntriesAppended event) {
-        fence = ApplyFence.NONE;
+        barrier = ApplyBarrier.NONE;
         long from = event.entries().get(0).index();
         if (from >= entries.first() && from <= entries.last() + 1) {
             truncateFrom(from);
@@ -274,7 +274,7 @@ public final class RaftLog {
 
     private RaftLog committed(RaftEvent.Committed event) {
         committedIndex = Math.max(committedIndex, event.index());
-        fence = event.isFence() ? event.index() : ApplyFence.NONE;
+        barrier = event.isBarrier() ? event.index() : ApplyBarrier.NONE;
         return this;
     }
 
@@ -312,7 +312,7 @@ public final class RaftLog {
     }
 
     private RaftLog snapshotInstalled(RaftEvent.SnapshotInstalled event) {
-        fence = ApplyFence.NONE;
+        barrier = ApplyBarrier.NONE;
         entries.restart(event.index() + 1);
         hardState = event.hardState();
         anchored = true;

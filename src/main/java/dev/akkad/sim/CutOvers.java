@@ -72,8 +72,8 @@ final class CutOvers {
         }
         world.watchers().forEach(SimWatcher::start);
         new StandbyClients(world, model, other, deadlines).start();
-        new SimFollower(world, model, other, 0).start();
-        new SimFollower(world, model, other, 1).start();
+        new SimReplicator(world, model, other, 0).start();
+        new SimReplicator(world, model, other, 1).start();
         world.nemesis().resume();
         world.later(faultPhase().toNanos(), this::heal);
         while (world.findings().isEmpty() && (world.isInFaultPhase() || model.mode() != Mode.SERVING)) {

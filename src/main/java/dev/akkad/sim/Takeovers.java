@@ -60,7 +60,7 @@ final class Takeovers {
         script.play(() -> {
             stage.pass(Duration.ofSeconds(stage.world.options().of(Setting.SECONDS)));
             stage.expect("etcd has every acknowledged write", script.etcd.keys().containsAll(script.acknowledged));
-            script.obey(script.refusalOfFollower());
+            script.obey(script.refusalOfReplicator());
             script.cutOver();
         });
     }
@@ -125,10 +125,10 @@ final class Takeovers {
         int before = acknowledged.size();
         stage.await("the promoted cluster takes a write", () -> acknowledged.size() > before);
         isEtcdUp = true;
-        obey(refusalOfFollower());
+        obey(refusalOfReplicator());
     }
 
-    private Refusal.Kind refusalOfFollower() throws InterruptedException {
+    private Refusal.Kind refusalOfReplicator() throws InterruptedException {
         try {
             handover.resolve();
             return Refusal.Kind.OTHER;
@@ -145,7 +145,7 @@ final class Takeovers {
                     etcd.keys().containsAll(acknowledged));
             seed();
         } else {
-            stage.expect("the follower says that both clusters take writes", kind == Refusal.Kind.SUPERSEDED);
+            stage.expect("the replicator says that both clusters take writes", kind == Refusal.Kind.SUPERSEDED);
             handover.fence(false);
         }
     }

@@ -68,7 +68,7 @@ public final class DataDir implements Closeable {
                     ? this
                     : new Settings(
                             new LevelSettings(
-                                    journal.driver(), (int) (journal.generationBytes() * factor), journal.sync()),
+                                    journal.driver(), (int) (journal.segmentBytes() * factor), journal.sync()),
                             new TableSettings((int) (store.tableBytes() * factor), store.sync()),
                             marks.times(factor),
                             null,
@@ -133,8 +133,7 @@ public final class DataDir implements Closeable {
 
     /** Whether the next start will migrate the directory. */
     public static boolean isFormat1(Path directory) throws IOException {
-        IdentityFile file = IdentityFile.read(new DataDirLayout(directory));
-        return file != null && file.isFormat1();
+        return IdentityFile.namesFormat1(new DataDirLayout(directory));
     }
 
     /** For a founded directory: false if the first start ended before the membership reached the journal. */
@@ -182,7 +181,8 @@ public final class DataDir implements Closeable {
         Directories.sync(layout.member());
         identity = IdentityFile.read(layout);
         if (identity != null && identity.isFormat1()) {
-            identity = new Migration(layout, settings).run(identity, walDir);
+            identity = new Migration(layout, settings.store(), settings.marks(), settings.usableBytes())
+                    .run(identity, walDir);
         }
         journalLock = JournalHome.prepare(layout, walDir);
         if (identity == null) {

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * <pre>{@code
  * DIR/member/lock            held while in use
  *            identity        format, owner and current store; written last when founding
- *            journal/N/      the journal's generations, each a LevelDB
+ *            journal/N/      the journal's segments, each a LevelDB
  *            wal-dir         with --wal-dir, a link to the directory that holds journal/
  *            journal.mark    high-water mark of the journal
  *            history/        with --keep-log, the records dropped from the journal

@@ -67,6 +67,11 @@ record IdentityFile(int format, Identity identity, long source, long store) {
         return format == 1;
     }
 
+    static boolean namesFormat1(DataDirLayout layout) throws IOException {
+        IdentityFile file = read(layout);
+        return file != null && file.isFormat1();
+    }
+
     IdentityFile withSource(long other) {
         return new IdentityFile(format, identity, other, store);
     }

@@ -3,7 +3,7 @@ package dev.akkad.store;
 import static dev.akkad.base.Checks.require;
 
 import dev.akkad.store.journal.ChainedRecord;
-import dev.akkad.store.journal.Generations;
+import dev.akkad.store.journal.Segments;
 import dev.akkad.store.journal.JournalFiles;
 import dev.akkad.store.journal.JournalFormat;
 import dev.akkad.store.journal.JournalHistory;
@@ -21,21 +21,21 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The Raft journal in {@link Generations} of LevelDB. This class keeps the checksum chain and the two marks.
+ * The Raft journal in {@link Segments} of LevelDB. This class keeps the checksum chain and the two marks.
  *
- * <p>Dropping a prefix moves the mark record, in the same synced batch as the append. The generations below it are then
+ * <p>Dropping a prefix moves the mark record, in the same synced batch as the append. The segments below it are then
  * removed in the background.
  */
 public final class LevelJournal implements JournalLog {
     private final Path directory;
-    private final Generations generations;
+    private final Segments segments;
     private final JournalMark markFile;
     private final SpaceGuard space;
     /** The live records without their payloads, so that dropping a prefix needs no read. */
     private final Deque<Link> kept;
 
     private volatile JournalFormat.Mark mark;
-    private long generation;
+    private long segment;
     private boolean hasFailed;
     private boolean isClosed;
 
@@ -51,9 +51,9 @@ public final class LevelJournal implements JournalLog {
         this.mark = verified.mark();
         this.markFile = JournalMark.open(verified.markPath());
         try {
-            this.generation = Generations.sync(verified);
+            this.segment = Segments.sync(verified);
             writeMark(true);
-            this.generations = new Generations(verified, settings, space, history);
+            this.segments = new Segments(verified, settings, space, history);
         } catch (IOException | RuntimeException e) {
             markFile.close();
             throw e;
@@ -107,13 +107,13 @@ public final class LevelJournal implements JournalLog {
     private void write(List<ChainedRecord> records, JournalFormat.Mark next) throws IOException {
         boolean drops = next.first() > mark.first();
         if (drops && space.low()) {
-            generations.endUnlessSmall(); // or this record would keep it
+            segments.endUnlessSmall(); // or this record would keep it
         }
-        if (!generations.isOpen()) {
-            generation = generations.begin(mark.last() + 1);
+        if (!segments.isOpen()) {
+            segment = segments.begin(mark.last() + 1);
             writeMark(true);
         }
-        generations.write(records, next);
+        segments.write(records, next);
         boolean isFirstEver = mark.last() == 0;
         records.forEach(record -> kept.add(Link.of(record)));
         while (kept.element().sequence() < next.first()) {
@@ -123,12 +123,12 @@ public final class LevelJournal implements JournalLog {
         // Sync the first mark: from then on, an empty journal is known to have lost its records.
         writeMark(isFirstEver || drops);
         if (drops) {
-            generations.dropBefore(next.first());
+            segments.dropBefore(next.first());
         }
     }
 
     private void writeMark(boolean forced) throws IOException {
-        markFile.write(new JournalMark.Content(mark.first(), mark.last(), mark.checksum(), generation));
+        markFile.write(new JournalMark.Content(mark.first(), mark.last(), mark.checksum(), segment));
         if (forced) {
             markFile.force();
         }
@@ -147,7 +147,7 @@ public final class LevelJournal implements JournalLog {
     @Override
     public synchronized void replay(long from, long to, Visitor visitor) throws IOException {
         requireOpen();
-        generations.replay(Math.max(from, mark.first()), Math.min(to, mark.last()), visitor);
+        segments.replay(Math.max(from, mark.first()), Math.min(to, mark.last()), visitor);
     }
 
     private void requireOpen() throws IOException {
@@ -156,7 +156,7 @@ public final class LevelJournal implements JournalLog {
         }
     }
 
-    /** Syncs the mark file, and waits until dropped generations are removed. The records are already durable. */
+    /** Syncs the mark file, and waits until dropped segments are removed. The records are already durable. */
     @Override
     public synchronized void close() throws IOException {
         if (isClosed) {
@@ -164,7 +164,7 @@ public final class LevelJournal implements JournalLog {
         }
         isClosed = true;
         try (markFile) {
-            generations.close();
+            segments.close();
             writeMark(true);
         }
     }

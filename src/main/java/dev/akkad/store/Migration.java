@@ -52,14 +52,15 @@ final class Migration {
     }
 
     private final DataDirLayout layout;
-    private final DataDir.Settings settings;
+    private final TableSettings settings;
+    private final SpaceGuard.Marks marks;
     private final LongSupplier usableBytes;
 
-    Migration(DataDirLayout layout, DataDir.Settings settings) {
+    Migration(DataDirLayout layout, TableSettings settings, SpaceGuard.Marks marks, @Nullable LongSupplier usableBytes) {
         this.layout = layout;
         this.settings = settings;
-        this.usableBytes = Objects.requireNonNullElse(
-                settings.usableBytes(), layout.member().toFile()::getUsableSpace);
+        this.marks = marks;
+        this.usableBytes = Objects.requireNonNullElse(usableBytes, layout.member().toFile()::getUsableSpace);
     }
 
     /** @return the identity in format 2 */
@@ -119,7 +120,7 @@ final class Migration {
             build(copies);
             identity.write(layout);
         } catch (IOException | RuntimeException e) {
-            if (!DataDir.isFormat1(layout.root())) {
+            if (!IdentityFile.namesFormat1(layout)) {
                 throw e; // only the identity's sync has failed
             }
             deleteFormat2();
@@ -132,7 +133,7 @@ final class Migration {
     }
 
     private void build(List<Copy> copies) throws IOException {
-        long needed = 2 * settings.marks().stopBytes()
+        long needed = 2 * marks.stopBytes()
                 + copies.stream().mapToLong(copy -> copy.digest.tableBytes).sum();
         long usable = usableBytes.getAsLong();
         if (usable < needed) {
@@ -142,7 +143,7 @@ final class Migration {
         for (Copy copy : copies) {
             LOG.info("migration: copying {} records of {}", copy.digest.records, copy.from);
             write(copy);
-            try (Tables tables = Tables.open(copy.partial(), settings.store());
+            try (Tables tables = Tables.open(copy.partial(), settings);
                     StoreView view = new TableView(tables.view())) {
                 Digest found = digest(view, "verified", copy.partial());
                 if (!found.equals(copy.digest)) {
@@ -159,9 +160,9 @@ final class Migration {
     }
 
     private void write(Copy copy) throws IOException {
-        SpaceGuard space = new SpaceGuard(usableBytes, settings.marks(), layout.reserve());
+        SpaceGuard space = new SpaceGuard(usableBytes, marks, layout.reserve());
         // Even with --unsafe-no-fsync: the old store is about to be deleted.
-        TableSettings synced = new TableSettings(settings.store().tableBytes(), true);
+        TableSettings synced = new TableSettings(settings.tableBytes(), true);
         try (StoreView view = new Format1View(copy.from, copy.files);
                 StoreBuilder builder = new StoreBuilder(copy.partial(), synced, space)) {
             walk(view, "copied", copy.from, builder::record);
@@ -198,7 +199,7 @@ final class Migration {
     }
 
     private void walk(StoreView view, String verb, Path directory, SnapshotFormat.Sink sink) throws IOException {
-        long step = TABLES_PER_PROGRESS_LINE * settings.store().tableBytes();
+        long step = TABLES_PER_PROGRESS_LINE * settings.tableBytes();
         long bytes = 0;
         while (view.next()) {
             sink.record(view.key(), view.value());
@@ -215,24 +216,24 @@ final class Migration {
         }
     }
 
-    /** The old journal becomes generation 0. By links, because moving its files would take it from format 1. */
+    /** The old journal becomes segment 0. By links, because moving its files would take it from format 1. */
     private void linkJournal() throws IOException {
         if (!JournalFiles.isFormat1(layout.journal())) {
             return; // never opened
         }
-        Path generation = JournalFiles.generation(layout.journal(), 0);
-        Directories.createPrivate(generation);
+        Path segment = JournalFiles.segment(layout.journal(), 0);
+        Directories.createPrivate(segment);
         for (Path file : entries(layout.journal(), Files::isRegularFile)) {
             try {
-                Files.createLink(generation.resolve(file.getFileName()), file);
+                Files.createLink(segment.resolve(file.getFileName()), file);
             } catch (FileSystemException | UnsupportedOperationException e) { // no hard links on this file system
-                Files.copy(file, generation.resolve(file.getFileName()));
+                Files.copy(file, segment.resolve(file.getFileName()));
             }
         }
-        Directories.syncAll(generation);
+        Directories.syncAll(segment);
     }
 
-    /** Returns the stores and generations that it deleted. */
+    /** Returns the stores and segments that it deleted. */
     private List<Path> deleteFormat2() throws IOException {
         List<Path> paths = new ArrayList<>(layout.named("(tables|received)-\\d+"));
         paths.addAll(entries(layout.journal(), Files::isDirectory));
@@ -247,10 +248,10 @@ final class Migration {
 
     /** Call once the identity of format 2 is durable. */
     static void deleteFormat1Journal(DataDirLayout layout) throws IOException {
-        // Without generations, these files are all that there is of the journal.
+        // Without segments, these files are all that there is of the journal.
         if (!entries(layout.journal(), Files::isDirectory).isEmpty()) {
             if (Files.deleteIfExists(layout.journal().resolve("CURRENT"))) {
-                Directories.sync(layout.journal()); // from here on, readers see only the generations
+                Directories.sync(layout.journal()); // from here on, readers see only the segments
             }
             delete(entries(layout.journal(), Files::isRegularFile));
         }

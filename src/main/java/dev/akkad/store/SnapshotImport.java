@@ -75,7 +75,7 @@ final class SnapshotImport {
             addToBucket(Bucket.META, SCHEDULED.unsafeArray(), compacted.unsafeArray());
         }
         if (options.standby()) {
-            addToMeta(Protocol.RECORD, Protocol.SIXTH.encode());
+            addToMeta(Protocol.RECORD, Protocol.STANDBY.encode());
             addToMeta(StandbyState.RECORD, StandbyState.RESTORED.encode());
         }
         for (MemberRecord member : members) {

@@ -66,11 +66,11 @@ public final class TableStore implements CheckpointStore {
     private long nextBatch;
     private boolean closed;
 
-    /** Opens the store at its durable state, and fences off its previous writer. */
+    /** Opens the store at its durable state, and locks out its previous writer. */
     TableStore(Tables tables, SpaceGuard space) throws IOException {
         this.tables = tables;
         this.space = space;
-        // Fence first: a late batch from the previous writer would change the state that is read here.
+        // Lock it out first: a late batch from the previous writer would change the state that is read here.
         tables.takeOver(this);
         Tables.View view = tables.view();
         view.rows().close();

@@ -30,7 +30,7 @@ class PutTest {
     }
 
     @Test
-    void aDeleteEndsTheGeneration() {
+    void aDeleteEndsTheLifetime() {
         kit.done(put("a", "1"));
         kit.done(delete(key("a")));
         kit.done(put("a", "2"));

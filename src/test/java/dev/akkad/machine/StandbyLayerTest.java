@@ -39,7 +39,7 @@ final class StandbyLayerTest {
         assertThat(kit.store.get(MachineStore.Bucket.META, b("akkad_standby")))
                 .isEqualTo(Bytes.of(8, 1, 16, 2, 24, 99, 32, 1));
         assertThat(kit.machine.standby()).isEqualTo(new StandbyState(Mode.STANDBY, 2, 99, 1));
-        assertThat(kit.machine.protocol()).isEqualTo(Protocol.SIXTH);
+        assertThat(kit.machine.protocol()).isEqualTo(Protocol.STANDBY);
     }
 
     @Test
@@ -122,7 +122,7 @@ final class StandbyLayerTest {
                 decision, replay(2, put("k", "v")), new StandbyRequest.Transition(id(), Mode.SERVING, 78, 99, 0))) {
             assertThat(kit.refused(refused)).isEqualTo(EtcdError.STANDBY_CHANGED);
         }
-        assertThat(kit.machine.protocol()).isEqualTo(Protocol.NINTH);
+        assertThat(kit.machine.protocol()).isEqualTo(Protocol.ABORTING_MODE);
         moveTo(Mode.STANDBY);
     }
 

@@ -13,7 +13,7 @@ class KeyHistoryTest {
     private static final Bytes KEY = Bytes.utf8("foo");
 
     /** put(2) put(4) delete(6) put(8) put(10) delete(12). */
-    private static KeyHistory twoGenerations() {
+    private static KeyHistory twoLifetimes() {
         KeyHistory history = KeyHistory.createdAt(KEY, new Revision(2, 0));
         history.append(new Revision(4, 0), false);
         history.append(new Revision(6, 0), true);
@@ -29,7 +29,7 @@ class KeyHistoryTest {
 
     @Test
     void aReaderSeesTheNewestVersionAtItsRevision() {
-        KeyHistory history = twoGenerations();
+        KeyHistory history = twoLifetimes();
         assertThat(history.versionAt(1)).isNull();
         assertThat(history.versionAt(2)).isEqualTo(version(2, 0, 2, 1));
         assertThat(history.versionAt(3)).isEqualTo(version(2, 0, 2, 1));
@@ -49,15 +49,15 @@ class KeyHistoryTest {
             {1, 0}, {2, 0}, {3, 0}, {4, 1}, {5, 1}, {6, 2}, {7, 3}, {8, 3}, {9, 3}, {10, 4}, {11, 4}, {12, 5}, {13, 6}
         };
         for (long[] row : droppedAt) {
-            assertThat(twoGenerations().droppable(row[0]))
+            assertThat(twoLifetimes().droppable(row[0]))
                     .as("compact at %d", row[0])
                     .isEqualTo((int) row[1]);
         }
     }
 
     @Test
-    void theRestOfAGenerationKeepsItsNumbers() {
-        KeyHistory history = twoGenerations();
+    void theRestOfALifetimeKeepsItsNumbers() {
+        KeyHistory history = twoLifetimes();
         history.dropFirst(history.droppable(5));
         assertThat(history.versionAt(5)).isEqualTo(version(4, 0, 2, 2));
         assertThat(history.versionAt(11)).isEqualTo(version(10, 0, 8, 2));
@@ -71,7 +71,7 @@ class KeyHistoryTest {
 
     @Test
     void aHistoryOfATombstoneOnlyVanishesWithTheNextCompaction() {
-        KeyHistory history = twoGenerations();
+        KeyHistory history = twoLifetimes();
         history.dropFirst(history.droppable(12));
         assertThat(history.isEmpty()).isFalse();
         history.dropFirst(history.droppable(13));

@@ -162,7 +162,7 @@ final class RandomRun {
         } else if (dice < 175) {
             cluster.step(member.id, new Input.Loading(random.nextBoolean()));
         } else if (dice < 185) {
-            cluster.step(member.id, Input.Fence.INSTANCE);
+            cluster.step(member.id, Input.WriteBarrier.INSTANCE);
         } else if (dice < 350) {
             tick(member);
         } else if (dice < 500 && slowDisks) {

@@ -41,9 +41,9 @@ final class DriverFaultsTest {
     }
 
     @BothDrivers
-    void formerGenerationsAreNeitherOpenNorMapped(LevelDriver driver) throws IOException {
+    void formerSegmentsAreNeitherOpenNorMapped(LevelDriver driver) throws IOException {
         try (LevelJournal journal = Journals.open(root, driver)) {
-            Journals.fillGenerations(journal, 3);
+            Journals.fillSegments(journal, 3);
             Journals.dropAll(journal);
             assertThat(heldFiles()).isNotEmpty();
         }
@@ -62,7 +62,7 @@ final class DriverFaultsTest {
         return held.stream().filter(file -> file.contains(root.toString())).toList();
     }
 
-    /** The Java driver keeps a generation on the heap. */
+    /** The Java driver keeps a segment on the heap. */
     @Test
     void aSmallHeapHoldsTheJavaDriversMemtables() throws Exception {
         assertThat(appendInProcess(LevelDriver.JAVA, "plain", 400)).isEqualTo("400 records");

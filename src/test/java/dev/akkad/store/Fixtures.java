@@ -24,7 +24,7 @@ public final class Fixtures {
 
     private Fixtures() {}
 
-    /** Small generations, so that they end early. */
+    /** Small segments, so that they end early. */
     public static LevelSettings small(LevelDriver driver) {
         return new LevelSettings(driver, 64 * 1024, true);
     }
@@ -38,10 +38,10 @@ public final class Fixtures {
         return new JournalHistory(root.resolve("history"), false);
     }
 
-    /** The log of the newest generation that holds records. */
+    /** The log of the newest segment that holds records. */
     public static Path newestLog(Path journal) throws IOException {
-        for (Path generation : generations(journal).descendingMap().values()) {
-            for (Path file : Directories.list(generation)) {
+        for (Path segment : segments(journal).descendingMap().values()) {
+            for (Path file : Directories.list(segment)) {
                 if (file.toString().endsWith(".log") && Files.size(file) > 0) {
                     return file;
                 }
@@ -50,15 +50,15 @@ public final class Fixtures {
         throw new AssertionError(journal + " holds no record");
     }
 
-    /** The generations of a journal or its history, by number. */
-    public static NavigableMap<Long, Path> generations(Path journal) throws IOException {
-        NavigableMap<Long, Path> generations = new TreeMap<>();
+    /** The segments of a journal or its history, by number. */
+    public static NavigableMap<Long, Path> segments(Path journal) throws IOException {
+        NavigableMap<Long, Path> segments = new TreeMap<>();
         for (Path path : Directories.list(journal)) {
             if (Files.isDirectory(path) && path.getFileName().toString().matches("\\d+")) {
-                generations.put(Long.valueOf(path.getFileName().toString()), path);
+                segments.put(Long.valueOf(path.getFileName().toString()), path);
             }
         }
-        return generations;
+        return segments;
     }
 
     /** The store in {@code directory}, which is created if it is missing. */

@@ -64,11 +64,11 @@ public final class Format1Journal {
         return file;
     }
 
-    /** Makes the journal generation 0. */
+    /** Makes the journal segment 0. */
     public static void migrate(Path root) throws IOException {
         Path journal = root.resolve("journal");
         Path aside = Files.move(journal, root.resolve("aside"));
-        Files.move(aside, JournalFiles.generation(Files.createDirectory(journal), 0));
+        Files.move(aside, JournalFiles.segment(Files.createDirectory(journal), 0));
     }
 
     /** A database under the driver alone. */

@@ -77,7 +77,7 @@ final class JournalDamageTest {
     private int flipEveryByte(Path root, LevelDriver driver) throws IOException {
         int noticed = 0;
         List<Path> files = new ArrayList<>(Directories.list(
-                Fixtures.generations(root.resolve("journal")).firstEntry().getValue()));
+                Fixtures.segments(root.resolve("journal")).firstEntry().getValue()));
         files.add(root.resolve("journal.mark"));
         for (Path file : files) {
             String name = file.getFileName().toString();
@@ -175,7 +175,7 @@ final class JournalDamageTest {
                 .hasSize(RECORDS + 1);
     }
 
-    /** A power cut has brought back the mark file of the generation's beginning, so it proves nothing. */
+    /** A power cut has brought back the mark file of the segment's beginning, so it proves nothing. */
     @BothDrivers
     void damageBeforeALaterWriteIsNoticedWithoutTheMarkFile(LevelDriver driver) throws IOException {
         Path root = journal("journal", driver);
@@ -197,10 +197,10 @@ final class JournalDamageTest {
     }
 
     @BothDrivers
-    void noLostGenerationShortensTheJournal(LevelDriver driver) throws IOException {
+    void noLostSegmentShortensTheJournal(LevelDriver driver) throws IOException {
         Path root = Files.createDirectory(temp.resolve("journal"));
         try (LevelJournal journal = Journals.open(root, driver)) {
-            Journals.fillGenerations(journal, 3);
+            Journals.fillSegments(journal, 3);
         }
         Record second = replay(root, driver).get(1);
         Record first = replay(root, driver).get(0);
@@ -208,12 +208,12 @@ final class JournalDamageTest {
                 root,
                 2,
                 ChainedRecord.of(second, ChainedRecord.of(first, 0).checksum()).checksum());
-        for (Path generation : Fixtures.generations(root.resolve("journal")).values()) {
-            Path log = Directories.list(generation).stream()
+        for (Path segment : Fixtures.segments(root.resolve("journal")).values()) {
+            Path log = Directories.list(segment).stream()
                     .filter(file -> file.toString().endsWith(".log"))
                     .findAny()
                     .orElseThrow();
-            for (Path lost : List.of(generation, log)) {
+            for (Path lost : List.of(segment, log)) {
                 Path away = Files.move(lost, temp.resolve("away"));
                 assertThatThrownBy(() -> replay(root, driver))
                         .as("without %s", lost)
@@ -226,12 +226,12 @@ final class JournalDamageTest {
     }
 
     @BothDrivers
-    void newerGenerationsUnderAnOlderCopyAreNamed(LevelDriver driver) throws IOException {
+    void newerSegmentsUnderAnOlderCopyAreNamed(LevelDriver driver) throws IOException {
         Path root = journal("journal", driver);
         Path backup = temp.resolve("backup");
         Fixtures.copy(root, backup);
         try (LevelJournal journal = Journals.open(root, driver)) {
-            Journals.fillGenerations(journal, 2);
+            Journals.fillSegments(journal, 2);
         }
         Directories.delete(root.resolve("journal/1"));
         Fixtures.copy(backup.resolve("journal/1"), root.resolve("journal/1"));
@@ -239,7 +239,7 @@ final class JournalDamageTest {
 
         assertThatThrownBy(() -> replay(root, driver))
                 .isInstanceOf(JournalDamagedException.class)
-                .hasMessageContaining("generations [2, 3] are newer than journal.mark");
+                .hasMessageContaining("segments [2, 3] are newer than journal.mark");
         Directories.delete(root.resolve("journal/2"));
         Directories.delete(root.resolve("journal/3"));
         assertThat(replay(root, driver)).isEqualTo(records());
@@ -252,7 +252,7 @@ final class JournalDamageTest {
         Path image = temp.resolve("image");
         try (LevelJournal journal = Journals.open(root, driver)) {
             journal.append(records(), 0);
-            // Only the generation in use: the next one may still be opening.
+            // Only the segment in use: the next one may still be opening.
             Fixtures.copy(root.resolve("journal/1"), image.resolve("journal/1"));
             Files.copy(root.resolve("journal.mark"), image.resolve("journal.mark"));
         }

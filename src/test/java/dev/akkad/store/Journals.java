@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Journals without a data directory: {@code journal}, {@code journal.mark} and {@code history} below a root. */
 public final class Journals {
-    /** A record of this size ends a small generation at once. */
+    /** A record of this size ends a small segment at once. */
     public static final int FILLING_BYTES = 128 * 1024;
 
     private Journals() {}
@@ -45,8 +45,8 @@ public final class Journals {
         return new LevelJournal(verified, settings, space, history);
     }
 
-    /** Appends records that each end a generation. A record's Raft index is its sequence. */
-    public static void fillGenerations(LevelJournal journal, int count) throws IOException {
+    /** Appends records that each end a segment. A record's Raft index is its sequence. */
+    public static void fillSegments(LevelJournal journal, int count) throws IOException {
         for (int i = 0; i < count; i++) {
             long sequence = journal.lastSequence() + 1;
             journal.append(List.of(new Record(sequence, sequence, Bytes.wrap(new byte[FILLING_BYTES]))), 0);
@@ -59,12 +59,12 @@ public final class Journals {
         journal.append(List.of(new Record(sequence, 0, Bytes.utf8("base"))), sequence - 1);
     }
 
-    /** Resets the mark file to what was synced before the newest generation, which follows record {@code last}. */
+    /** Resets the mark file to what was synced before the newest segment, which follows record {@code last}. */
     static void forgetUnsyncedMarks(Path root, long last, int checksum) throws IOException {
         Path path = root.resolve("journal.mark");
-        long generation = JournalMark.read(path).generation();
+        long segment = JournalMark.read(path).segment();
         try (JournalMark mark = JournalMark.open(path)) {
-            mark.write(new JournalMark.Content(1, last, checksum, generation));
+            mark.write(new JournalMark.Content(1, last, checksum, segment));
         }
     }
 }

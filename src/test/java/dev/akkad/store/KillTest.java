@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A killed process loses no write that was acknowledged as durable, while generations roll and tables are copied. */
+/** A killed process loses no write that was acknowledged as durable, while segments roll and tables are copied. */
 @Slow
 @Group.Disk
 final class KillTest {

@@ -32,8 +32,8 @@ final class LevelJournalTest {
     @TempDir
     Path root;
 
-    private NavigableMap<Long, Path> generations() throws IOException {
-        return Fixtures.generations(root.resolve("journal"));
+    private NavigableMap<Long, Path> segments() throws IOException {
+        return Fixtures.segments(root.resolve("journal"));
     }
 
     private List<Record> replay(LevelDriver driver) throws IOException {
@@ -43,21 +43,21 @@ final class LevelJournalTest {
     }
 
     @BothDrivers
-    void aCompactionDeletesTheGenerationsBelowItAndNoneHasATable(LevelDriver driver) throws IOException {
+    void aCompactionDeletesTheSegmentsBelowItAndNoneHasATable(LevelDriver driver) throws IOException {
         try (LevelJournal journal = Journals.open(root, driver)) {
-            Journals.fillGenerations(journal, 6);
+            Journals.fillSegments(journal, 6);
             journal.append(List.of(new Record(7, 0, Bytes.EMPTY)), 4);
             assertThat(replayAll(journal)).extracting(Record::sequence).containsExactly(5L, 6L, 7L);
         }
-        assertThat(generations()).containsOnlyKeys(5L, 6L, 7L);
+        assertThat(segments()).containsOnlyKeys(5L, 6L, 7L);
         assertThat(replay(driver)).hasSize(3);
-        for (Path generation : generations().values()) {
-            assertThat(generation).isDirectoryNotContaining("glob:**.{sst,ldb}");
+        for (Path segment : segments().values()) {
+            assertThat(segment).isDirectoryNotContaining("glob:**.{sst,ldb}");
         }
     }
 
     @BothDrivers
-    void eitherDriverOpensAGenerationOfTheOther(LevelDriver driver) throws IOException {
+    void eitherDriverOpensASegmentOfTheOther(LevelDriver driver) throws IOException {
         try (LevelJournal journal = Journals.open(root, driver)) {
             journal.append(records(1, 3), 0);
         }
@@ -78,9 +78,9 @@ final class LevelJournalTest {
     }
 
     @BothDrivers
-    void aStartDeletesDroppedGenerationsUnread(LevelDriver driver) throws IOException {
+    void aStartDeletesDroppedSegmentsUnread(LevelDriver driver) throws IOException {
         try (LevelJournal journal = Journals.open(root, driver)) {
-            Journals.fillGenerations(journal, 1);
+            Journals.fillSegments(journal, 1);
             Journals.dropAll(journal);
         }
         Files.writeString(Files.createDirectory(root.resolve("journal/0")).resolve("000005.sst"), "damaged");
@@ -91,7 +91,7 @@ final class LevelJournalTest {
     }
 
     @Test
-    void restartsWithEitherDriverAddNoGenerations() throws IOException {
+    void restartsWithEitherDriverAddNoSegments() throws IOException {
         LevelDriver driver = LevelDriver.NATIVE;
         for (int start = 1; start <= 8; start++) {
             driver = other(driver);
@@ -101,12 +101,12 @@ final class LevelJournalTest {
                 assertThat(replayAll(journal)).isEqualTo(records(1, start));
             }
             assertThat(replay(driver)).isEqualTo(records(1, start));
-            assertThat(generations()).hasSize(1);
+            assertThat(segments()).hasSize(1);
         }
     }
 
     @BothDrivers
-    void aGenerationThatWasCarriedOverButNotDeletedCountsOnce(LevelDriver driver) throws IOException {
+    void aSegmentThatWasCarriedOverButNotDeletedCountsOnce(LevelDriver driver) throws IOException {
         try (LevelJournal journal = Journals.open(root, driver)) {
             journal.append(records(1, 1), 0);
         }
@@ -117,10 +117,10 @@ final class LevelJournalTest {
         Files.move(root.resolve("copy"), root.resolve("journal/1"));
 
         assertThat(replay(driver)).isEqualTo(records(1, 2));
-        assertThat(generations()).containsOnlyKeys(2L);
+        assertThat(segments()).containsOnlyKeys(2L);
     }
 
-    /** Its sync failed on a full disk, and the member went on with another record in the next generation. */
+    /** Its sync failed on a full disk, and the member went on with another record in the next segment. */
     @BothDrivers
     void aWriteThatFailedButArrivedIsReplaced(LevelDriver driver) throws IOException {
         byte[] mark;
@@ -148,9 +148,9 @@ final class LevelJournalTest {
     }
 
     @BothDrivers
-    void aCrashWhileTheNextGenerationIsOpenedIsNoDamage(LevelDriver driver) throws IOException {
+    void aCrashWhileTheNextSegmentIsOpenedIsNoDamage(LevelDriver driver) throws IOException {
         try (LevelJournal journal = Journals.open(root, driver)) {
-            Journals.fillGenerations(journal, 1);
+            Journals.fillSegments(journal, 1);
         }
         Path next = Files.createDirectory(root.resolve("journal/2"));
         Files.write(next.resolve("MANIFEST-000001"), new byte[100]);
@@ -159,11 +159,11 @@ final class LevelJournalTest {
             journal.append(records(2, 2), 0);
         }
         assertThat(replay(driver)).hasSize(2);
-        assertThat(generations()).hasSize(2);
+        assertThat(segments()).hasSize(2);
     }
 
     @BothDrivers
-    void aFormat1JournalIsGeneration0UntilItIsDropped(LevelDriver driver) throws IOException {
+    void aFormat1JournalIsSegment0UntilItIsDropped(LevelDriver driver) throws IOException {
         Format1Journal.write(root, driver, records(1, 5000), 1000, 3000);
         assertThat(Journals.verify(root).mark().last()).isEqualTo(5000);
         assertThatThrownBy(() -> replay(driver)).hasMessageContaining("format 1");
@@ -176,7 +176,7 @@ final class LevelJournalTest {
         try (LevelJournal journal = Journals.open(root, driver)) {
             Journals.dropAll(journal);
         }
-        assertThat(generations()).containsOnlyKeys(2L);
+        assertThat(segments()).containsOnlyKeys(2L);
     }
 
     @Test
@@ -203,7 +203,7 @@ final class LevelJournalTest {
                 new SpaceGuard(usable::get, new SpaceGuard.Marks(64L * MIB, 32L * MIB, 0), root.resolve("reserve"));
         try (LevelJournal journal = Journals.open(root, Fixtures.small(driver), space)) {
             assertThatThrownBy(() -> journal.append(records(2, 2), 0)).isInstanceOf(NoSpaceException.class);
-            assertThat(generations()).containsOnlyKeys(1L);
+            assertThat(segments()).containsOnlyKeys(1L);
             usable.set(Long.MAX_VALUE / 2);
             journal.append(records(2, 2), 0);
         }
@@ -212,7 +212,7 @@ final class LevelJournalTest {
 
     /** The disk fills up between the append's own check and the opening. */
     @BothDrivers
-    void noSpaceForTheNextGenerationCanBeRetried(LevelDriver driver) throws IOException {
+    void noSpaceForTheNextSegmentCanBeRetried(LevelDriver driver) throws IOException {
         Thread writer = Thread.currentThread();
         AtomicBoolean isFull = new AtomicBoolean(true);
         SpaceGuard space = new SpaceGuard(

@@ -270,7 +270,7 @@ final class MigrationTest {
         assertThat(FileTree.hashes(data)).isEqualTo(before);
     }
 
-    /** Writes generations, some of them into the history, and replaces the store. */
+    /** Writes segments, some of them into the history, and replaces the store. */
     private static void goOn(Path directory) throws IOException {
         try (DataDir dir = DataDir.open(directory, settings(() -> PLENTY));
                 LevelJournal journal = dir.openJournal()) {

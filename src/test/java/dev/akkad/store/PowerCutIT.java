@@ -139,10 +139,10 @@ final class PowerCutIT {
         }
     }
 
-    /** Three starts; the second leaves a generation so small that the third carries it over. */
+    /** Three starts; the second leaves a segment so small that the third carries it over. */
     @ParameterizedTest
     @ValueSource(strings = {"NATIVE", "JAVA", "NATIVE --keep-log", "JAVA --keep-log --wal-dir"})
-    void whileGenerationsRollAndAreDropped(String flags) throws IOException {
+    void whileSegmentsRollAndAreDropped(String flags) throws IOException {
         PowerCuts cuts = new PowerCuts(data.getParent(), process, kept -> checkJournal(Journal.parse(flags), kept));
         List<SystemCalls.Call> calls = cuts.during(command("journal", flags, 14, 1, 3));
         assertCalled(calls, "mkdir", "/journal/\\d+", 7);

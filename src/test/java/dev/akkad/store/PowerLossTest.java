@@ -59,7 +59,7 @@ final class PowerLossTest {
                 Record record = new Record(i, i, payload());
                 journal.append(List.of(record), 0);
                 records.add(record);
-                // Not the next generation: another thread is creating it.
+                // Not the next segment: another thread is creating it.
                 Path copy = temp.resolve("copy-" + i);
                 Fixtures.copy(live.resolve("journal/1"), copy.resolve("journal/1"));
                 Files.copy(live.resolve("journal.mark"), copy.resolve("journal.mark"));

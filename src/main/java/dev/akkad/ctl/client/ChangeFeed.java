@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * the square of the events, to minutes for one large delete.
  *
  * <p>Beside its watch it keeps a stream of gRPC's health service open. A member's metrics count both, and so a cut-over
- * can tell followers and backups from the clients that it must not leave behind.
+ * can tell replicators and backups from the clients that it must not leave behind.
  */
 public final class ChangeFeed implements AutoCloseable {
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);

@@ -31,7 +31,7 @@ public final class DestinationFlags {
         ClientSettings given = settings(session, List.of(session.word(0).split(",", -1)));
         boolean hasTls = Stream.of("dest-cert", "dest-key", "dest-cacert", "dest-insecure-transport")
                 .anyMatch(flags::isGiven);
-        // Until the follower has copied a new password the target has the old one, and afterwards the source's.
+        // Until the replicator has copied a new password the target has the old one, and afterwards the source's.
         Login login = flags.isGiven("dest-user") ? given.login().or(source.login()) : source.login();
         return new ClientSettings(
                 given.addresses(),

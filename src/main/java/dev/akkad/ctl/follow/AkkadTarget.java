@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** A standby. Any number of followers may write to it, until a cut-over holds it. */
+/** A standby. Any number of replicators may write to it, until a cut-over holds it. */
 final class AkkadTarget implements Target {
     private final Cluster cluster;
     private final OptionalLong attempt;

@@ -123,7 +123,7 @@ final class Checks implements AutoCloseable {
                 case TOKENS -> SessionChecks.tokens(context, target);
             };
         } catch (RpcException e) {
-            // A call that began just before the follower enabled authentication on the target counts as anonymous.
+            // A call that began just before the replicator enabled authentication on the target counts as anonymous.
             return isFirstTry && e.isStaleToken()
                     ? risks(check, false)
                     : List.of(Risk.failure("cannot be checked: " + Task.describe(e), ""));

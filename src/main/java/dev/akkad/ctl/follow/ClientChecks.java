@@ -29,7 +29,7 @@ record ClientChecks(Roster source, Roster target) {
             "Point every client at the fronts; those that discover members, as Vault does, must stay there too.";
 
     /**
-     * @param streams without the watches of followers and backups, each of which has a badge; see {@code ChangeFeed}
+     * @param streams without the watches of replicators and backups, each of which has a badge; see {@code ChangeFeed}
      */
     private record Traffic(long streams, long writes) {
         static Traffic of(List<MetricsPage> pages) {

@@ -67,8 +67,8 @@ record Context(
         return new Failure(Failure.ERROR, FileText.of(refusal)).withCause(refusal);
     }
 
-    Follower follower(OptionalLong attempt) {
-        return new Follower(source, target, attempt, workspace, metrics);
+    Replicator replicator(OptionalLong attempt) {
+        return new Replicator(source, target, attempt, workspace, metrics);
     }
 
     void print(String line) {

@@ -41,7 +41,7 @@ final class CutOver {
     }
 
     void run() throws RpcException, IOException, Refusal, Failure, InterruptedException {
-        Optional<Follower.Drained> drained = Optional.empty();
+        Optional<Replicator.Drained> drained = Optional.empty();
         if (context.resolve() == Handover.Result.COMPLETED) {
             context.print("The cut-over is complete: the target serves.");
         } else {
@@ -70,48 +70,48 @@ final class CutOver {
     }
 
     /** @return empty if the response to the decision was lost */
-    private Optional<Follower.Drained> cutOver()
+    private Optional<Replicator.Drained> cutOver()
             throws RpcException, IOException, Refusal, Failure, InterruptedException {
         try (Checks checks = new Checks(context);
-                Follower follower = context.follower(OptionalLong.of(attempt))) {
+                Replicator replicator = context.replicator(OptionalLong.of(attempt))) {
             checks.require(EnumSet.complementOf(EnumSet.of(Check.STATE, Check.DATA, Check.TOKENS)));
             for (Deadline deadline = Deadline.after(PREPARE_TIMEOUT);
-                    !isPrepared(follower, checks);
+                    !isPrepared(replicator, checks);
                     Deadline.after(PAUSE).await()) {
                 if (deadline.isOver()) {
                     throw new Failure(
                             Failure.ERROR, "cannot replay: a cluster fails, or another cut-over holds the target");
                 }
             }
-            return handOver(follower, checks);
+            return handOver(replicator, checks);
         }
     }
 
     /** @return false if the replay has not begun, or was interrupted */
-    private boolean isPrepared(Follower follower, Checks checks)
+    private boolean isPrepared(Replicator replicator, Checks checks)
             throws RpcException, IOException, Failure, InterruptedException {
-        if (!follower.isReplaying()) {
+        if (!replicator.isReplaying()) {
             return false;
         }
         try {
-            follower.copyUsers();
-            follower.catchUp();
+            replicator.copyUsers();
+            replicator.catchUp();
             checks.require(EnumSet.of(Check.TOKENS)); // needs the users
             compareHashes(
-                    follower,
+                    replicator,
                     checks.target().voters().stream().map(Roster.Node::client).toList());
-            follower.copyLeases(true);
-            follower.copyCompaction();
-            awaitLowLag(follower);
+            replicator.copyLeases(true);
+            replicator.copyCompaction();
+            awaitLowLag(replicator);
             return true;
         } catch (Target.BusyException e) {
             return false;
         }
     }
 
-    private void compareHashes(Follower follower, List<Cluster> voters)
+    private void compareHashes(Replicator replicator, List<Cluster> voters)
             throws RpcException, IOException, Failure, InterruptedException {
-        for (int tries = 1; !follower.compareHashes(voters); tries++) {
+        for (int tries = 1; !replicator.compareHashes(voters); tries++) {
             if (tries == COMPARISONS_MAX) {
                 throw new Failure(Failure.ERROR, "cannot compare the hashes: compactions keep coming in between");
             }
@@ -120,12 +120,12 @@ final class CutOver {
         context.workspace().log(context.metrics().line());
     }
 
-    private void awaitLowLag(Follower follower) throws RpcException, IOException, Failure, InterruptedException {
+    private void awaitLowLag(Replicator replicator) throws RpcException, IOException, Failure, InterruptedException {
         Duration lagMax = context.flags().duration("max-lag");
         for (Deadline deadline = Deadline.after(PREPARE_TIMEOUT); !deadline.isOver(); ) {
-            follower.copyLeases(false);
+            replicator.copyLeases(false);
             Deadline inTime = Deadline.after(lagMax);
-            follower.catchUp();
+            replicator.catchUp();
             if (!inTime.isOver()) {
                 return;
             }
@@ -134,16 +134,16 @@ final class CutOver {
                 .withHint("akkadctl: cut over when there are fewer writes, or raise --max-lag");
     }
 
-    private Optional<Follower.Drained> handOver(Follower follower, Checks checks)
+    private Optional<Replicator.Drained> handOver(Replicator replicator, Checks checks)
             throws Refusal, Failure, InterruptedException {
         long began = System.nanoTime();
-        Optional<Follower.Drained> drained = Optional.empty();
+        Optional<Replicator.Drained> drained = Optional.empty();
         try {
-            follower.limitTo(Deadline.after(context.flags().duration("hold-timeout")));
-            drained = Optional.of(takeSteps(follower, checks));
-            follower.limitTo(Deadline.NEVER);
+            replicator.limitTo(Deadline.after(context.flags().duration("hold-timeout")));
+            drained = Optional.of(takeSteps(replicator, checks));
+            replicator.limitTo(Deadline.NEVER);
         } catch (RpcException | IOException | Refusal | Failure | InterruptedException e) {
-            follower.limitTo(Deadline.NEVER);
+            replicator.limitTo(Deadline.NEVER);
             requireCompleted(e);
         }
         context.print("Cut over in %d ms: the target serves."
@@ -151,7 +151,7 @@ final class CutOver {
         return drained;
     }
 
-    private Follower.Drained takeSteps(Follower follower, Checks checks)
+    private Replicator.Drained takeSteps(Replicator replicator, Checks checks)
             throws RpcException, IOException, Refusal, Failure, InterruptedException {
         Handover<RpcException>.Attempt steps = new Handover<>(
                         new ClusterParty(source, checks.source().nodes()),
@@ -167,7 +167,7 @@ final class CutOver {
             checks.requireNoClients();
             steps.fence();
         }
-        Follower.Drained drained = follower.drain();
+        Replicator.Drained drained = replicator.drain();
         steps.decide();
         return drained;
     }

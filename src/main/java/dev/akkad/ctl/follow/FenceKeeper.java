@@ -17,10 +17,10 @@ final class FenceKeeper {
 
     private final Workspace workspace;
     private final Set<String> missed = new LinkedHashSet<>();
-    private Follower.Drained last;
+    private Replicator.Drained last;
 
     /** @param last the source's state at the decision, as far as that is known */
-    FenceKeeper(Follower.Drained last, Workspace workspace) {
+    FenceKeeper(Replicator.Drained last, Workspace workspace) {
         this.last = last;
         this.workspace = workspace;
     }
@@ -34,7 +34,7 @@ final class FenceKeeper {
         AuthStatusResponse source = context.source().auth();
         AuthStatusResponse target = context.target().auth();
         return new FenceKeeper(
-                new Follower.Drained(
+                new Replicator.Drained(
                         context.source().revision(),
                         source.getAuthRevision() > target.getAuthRevision() ? target : source),
                 context.workspace());
@@ -48,7 +48,7 @@ final class FenceKeeper {
         } catch (Refusal e) {
             throw Context.failure(e);
         }
-        Follower.Drained now = new Follower.Drained(source.revision(), source.auth());
+        Replicator.Drained now = new Replicator.Drained(source.revision(), source.auth());
         if (now.revision() != last.revision()) {
             // In etcd 3.5 a NOSPACE alarm displaces the fence, although that is still listed.
             report(

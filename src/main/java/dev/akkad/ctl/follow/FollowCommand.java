@@ -171,7 +171,7 @@ public final class FollowCommand {
         }
     }
 
-    /** A follower waits, so that it can be started before an etcd whose leases would expire without it. */
+    /** A replicator waits, so that it can be started before an etcd whose leases would expire without it. */
     private Cluster connect(Client client) throws Failure, InterruptedException {
         Task task = new Task("connecting", Duration.ofMillis(250), action.isEmpty() ? Long.MAX_VALUE : 1, workspace);
         while (true) {

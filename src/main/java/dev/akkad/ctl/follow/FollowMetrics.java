@@ -8,7 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a follower shows: a line of text, and {@code /metrics}. Thread-safe. */
+/** What a replicator shows: a line of text, and {@code /metrics}. Thread-safe. */
 final class FollowMetrics {
     private final Lag lag = new Lag(System::nanoTime);
     private final List<Task> tasks = new ArrayList<>();

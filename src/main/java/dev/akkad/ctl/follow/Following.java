@@ -24,15 +24,15 @@ final class Following {
     static final Duration ABANDONED = Duration.ofSeconds(15);
 
     private final Context context;
-    private final Follower follower;
+    private final Replicator replicator;
     private Deadline nextTtls = Deadline.after(Duration.ZERO);
     private Deadline nextComparison;
     private long inProgress;
     private Deadline abandoned = Deadline.NEVER;
 
-    private Following(Context context, Follower follower) {
+    private Following(Context context, Replicator replicator) {
         this.context = context;
-        this.follower = follower;
+        this.replicator = replicator;
         this.nextComparison =
                 context.flags().duration("compare-interval").isZero() ? Deadline.NEVER : Deadline.after(Duration.ZERO);
     }
@@ -45,8 +45,8 @@ final class Following {
                 Handover.requireNoAlarm("target", new ClusterParty(context.target()).alarms());
             }
             SessionChecks.requireNoSimpleTokens(context);
-            try (Follower follower = context.follower(OptionalLong.empty())) {
-                new Following(context, follower).untilOver();
+            try (Replicator replicator = context.replicator(OptionalLong.empty())) {
+                new Following(context, replicator).untilOver();
             }
         }
         resolveOnceReachable(context);
@@ -72,9 +72,9 @@ final class Following {
     private void untilOver() throws Refusal, Failure, InterruptedException {
         try (Cluster source = context.source().copy();
                 Cluster target = context.target().copy();
-                Worker copier = new Worker(follower.task("copy", Duration.ofSeconds(30)), INTERVAL, this::copy)) {
+                Worker copier = new Worker(replicator.task("copy", Duration.ofSeconds(30)), INTERVAL, this::copy)) {
             Handover<RpcException> handover = Context.handover(source, target);
-            Task watch = follower.task("status", INTERVAL);
+            Task watch = replicator.task("status", INTERVAL);
             while (true) {
                 // Read first: after a cut-over the clusters do differ.
                 Optional<Failure> failure = copier.failure();
@@ -106,15 +106,15 @@ final class Following {
     }
 
     private void copy() throws RpcException, IOException, Failure, InterruptedException {
-        if (!follower.isReplaying()) {
+        if (!replicator.isReplaying()) {
             return;
         }
         try {
             boolean compares = nextComparison.isOver();
             // First, because it frees space that the others may need.
-            follower.copyCompaction();
+            replicator.copyCompaction();
             boolean withTtls = compares || nextTtls.isOver();
-            follower.copyLeases(withTtls);
+            replicator.copyLeases(withTtls);
             nextTtls = withTtls ? Deadline.after(TTL_INTERVAL) : nextTtls;
             if (compares) {
                 compare();
@@ -126,9 +126,9 @@ final class Following {
 
     private void compare() throws RpcException, IOException, Failure, InterruptedException {
         Duration interval = context.flags().duration("compare-interval");
-        follower.catchUp();
+        replicator.catchUp();
         nextComparison = Deadline.after(interval);
-        if (follower.compareHashes(List.of(context.target()))) {
+        if (replicator.compareHashes(List.of(context.target()))) {
             context.workspace().log(context.metrics().line());
         } else {
             nextComparison = Deadline.after(interval.dividedBy(10));

@@ -64,7 +64,7 @@ final class Replayer implements AutoCloseable {
         } catch (Target.BusyException e) {
             lag.replayed(targetReader.revision());
         } catch (ChangeFeed.GapException e) {
-            throw new IOException(e.getMessage(), e); // fatal only if no other follower has got further
+            throw new IOException(e.getMessage(), e); // fatal only if no other replicator has got further
         } finally {
             isConnected = false;
             batch.clear();
@@ -121,7 +121,7 @@ final class Replayer implements AutoCloseable {
                     throws RpcException, Target.BusyException, InterruptedException {
                 RangeResponse response = member.range(request, revision - 1);
                 if (response.getHeader().getRevision() >= revision) {
-                    throw new Target.BusyException(); // another follower was faster
+                    throw new Target.BusyException(); // another replicator was faster
                 }
                 return response;
             }

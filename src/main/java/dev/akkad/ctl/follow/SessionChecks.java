@@ -30,7 +30,7 @@ final class SessionChecks {
     private static final Secret FUTURE_TOKEN = Secret.of("akkadctl." + Long.MAX_VALUE);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
 
-    /** If the command is killed, clients wait until the follower has noticed that. */
+    /** If the command is killed, clients wait until the replicator has noticed that. */
     private static final long WAIT_SECONDS_MAX =
             Following.ABANDONED.plus(Context.SOURCE_PATIENCE).toSeconds() + 1;
 

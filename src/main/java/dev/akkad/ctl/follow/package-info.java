@@ -1,5 +1,5 @@
 /**
- * {@code akkadctl follow}: keeps a target equal to a running source, and cuts over. Read {@code Follower} first, then
+ * {@code akkadctl follow}: keeps a target equal to a running source, and cuts over. Read {@code Replicator} first, then
  * {@code CutOver}.
  *
  * <p>Replayed in order on a restored snapshot, each revision gets its old number, sub-revisions and versions. The

@@ -37,7 +37,7 @@ final class DirectEvents {
         } else if (event instanceof RaftEvent.VoteCast e) {
             out.kind("vote").number(e.term()).number(e.candidate());
         } else if (event instanceof RaftEvent.Committed e) {
-            out.kind("config").number(e.index()).bool(e.isFence());
+            out.kind("config").number(e.index()).bool(e.isBarrier());
         } else if (event instanceof RaftEvent.LogCompacted e) {
             writeHardState(out.kind("compact").number(e.index()).number(e.term()), e.hardState());
             writeMembership(out, e.membership());

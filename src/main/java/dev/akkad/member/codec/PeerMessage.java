@@ -46,7 +46,7 @@ public sealed interface PeerMessage {
             boolean keys,
             @LaterField Principal caller) implements PeerMessage {}
 
-    /** The leader does not authorize the caller of a keep-alive or a TimeToLive. Needs the fifth protocol. */
+    /** The leader refuses the caller of a keep-alive or a TimeToLive. Needs the protocol FORWARDED_CALLERS. */
     record LeaseCallRefused(long correlation, EtcdError error) implements PeerMessage {}
 
     /** @param leads whether the responder is the leader; if not, the other fields are meaningless */
@@ -58,7 +58,7 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** Asks the leader for a page of its leases, soonest to expire first. Needs the seventh protocol. */
+    /** Asks the leader for a page of its leases, soonest to expire first. Needs the protocol LEASE_ORDER. */
     record LeaseOrderRequest(long correlation, long skip, int limit) implements PeerMessage {}
 
     /** @param leads whether the responder runs the leases' timers; if not, there are no ids */
@@ -206,10 +206,10 @@ public sealed interface PeerMessage {
             long history)
             implements PeerMessage {}
 
-    /** Asks for a report now: somebody looks at the sender's page, or one is overdue. Needs the fourth protocol. */
+    /** Asks for a report now: somebody looks at the sender's page, or one is overdue. Needs the protocol REPORTS. */
     record ReportRequest() implements PeerMessage {}
 
-    /** From the sixth protocol on, it is also sent unasked. */
+    /** From the protocol STANDBY on, it is also sent unasked. */
     record ReportResponse(MemberReport report) implements PeerMessage {}
 
     /**

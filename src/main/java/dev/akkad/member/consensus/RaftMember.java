@@ -132,7 +132,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final LostProposals lost;
     private final LogLossDetector logLoss;
     private final FirstElection firstElection;
-    private final Fencing fencing;
+    private final BarrierSchedule barriers;
     private final TickCounter ticker;
 
     private boolean isNoticeTimerSet;
@@ -201,7 +201,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.logLoss = new LogLossDetector(guardian, env.settings().autopilot());
         this.priorities = shared.peerState().priorities;
         this.firstElection = new FirstElection(env, shared.peerState().connections);
-        this.fencing = new Fencing(env, machineState);
+        this.barriers = new BarrierSchedule(env, machineState);
         this.ticker = new TickCounter(
                 env.clock(),
                 settings.timing().tick(),
@@ -237,7 +237,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessage(MoveLeader.class, this::onMoveLeader)
                 .onMessage(HandOver.class, this::onHandOver)
                 .onMessage(RaftCommand.Stop.class, stop -> {
-                    fencing.stop(stop.done());
+                    barriers.stop(stop.done());
                     return settle();
                 })
                 .onMessageEquals(RaftCommand.Campaign.INSTANCE, this::onCampaign)
@@ -259,7 +259,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     }
 
     private Behavior<RaftCommand> onFromPeer(FromPeer batch) {
-        if (fencing.isStopping()) {
+        if (barriers.isStopping()) {
             return this;
         }
         tick(ticker.passed());
@@ -418,7 +418,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private Behavior<RaftCommand> settle() {
         stepIfAny(changes.isEmpty() ? null : changes.next(raft));
         stepIfAny(transfers.isEmpty() ? null : transfers.next(raft.transferring(), raft::isLoading));
-        stepIfAny(fencing.next(raft));
+        stepIfAny(barriers.next(raft));
         proposer.stepped();
         compactLog();
         view.publishBeforeApply(raft);
@@ -436,7 +436,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
             env.meters().raft().journalEntries.add(write.entries());
             journal.tell(new JournalCommand.Persist(write.sequence(), write.events(), journalReplies));
         } else if (writes.isIdle()) {
-            fencing.written();
+            barriers.written();
         }
         if (!transfers.isEmpty()) {
             transfers.leads(raft.leader());

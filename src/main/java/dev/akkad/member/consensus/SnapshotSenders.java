@@ -334,7 +334,7 @@ final class SnapshotSenders {
     /** A follower acknowledges entries while it loads the store, and may yet pause or run out of room for them. */
     private boolean hasLoaded(Transfer transfer, long nowMillis) {
         long sinceMillis = nowMillis - transfer.uninstalledMillis;
-        if (!shared.peerState().protocols.speaks(transfer.to, Protocol.FIFTH)) {
+        if (!shared.peerState().protocols.speaks(transfer.to, Protocol.FORWARDED_CALLERS)) {
             return sinceMillis >= timing.absence().toMillis(); // it never says that it is loading
         }
         int heartbeatTicks = env.settings().timing().heartbeatTicks();

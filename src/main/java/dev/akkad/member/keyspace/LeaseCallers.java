@@ -24,7 +24,7 @@ final class LeaseCallers {
     private LeaseCallers() {}
 
     static PeerMessage forwarded(LeaseCommand command, long leader, PeerProtocols protocols) {
-        boolean isNamed = !protocols.predates(leader, Protocol.FIFTH);
+        boolean isNamed = !protocols.predates(leader, Protocol.FORWARDED_CALLERS);
         if (command instanceof KeepAlive call) {
             return new PeerMessage.KeepAliveRequest(
                     call.id(), call.leaseId(), isNamed ? call.caller() : Principal.SELF);

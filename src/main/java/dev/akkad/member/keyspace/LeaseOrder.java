@@ -29,7 +29,7 @@ final class LeaseOrder {
         LeaseOrderRequest request = new LeaseOrderRequest(query.id(), query.skip(), query.limit());
         long leader = shared.raftState().view().leader();
         boolean isPeer = leader != 0 && leader != shared.env().settings().memberId();
-        if (isPeer && shared.peerState().protocols.speaks(leader, Protocol.SEVENTH)) {
+        if (isPeer && shared.peerState().protocols.speaks(leader, Protocol.LEASE_ORDER)) {
             messages.send(leader, request);
         } else {
             onResponse(page(request, clock));

@@ -56,7 +56,7 @@ final class LeaseReplies {
     void refuse(long from, LeaseCommand command, EtcdError refusal) {
         if (from == LOCAL) {
             inFlight.refuse(LeaseWork.idOf(command), refusal);
-        } else if (protocols.predates(from, Protocol.FIFTH)) {
+        } else if (protocols.predates(from, Protocol.FORWARDED_CALLERS)) {
             notLeader(from, command); // the only refusal that it can read
         } else {
             messages.send(from, new PeerMessage.LeaseCallRefused(LeaseWork.idOf(command), refusal));

@@ -48,7 +48,7 @@ final class EntryCheck {
     /** @param agreed the protocol that the log records */
     Optional<EtcdError> refusal(Request request, Bytes entry, Supplier<List<MemberRecord>> members, Protocol agreed) {
         if (request instanceof StandbyRequest) {
-            Protocol needed = request instanceof StandbyRequest.Transition move ? move.protocol() : Protocol.SIXTH;
+            Protocol needed = request instanceof StandbyRequest.Transition move ? move.protocol() : Protocol.STANDBY;
             return agreed.includes(needed) || allHaveReported(members.get(), needed)
                     ? refusalOfSize(entry.length(), requestBytesMax + REPLAY_OVERHEAD_BYTES, members)
                     : Optional.of(EtcdError.STANDBY_UNSUPPORTED);
@@ -62,7 +62,7 @@ final class EntryCheck {
         }
         if (request instanceof AuthRequest.RoleGrantPermission grant
                 && !grant.permission().type().isKnown()
-                && !allHaveReported(members.get(), Protocol.THIRD)) {
+                && !allHaveReported(members.get(), Protocol.UNKNOWN_PERMISSIONS)) {
             return Optional.of(EtcdError.INVALID_AUTH_MANAGEMENT);
         }
         return Optional.empty();

@@ -80,11 +80,11 @@ final class HistoryProposer {
                 .count();
         return 2 * withoutId > voters.size()
                 && machine.members().stream()
-                        .noneMatch(member -> peerState.protocols.predates(member.id(), Protocol.EIGHTH));
+                        .noneMatch(member -> peerState.protocols.predates(member.id(), Protocol.HISTORY_ID));
     }
 
     private boolean announcesNone(long peer) {
-        return peerState.protocols.speaks(peer, Protocol.EIGHTH)
+        return peerState.protocols.speaks(peer, Protocol.HISTORY_ID)
                 && peerState.histories.of(peer).equals(OptionalLong.of(0));
     }
 

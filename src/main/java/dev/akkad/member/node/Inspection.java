@@ -74,7 +74,7 @@ public final class Inspection implements Diagnosis {
                 node.meters().autopilot().isPaused(),
                 settings().reconfiguration().learnersMax(),
                 node.members().stream()
-                        .filter(info -> member.peerState().protocols.predates(info.id(), Protocol.EIGHTH))
+                        .filter(info -> member.peerState().protocols.predates(info.id(), Protocol.HISTORY_ID))
                         .map(MemberInfo::name)
                         .toList());
     }

@@ -157,7 +157,7 @@ public final class MemberNode implements Member {
     }
 
     /** For a member that stops: completes when its journal tells the next start what is applied. */
-    public CompletableFuture<Void> fenceBeforeStop() {
+    public CompletableFuture<Void> writeBarrierBeforeStop() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         ActorRef<RaftCommand> target = raft;
         if (target == null || machine() == null) {

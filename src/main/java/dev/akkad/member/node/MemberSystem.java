@@ -295,7 +295,7 @@ public final class MemberSystem {
                 })
                 // Offline tools read the store, not the journal.
                 .thenCompose(
-                        done -> CompletableFuture.allOf(member.machineState().storeBeforeStop(), node.fenceBeforeStop())
+                        done -> CompletableFuture.allOf(member.machineState().storeBeforeStop(), node.writeBarrierBeforeStop())
                                 .orTimeout(LAST_WRITE_MILLIS_MAX, TimeUnit.MILLISECONDS)
                                 .exceptionally(late -> {
                                     LOG.warn("stopping before the store has the last writes; the journal has them");

@@ -83,12 +83,12 @@ public final class ReportExchange {
     }
 
     private boolean publishes(long peer) {
-        return peerState.protocols.speaks(peer, Protocol.SIXTH);
+        return peerState.protocols.speaks(peer, Protocol.STANDBY);
     }
 
     /** Whether a peer's release can be asked. */
     public boolean canReport(long peer) {
-        return peerState.protocols.speaks(peer, Protocol.FOURTH);
+        return peerState.protocols.speaks(peer, Protocol.REPORTS);
     }
 
     /** For figures of the same moment, while somebody looks. */

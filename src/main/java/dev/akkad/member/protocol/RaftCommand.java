@@ -59,7 +59,7 @@ public sealed interface RaftCommand {
     /** Transfers leadership to the best successor, if there is one, then runs {@code done}. */
     record HandOver(Runnable done) implements RaftCommand {}
 
-    /** The member stops: fences the journal, then runs {@code done}. */
+    /** The member stops: writes the apply barrier, then runs {@code done}. */
     record Stop(Runnable done) implements RaftCommand {}
 
     /** A snapshot transfer begins. */

@@ -2,5 +2,5 @@ package dev.akkad.member.remote;
 
 import dev.akkad.base.Bytes;
 
-/** An encoded report, or a request for one, between two {@link ClusterReports}. Needs the sixth protocol. */
+/** An encoded report, or a request for one, between two {@link ClusterReports}. Needs the protocol STANDBY. */
 public record ReportEnvelope(long clusterId, long from, Bytes payload) {}

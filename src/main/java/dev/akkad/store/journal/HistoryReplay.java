@@ -39,29 +39,29 @@ public final class HistoryReplay {
 
     /** Visits every record on disk in order. Writes nothing. */
     public void run(Path history) throws IOException {
-        // After a crash a generation may be in both places.
-        SortedMap<Long, Generation> byNumber = new TreeMap<>();
+        // After a crash a segment may be in both places.
+        SortedMap<Long, Segment> byNumber = new TreeMap<>();
         if (Files.isDirectory(history)) {
             for (Path file : files(history)) {
                 read(file);
             }
             if (!JournalFiles.isFormat1(journal.directory())) { // else they are left of a newer state
-                JournalFiles.generations(history).forEach(moved -> byNumber.put(moved.number(), moved));
+                JournalFiles.segments(history).forEach(moved -> byNumber.put(moved.number(), moved));
             }
             journal.dropped.forEach(dropped -> byNumber.put(dropped.number(), dropped));
         }
-        journal.live.forEach(span -> byNumber.put(span.generation().number(), span.generation()));
-        List<Generation> generations = List.copyOf(byNumber.values());
-        for (int i = 0; i < generations.size(); i++) {
-            long end = end(generations.subList(i + 1, generations.size()));
-            generations.get(i).scan(next, record -> record.sequence() < end && accept(record));
+        journal.live.forEach(span -> byNumber.put(span.segment().number(), span.segment()));
+        List<Segment> segments = List.copyOf(byNumber.values());
+        for (int i = 0; i < segments.size(); i++) {
+            long end = end(segments.subList(i + 1, segments.size()));
+            segments.get(i).scan(next, record -> record.sequence() < end && accept(record));
         }
     }
 
-    /** A write that failed may have left a record that a later generation replaces. */
-    private static long end(List<Generation> later) throws IOException {
-        for (Generation generation : later) {
-            long first = generation.firstSequence();
+    /** A write that failed may have left a record that a later segment replaces. */
+    private static long end(List<Segment> later) throws IOException {
+        for (Segment segment : later) {
+            long first = segment.firstSequence();
             if (first > 0) {
                 return first;
             }

@@ -9,10 +9,10 @@ import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 
 /**
- * The generations that log compactions dropped from the journal, kept with {@code --keep-log} for {@code akkadutl log
+ * The segments that log compactions dropped from the journal, kept with {@code --keep-log} for {@code akkadutl log
  * dump}. The member never reads them.
  *
- * @param isKept whether dropped generations are to be kept from now on
+ * @param isKept whether dropped segments are to be kept from now on
  */
 public record JournalHistory(Path directory, boolean isKept) {
 
@@ -31,28 +31,28 @@ public record JournalHistory(Path directory, boolean isKept) {
             for (Path file : HistoryReplay.files(directory)) {
                 Files.delete(file);
             }
-            for (Generation generation : JournalFiles.generations(directory)) {
-                generation.delete();
+            for (Segment segment : JournalFiles.segments(directory)) {
+                segment.delete();
             }
             Directories.delete(directory);
         }
     }
 
-    /** Moves a dropped generation into the history if there is one, and deletes it otherwise. */
-    void take(Generation generation, SpaceGuard space) throws IOException {
+    /** Moves a dropped segment into the history if there is one, and deletes it otherwise. */
+    void take(Segment segment, SpaceGuard space) throws IOException {
         begin();
-        if (Files.isDirectory(directory) && Files.exists(generation.directory())) {
-            Path target = JournalFiles.generation(directory, generation.number());
-            // A crash may have left the generation in both places.
-            new Generation(generation.number(), target).delete();
+        if (Files.isDirectory(directory) && Files.exists(segment.directory())) {
+            Path target = JournalFiles.segment(directory, segment.number());
+            // A crash may have left the segment in both places.
+            new Segment(segment.number(), target).delete();
             try {
-                Directories.rename(generation.directory(), target);
+                Directories.rename(segment.directory(), target);
             } catch (AtomicMoveNotSupportedException e) { // --wal-dir is on another volume
-                space.check(Directories.bytes(generation.directory()));
-                JournalFiles.copy(generation.directory(), JournalFiles.temporary(target));
+                space.check(Directories.bytes(segment.directory()));
+                JournalFiles.copy(segment.directory(), JournalFiles.temporary(target));
                 Directories.rename(JournalFiles.temporary(target), target);
             }
         }
-        generation.delete();
+        segment.delete();
     }
 }

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The high-water mark beside the journal: 32 bytes {magic 4, first sequence 8, last sequence 8, last checksum 4,
- * generation 4, own checksum 4}, all big-endian, written in place after each synced batch.
+ * segment 4, own checksum 4}, all big-endian, written in place after each synced batch.
  *
  * <p>Usually not synced: a power loss may bring back an older mark or tear this one, and both are harmless if the
  * journal is intact. The mark detects the opposite fault: a journal that lost its tail, or all its records.
  *
- * <p>It is always synced before the first write to a generation. So that generation must exist, and no later one can
+ * <p>It is always synced before the first write to a segment. So that segment must exist, and no later one can
  * hold records, unless the files come from different times.
  */
 public final class JournalMark implements Closeable {
@@ -25,9 +25,9 @@ public final class JournalMark implements Closeable {
      * The contents of the mark file.
      *
      * @param last last sequence written, 0 = none
-     * @param generation the newest that may hold records; format 1 wrote 0
+     * @param segment the newest that may hold records; format 1 wrote 0
      */
-    public record Content(long first, long last, int checksum, long generation) {
+    public record Content(long first, long last, int checksum, long segment) {
         static final Content EMPTY = new Content(1, 0, 0, 0);
     }
 
@@ -76,7 +76,7 @@ public final class JournalMark implements Closeable {
                 .putLong(content.first())
                 .putLong(content.last())
                 .putInt(content.checksum())
-                .putInt((int) content.generation())
+                .putInt((int) content.segment())
                 .array()));
     }
 

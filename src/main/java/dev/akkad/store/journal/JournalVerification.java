@@ -1,6 +1,6 @@
 package dev.akkad.store.journal;
 
-import dev.akkad.store.journal.Generation.Span;
+import dev.akkad.store.journal.Segment.Span;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A journal of either format whose generations, chain and mark file agree. Verifying writes nothing.
+ * A journal of either format whose segments, chain and mark file agree. Verifying writes nothing.
  *
- * <p>The newest mark record names the first live record, so generations are read from the newest back to that one.
+ * <p>The newest mark record names the first live record, so segments are read from the newest back to that one.
  * Where two hold the same sequence, the newer one counts.
  */
 public final class JournalVerification {
@@ -28,12 +28,12 @@ public final class JournalVerification {
     private final Path directory;
     private final Path markPath;
     private final Deque<Link> chain = new ArrayDeque<>();
-    /** The generations that hold live records, oldest first. */
+    /** The segments that hold live records, oldest first. */
     final Deque<Span> live = new ArrayDeque<>();
-    /** The generations before those, oldest first; they were not read. */
-    final Deque<Generation> dropped = new ArrayDeque<>();
-    /** The generations that hold nothing, or only what a newer one repeats. */
-    final List<Generation> unused = new ArrayList<>();
+    /** The segments before those, oldest first; they were not read. */
+    final Deque<Segment> dropped = new ArrayDeque<>();
+    /** The segments that hold nothing, or only what a newer one repeats. */
+    final List<Segment> unused = new ArrayList<>();
 
     private JournalFormat.Mark mark = JournalFormat.Mark.EMPTY;
 
@@ -46,11 +46,11 @@ public final class JournalVerification {
     public static JournalVerification of(Path directory, Path markPath) throws IOException {
         JournalVerification journal = new JournalVerification(directory, markPath);
         JournalMark.Content file = Files.exists(markPath) ? JournalMark.read(markPath) : null;
-        List<Generation> generations = JournalFiles.generations(directory);
+        List<Segment> segments = JournalFiles.segments(directory);
         if (file != null) {
-            journal.requireNewest(generations, file);
+            journal.requireNewest(segments, file);
         }
-        journal.read(generations);
+        journal.read(segments);
         journal.verifyChain();
         journal.compareWithFile(file);
         return journal;
@@ -75,42 +75,42 @@ public final class JournalVerification {
     }
 
     /**
-     * Records in a generation after the mark file's are refused, not ignored. A backup copied over the directory leaves
+     * Records in a segment after the mark file's are refused, not ignored. A backup copied over the directory leaves
      * them, but so does an old mark file alone, and then they are acknowledged writes.
      */
-    private void requireNewest(List<Generation> generations, JournalMark.Content file) throws IOException {
+    private void requireNewest(List<Segment> segments, JournalMark.Content file) throws IOException {
         List<Long> newer = new ArrayList<>();
-        boolean isFound = file.generation() == 0 || file.last() == 0;
-        for (Generation generation : generations) {
-            if (generation.number() == file.generation()) {
-                isFound |= !generation.logs().isEmpty();
-            } else if (generation.number() > file.generation() && generation.firstSequence() > 0) {
-                newer.add(generation.number());
+        boolean isFound = file.segment() == 0 || file.last() == 0;
+        for (Segment segment : segments) {
+            if (segment.number() == file.segment()) {
+                isFound |= !segment.logs().isEmpty();
+            } else if (segment.number() > file.segment() && segment.firstSequence() > 0) {
+                newer.add(segment.number());
             }
         }
         if (!newer.isEmpty()) {
-            throw new JournalDamagedException("journal " + directory + " mixes files of different times: generations "
-                    + newer + " are newer than " + markPath.getFileName() + ", which names generation "
-                    + file.generation() + "; if a backup was copied over the data directory, copy it into an empty"
+            throw new JournalDamagedException("journal " + directory + " mixes files of different times: segments "
+                    + newer + " are newer than " + markPath.getFileName() + ", which names segment "
+                    + file.segment() + "; if a backup was copied over the data directory, copy it into an empty"
                     + " one instead; otherwise replace this member");
         }
         if (!isFound) {
-            throw damaged("the log of generation " + file.generation() + " is missing");
+            throw damaged("the log of segment " + file.segment() + " is missing");
         }
     }
 
-    /** Sorts the generations into live, dropped and unused ones, and collects the links of the live records. */
-    private void read(List<Generation> generations) throws IOException {
-        for (int i = generations.size() - 1; i >= 0; i--) {
-            Generation generation = generations.get(i);
+    /** Sorts the segments into live, dropped and unused ones, and collects the links of the live records. */
+    private void read(List<Segment> segments) throws IOException {
+        for (int i = segments.size() - 1; i >= 0; i--) {
+            Segment segment = segments.get(i);
             long end = live.isEmpty() ? Long.MAX_VALUE : live.getFirst().first();
             if (end <= mark.first()) {
-                dropped.addFirst(generation);
+                dropped.addFirst(segment);
                 continue;
             }
             Deque<Link> links = new ArrayDeque<>();
             long[] bytes = {0};
-            JournalFormat.Mark found = generation.scan(1, record -> {
+            JournalFormat.Mark found = segment.scan(1, record -> {
                 if (record.sequence() < end) {
                     links.add(Link.of(record));
                     bytes[0] += record.bytes();
@@ -121,10 +121,10 @@ public final class JournalVerification {
                 mark = found;
             }
             if (links.isEmpty()) {
-                unused.add(generation);
+                unused.add(segment);
             } else {
                 live.addFirst(new Span(
-                        generation, links.getFirst().sequence(), links.getLast().sequence(), bytes[0]));
+                        segment, links.getFirst().sequence(), links.getLast().sequence(), bytes[0]));
                 links.descendingIterator().forEachRemaining(chain::addFirst);
             }
         }

@@ -5,17 +5,17 @@ import static dev.akkad.base.Checks.require;
 /**
  * How the journal's LevelDBs are written.
  *
- * @param generationBytes size at which a generation ends; the driver holds it in memory until then
+ * @param segmentBytes size at which a segment ends; the driver holds it in memory until then
  * @param sync whether writes really call fsync; false = {@code --unsafe-no-fsync}
  */
-public record LevelSettings(LevelDriver driver, int generationBytes, boolean sync) {
+public record LevelSettings(LevelDriver driver, int segmentBytes, boolean sync) {
     private static final int MIB = 1024 * 1024;
 
     public LevelSettings {
         require(
-                generationBytes >= 4096 && generationBytes <= 256 * MIB,
-                "generationBytes: %d (expected: 4 KiB to 256 MiB)",
-                generationBytes);
+                segmentBytes >= 4096 && segmentBytes <= 256 * MIB,
+                "segmentBytes: %d (expected: 4 KiB to 256 MiB)",
+                segmentBytes);
     }
 
     public static LevelSettings journal() {
@@ -23,10 +23,10 @@ public record LevelSettings(LevelDriver driver, int generationBytes, boolean syn
     }
 
     public LevelSettings withDriver(LevelDriver other) {
-        return new LevelSettings(other, generationBytes, sync);
+        return new LevelSettings(other, segmentBytes, sync);
     }
 
     public LevelSettings withoutSync() {
-        return new LevelSettings(driver, generationBytes, false);
+        return new LevelSettings(driver, segmentBytes, false);
     }
 }

@@ -85,7 +85,7 @@ final class ChecksIT {
         long revision = move.source.put("k", "v");
         Eventually.holds(
                 "the source compacts", Subject.LIMIT, () -> move.source.hash().endsWith(", " + revision));
-        RunningCommand follower = move.seeded().follow();
+        RunningCommand replicator = move.seeded().follow();
         try (Etcdctl.Running holder = new Etcdctl(move.fronts()).start("lock", "short", "--ttl=20")) {
             Eventually.holds(
                     "the lock is held", Subject.LIMIT, () -> holder.output().contains("short/"));
@@ -103,7 +103,7 @@ final class ChecksIT {
             assertThat(takesWrites(move.source)).isTrue();
 
             assertThat(Hints.run(refused.stderr(), directory, "")).contains("the target serves");
-            assertThat(follower.awaitExit()).as(follower.output()).isZero();
+            assertThat(replicator.awaitExit()).as(replicator.output()).isZero();
         }
     }
 

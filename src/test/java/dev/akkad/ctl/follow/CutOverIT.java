@@ -25,8 +25,8 @@ final class CutOverIT {
     @CsvSource({"ETCD,AKKAD", "AKKAD,AKKAD", "AKKAD,ETCD"})
     void watchesLocksAndWritesLiveThroughIt(Program from, Program to) throws Exception {
         Move move = new Move(from, to, 3).seeded();
-        RunningCommand follower = move.follow();
-        move.awaitEqual(follower);
+        RunningCommand replicator = move.follow();
+        move.awaitEqual(replicator);
         try (Clients clients = new Clients(move, Clients.TTL_SECONDS)) {
             outliveTtl(move.source);
             System.out.println(from + " to " + to + ": "
@@ -36,7 +36,7 @@ final class CutOverIT {
             clients.assertUndisturbed();
             assertThat(clients.failures()).as("only the call in flight fails").hasSizeLessThan(2);
         }
-        assertThat(follower.awaitExit()).as(follower.output()).isZero();
+        assertThat(replicator.awaitExit()).as(replicator.output()).isZero();
     }
 
     /** Waits until a lease has expired that is longer than those of the clients. */
@@ -46,15 +46,15 @@ final class CutOverIT {
     }
 
     @Test
-    void followerAbortsAnAbandonedCutOverAndWaitingClientsGoOn() throws Exception {
+    void replicatorAbortsAnAbandonedCutOverAndWaitingClientsGoOn() throws Exception {
         Move move = new Move(ETCD, AKKAD, 1).seeded();
-        RunningCommand follower = move.follow();
+        RunningCommand replicator = move.follow();
         move.killAt("etcd is fenced", () -> Move.hasAlarm(move.source), "--cut-over");
 
         Tools.akkadctl(move.fronts(), "put", "k", "v", "--command-timeout=60s").ok();
-        follower.awaitOutput("aborted an abandoned cut-over");
+        replicator.awaitOutput("aborted an abandoned cut-over");
         assertThat(move.source.akkadctl("alarm", "list").ok()).isEmpty();
-        move.awaitEqual(follower);
+        move.awaitEqual(replicator);
     }
 
     @Test

@@ -44,9 +44,9 @@ final class FollowIT {
         Random random = new Random(1);
         IntStream.range(0, 30).forEach(i -> move.source.writeRandomly(random));
         long ended = move.source.grant(600);
-        RunningCommand follower = move.seeded().follow();
+        RunningCommand replicator = move.seeded().follow();
         long compacted = move.source.put("first", "1");
-        move.awaitEqual(follower);
+        move.awaitEqual(replicator);
 
         move.source.compact(compacted);
         IntStream.range(0, 100).forEach(i -> move.source.writeRandomly(random));
@@ -54,12 +54,12 @@ final class FollowIT {
         move.source.revoke(ended);
         long unused = move.source.grant(777);
         Tools.akkadctl(move.fronts(), "put", "through", "the front").ok();
-        move.awaitEqual(follower);
+        move.awaitEqual(replicator);
         String hash = move.source.hash();
         List<String> leases = move.source.akkadctl("lease", "list").lines();
 
         assertThat(move.cutOver().ok()).contains("the target serves", "hashes are equal at the source's last revision");
-        assertThat(follower.awaitExit()).as(follower.output()).isZero();
+        assertThat(replicator.awaitExit()).as(replicator.output()).isZero();
         assertThat(move.target.hash()).isEqualTo(hash);
         assertThat(move.target.akkadctl("lease", "list").lines()).containsExactlyInAnyOrderElementsOf(leases);
         assertThat(move.target
@@ -77,13 +77,13 @@ final class FollowIT {
     @Test
     void oneDeleteOfManyKeysIsReplayed() {
         Move move = new Move(ETCD, AKKAD, 1).seeded();
-        RunningCommand follower = move.follow();
+        RunningCommand replicator = move.follow();
         move.source.putMany("k", 100_000);
-        move.awaitEqual(follower);
+        move.awaitEqual(replicator);
 
         move.source.deletePrefix("k");
 
-        move.awaitEqual(follower);
+        move.awaitEqual(replicator);
         assertThat(move.target.hash()).isEqualTo(move.source.hash());
     }
 
@@ -92,11 +92,11 @@ final class FollowIT {
     void standbyServesStaleReadsAndWatchesUntilItIsPromoted() {
         Move move = new Move(ETCD, AKKAD, 1).seeded();
         String metrics = "http://127.0.0.1:" + Ports.free(1).get(0);
-        RunningCommand follower = move.follow("--listen-metrics-url=" + metrics);
+        RunningCommand replicator = move.follow("--listen-metrics-url=" + metrics);
         RunningCommand watch = new RunningCommand(move.target.cluster().endpoints(), "watch", "k", "--rev=1");
         String lease = Long.toHexString(move.source.grant(600));
         move.source.akkadctl("put", "k", "copied", "--lease", lease).ok();
-        move.awaitEqual(follower);
+        move.awaitEqual(replicator);
 
         watch.awaitOutput("copied");
         assertThat(HttpPage.get(metrics + "/metrics").lines("akkad_follow_"))
@@ -119,7 +119,7 @@ final class FollowIT {
             assertFails(move.target.akkadctl((Object[]) refused.split(" ")), "this cluster is a standby");
         }
 
-        assertThat(follower.stop()).isZero();
+        assertThat(replicator.stop()).isZero();
         move.source.cluster().member(0).kill();
         assertFails(move.target.akkadctl("standby", "promote"), "needs --force");
         assertThat(move.target.akkadctl("standby", "promote", "--force").ok())
@@ -189,7 +189,7 @@ final class FollowIT {
                 "role add gone",
                 "role add app",
                 "role grant-permission app readwrite b");
-        RunningCommand follower = move.seeded().follow(ROOT);
+        RunningCommand replicator = move.seeded().follow(ROOT);
         asRoot(
                 move.source,
                 "user add root:secret",
@@ -206,7 +206,7 @@ final class FollowIT {
 
         assertFails(move.cutOver("--user=changed:new"), "needs the root role");
         move.cutOver(ROOT, "--insecure-fence=" + Judges.isEtcd35()).ok();
-        assertThat(follower.awaitExit()).as(follower.output()).isZero();
+        assertThat(replicator.awaitExit()).as(replicator.output()).isZero();
         assertThat(move.target.akkadctl("user", "list", ROOT).lines()).containsExactly("certified", "changed", "root");
         assertThat(move.target.akkadctl("role", "list", ROOT).lines()).containsExactly("app");
         move.target.akkadctl("put", "a", "1", "--user=changed:new").ok();

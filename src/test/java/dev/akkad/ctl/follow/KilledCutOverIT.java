@@ -65,11 +65,11 @@ final class KilledCutOverIT {
         }
     }
 
-    /** Without a follower, which would abort it. Afterwards both leaders die too. */
+    /** Without a replicator, which would abort it. Afterwards both leaders die too. */
     private static void killAt(Move move, Clients clients, String state, BooleanSupplier isReached) {
-        RunningCommand follower = move.follow();
+        RunningCommand replicator = move.follow();
         clients.awaitWrites();
-        follower.stop();
+        replicator.stop();
         move.killAt(state, isReached, "--cut-over");
         for (TestCluster cluster : List.of(move.source.cluster(), move.target.cluster())) {
             int leader = cluster.leader();

@@ -190,9 +190,9 @@ final class Move {
                 "auth enable");
     }
 
-    /** Waits until the follower has proved that the target has the source's current revision. */
-    void awaitEqual(RunningCommand follower) {
-        follower.awaitOutput(", revision " + source.revision() + "\n");
+    /** Waits until the replicator has proved that the target has the source's current revision. */
+    void awaitEqual(RunningCommand replicator) {
+        replicator.awaitOutput(", revision " + source.revision() + "\n");
     }
 
     private static Object[] line(List<?> start, String... more) {

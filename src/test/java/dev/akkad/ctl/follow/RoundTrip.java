@@ -33,7 +33,7 @@ public final class RoundTrip {
     private final Path etcdutl;
     private final List<String> clientFlags;
     private Side source = etcd;
-    private RunningCommand follower;
+    private RunningCommand replicator;
 
     private record Side(Subject subject, List<String> urls) {
         Side(Program program) {
@@ -67,7 +67,7 @@ public final class RoundTrip {
         etcd.cluster().startAll();
     }
 
-    /** The metrics of a follower that has just started. */
+    /** The metrics of a replicator that has just started. */
     public static String firstScrape() {
         return new FollowMetrics(Duration.ofMinutes(5)).text();
     }
@@ -134,14 +134,14 @@ public final class RoundTrip {
                         .ok();
             }
         }
-        follower = new RunningCommand(String.join(",", source.urls()), followLine("--compare-interval=5s"));
+        replicator = new RunningCommand(String.join(",", source.urls()), followLine("--compare-interval=5s"));
         cluster.startAll();
-        follower.awaitOutput("hashes equal");
+        replicator.awaitOutput("hashes equal");
     }
 
-    /** Compacts the source as soon as that does not end the follower. */
+    /** Compacts the source as soon as that does not end the replicator. */
     public void compact(long revision) {
-        follower.await(
+        replicator.await(
                 "the target has revision " + revision,
                 () -> target().cluster().client(0).status().getHeader().getRevision() > revision);
         serving().compact(revision);
@@ -155,7 +155,7 @@ public final class RoundTrip {
                         followLine(Stream.concat(usual, Stream.of(flags)).toArray(String[]::new)))
                 .ok();
         assertThat(output).contains("hashes are equal at the source's last revision");
-        assertThat(follower.awaitExit()).as(follower.output()).isZero();
+        assertThat(replicator.awaitExit()).as(replicator.output()).isZero();
         source = target();
         return output.lines()
                 .filter(line -> line.contains("Cut over in"))

@@ -101,19 +101,19 @@ final class WaysOutIT {
     @EnumSource(names = {"ETCD", "AKKAD"})
     void sourceThatReturnsAfterAPromotionIsFenced(Program from) {
         Move move = new Move(from, AKKAD, 1).seeded();
-        RunningCommand follower = move.follow();
-        move.awaitEqual(follower);
+        RunningCommand replicator = move.follow();
+        move.awaitEqual(replicator);
         assertFails(move.run("--fence"), "has not taken over");
         move.source.cluster().member(0).kill();
         move.target.akkadctl("standby", "promote", "--force").ok();
         move.target.put("order", "paid");
-        follower.awaitOutput("the target was promoted");
+        replicator.awaitOutput("the target was promoted");
 
         move.source.cluster().start(0);
 
-        assertThat(follower.awaitExit()).isOne();
-        assertThat(follower.output()).contains("both clusters take writes").doesNotContain("restore");
-        assertThat(Hints.run(follower.output(), directory, "")).contains("Fenced the source");
+        assertThat(replicator.awaitExit()).isOne();
+        assertThat(replicator.output()).contains("both clusters take writes").doesNotContain("restore");
+        assertThat(Hints.run(replicator.output(), directory, "")).contains("Fenced the source");
         assertThat(takesWrites(move.source)).isFalse();
         assertThat(move.target.keys()).containsEntry("order", "paid");
         assertFails(move.run("--abort"), "was promoted and serves");

@@ -45,7 +45,7 @@ final class ServerParts {
         return released;
     }
 
-    /** Breaks all connections first, so nothing more is said. Nothing is handed over, fenced or flushed. */
+    /** Breaks all connections first, so nothing more is said. Nothing is handed over, written or flushed. */
     void halt(Path dataDirectory) throws Exception {
         PeerPort peerPort = field(member.system(), PeerPort.class);
         Object context = field(peerPort, Class.forName(PeerPort.class.getPackageName() + ".PortContext"));

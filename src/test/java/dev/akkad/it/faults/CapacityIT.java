@@ -42,7 +42,7 @@ final class CapacityIT {
     private static final int KEYS_PER_TXN = 1_000;
     private static final int VALUE_BYTES = 256;
 
-    /** The store may keep 64 MiB of garbage and the journal a generation; the rest is for the log and the live keys. */
+    /** The store may keep 64 MiB of garbage and the journal a segment; the rest is for the log and the live keys. */
     private static final long DISK_BYTES_MAX = 192L << 20;
 
     private static final int HISTORY_MEBIBYTES = FULL ? 4096 : 384;

@@ -20,7 +20,7 @@ final class Guide {
      */
     record Step(int line, String script, List<String> expected) {}
 
-    private static final Pattern FENCE = Pattern.compile("```(\\w*)");
+    private static final Pattern CODE_BLOCK = Pattern.compile("```(\\w*)");
     private static final Pattern HIDDEN = Pattern.compile("<!-- run: (.*) -->");
 
     private Guide() {}
@@ -32,15 +32,15 @@ final class Guide {
             if (hidden.matches()) {
                 steps.add(new Step(i + 1, hidden.group(1) + "\n", List.of()));
             }
-            var fence = FENCE.matcher(page.get(i));
-            if (!fence.matches()) {
+            var opening = CODE_BLOCK.matcher(page.get(i));
+            if (!opening.matches()) {
                 continue;
             }
             int end = i + 1 + page.subList(i + 1, page.size()).indexOf("```");
             List<String> block = page.subList(i + 1, end);
-            if (fence.group(1).equals("sh")) {
+            if (opening.group(1).equals("sh")) {
                 steps.add(new Step(i + 1, String.join("\n", block) + "\n", List.of()));
-            } else if (fence.group(1).equals("text")) {
+            } else if (opening.group(1).equals("text")) {
                 Step last = steps.remove(steps.size() - 1);
                 steps.add(new Step(last.line(), last.script(), List.copyOf(block)));
             }

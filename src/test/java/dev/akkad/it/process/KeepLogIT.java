@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 @Group.Disk
 final class KeepLogIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    /** Together more than a generation of the journal, which is moved whole. */
+    /** Together more than a segment of the journal, which is moved whole. */
     private static final int PUTS = 400;
 
     private static final int TOGETHER = 20;

@@ -118,7 +118,7 @@ final class RefusedStartIT {
         try (TestCluster cluster = TestCluster.of(1)) {
             ClusterMember member = cluster.member(0);
             fillTables(cluster);
-            // A start begins a new generation of the journal.
+            // A start begins a new segment of the journal.
             assertThat(member.terminate(LIMIT)).isZero();
             cluster.start(0);
             fillLogs(cluster);

@@ -85,7 +85,7 @@ final class WholeStateIT {
         }
     }
 
-    /** The election time-out is so long that the stop writes the fence, not the loss of the leader. */
+    /** The election time-out is so long that the stop writes the barrier, not the loss of the leader. */
     @Test
     void aMemberThatStoppedWithAnUncommittedWriteServesWithoutAMajority() {
         try (TestCluster cluster = TestCluster.of(2, "--election-timeout=2000")) {

@@ -68,7 +68,7 @@ class EventCodecTest {
     }
 
     @Test
-    void aCommitOfAFormerReleaseIsNoFence() throws Exception {
+    void aCommitOfAFormerReleaseIsNoBarrier() throws Exception {
         Bytes former = Bytes.wrap(HexFormat.of().parseHex("9f01819f66636f6e6669679f09ffffff"));
 
         assertThat(EventCodec.decode(former)).containsExactly(new RaftEvent.Committed(9, false));

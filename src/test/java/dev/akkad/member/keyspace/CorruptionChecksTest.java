@@ -93,13 +93,13 @@ final class CorruptionChecksTest {
 
     @Test
     void afterTwoBumpsOnlyAPeerWithTheSameDefinitionOfTheHashIsCompared() {
-        for (Protocol protocol : List.of(Protocol.EIGHTH, Protocol.NINTH)) {
+        for (Protocol protocol : List.of(Protocol.HISTORY_ID, Protocol.ABORTING_MODE)) {
             member.peerState().protocols.told(PEER, protocol.number());
             begin(promotedTwice("own"));
             respond(PEER, promotedTwice("other"));
             passReadBarrier();
 
-            assertThat(verdict()).hasSize(protocol == Protocol.NINTH ? 1 : 0);
+            assertThat(verdict()).hasSize(protocol == Protocol.ABORTING_MODE ? 1 : 0);
         }
     }
 

@@ -75,7 +75,7 @@ final class LeaseCallersTest {
         assertThat(LeaseCallers.forwarded(call, PUBLISHED, protocols))
                 .isEqualTo(new PeerMessage.KeepAliveRequest(1, LEASE, Principal.NOBODY));
 
-        protocols.told(PUBLISHED, Protocol.FOURTH.number());
+        protocols.told(PUBLISHED, Protocol.REPORTS.number());
 
         assertThat(LeaseCallers.forwarded(call, PUBLISHED, protocols))
                 .isEqualTo(new PeerMessage.KeepAliveRequest(1, LEASE, Principal.SELF));

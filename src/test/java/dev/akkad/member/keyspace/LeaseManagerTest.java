@@ -186,7 +186,7 @@ final class LeaseManagerTest {
     void aLeaderOfAnOlderReleaseIsNotAskedForTheOrder() {
         knowsALease(3);
         member.raftState().publishView(new RaftView(TERM, 8, 0, 0, 0, false));
-        member.peerState().protocols.told(8, Protocol.SIXTH.number());
+        member.peerState().protocols.told(8, Protocol.STANDBY.number());
         listByExpiry();
 
         client.expectMessage(new Outcome.Refused(EtcdError.NO_LEADER));

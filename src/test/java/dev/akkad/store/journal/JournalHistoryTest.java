@@ -48,10 +48,10 @@ final class JournalHistoryTest {
         return Journals.open(root, driver, new JournalHistory(history, isKept));
     }
 
-    /** One life of a member: two records that each end a generation, and one that drops both. */
+    /** One life of a member: two records that each end a segment, and one that drops both. */
     private void appendAndDrop(boolean isKept) throws IOException {
         try (LevelJournal journal = open(isKept)) {
-            Journals.fillGenerations(journal, 2);
+            Journals.fillSegments(journal, 2);
             Journals.dropAll(journal);
         }
     }
@@ -74,7 +74,7 @@ final class JournalHistoryTest {
             appendAndDrop(true);
             assertThat(all()).isEqualTo(range(1, life * 3L));
         }
-        assertThat(Fixtures.generations(root.resolve("journal"))).hasSize(1);
+        assertThat(Fixtures.segments(root.resolve("journal"))).hasSize(1);
         try (LevelJournal journal = open(true)) {
             assertThat(JournalLogContract.replayAll(journal))
                     .as("what a start reads")
@@ -98,7 +98,7 @@ final class JournalHistoryTest {
     }
 
     @Test
-    void aCrashWhileAGenerationIsCopiedToAnotherVolumeLosesAndRepeatsNothing() throws IOException {
+    void aCrashWhileASegmentIsCopiedToAnotherVolumeLosesAndRepeatsNothing() throws IOException {
         appendAndDrop(true);
         Fixtures.copy(history.resolve("1"), root.resolve("journal/1"));
         assertThat(all()).isEqualTo(range(1, 3));
@@ -168,7 +168,7 @@ final class JournalHistoryTest {
         appendAndDrop(true);
         Directories.delete(history.resolve("1"));
         Directories.delete(history.resolve("2"));
-        assertThat(all()).as("without the oldest generations").isEqualTo(range(3, 6));
+        assertThat(all()).as("without the oldest segments").isEqualTo(range(3, 6));
     }
 
     @Test
@@ -181,7 +181,7 @@ final class JournalHistoryTest {
     }
 
     @Test
-    void aHistoryOfFormat1IsContinuedByGenerations() throws IOException {
+    void aHistoryOfFormat1IsContinuedBySegments() throws IOException {
         Format1Journal.write(root, driver, records(1, 60), 30, 50);
         Format1Journal.writeHistory(root, records(1, 60), 1, 20);
         Format1Journal.writeHistory(root, records(1, 60), 15, 35);

@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One LevelDB of the journal, read without a driver: opening one would load the log into memory and rewrite it as a
- * table. A generation that akkad wrote has one log and no table, so its manifest is not needed.
+ * table. A segment that akkad wrote has one log and no table, so its manifest is not needed.
  *
  * @param number 0 for the database of format 1
  */
-record Generation(long number, Path directory) {
+record Segment(long number, Path directory) {
     /** Receives a record whose checksum is right. */
     @FunctionalInterface
     interface Visitor {
@@ -26,8 +26,8 @@ record Generation(long number, Path directory) {
         boolean visit(ChainedRecord record) throws IOException;
     }
 
-    /** The records {@code first} to {@code last} of a generation; any later ones belong to a write that failed. */
-    record Span(Generation generation, long first, long last, long bytes) {}
+    /** The records {@code first} to {@code last} of a segment; any later ones belong to a write that failed. */
+    record Span(Segment segment, long first, long last, long bytes) {}
 
     /**
      * Visits the records from {@code from} on, in order.
@@ -69,7 +69,7 @@ record Generation(long number, Path directory) {
         return Directories.named(directory, ".*\\.log");
     }
 
-    /** Renames first, so that a crash leaves no generation with some of its files. */
+    /** Renames first, so that a crash leaves no segment with some of its files. */
     void delete() throws IOException {
         Path doomed = JournalFiles.temporary(directory);
         Directories.delete(doomed);
@@ -77,7 +77,7 @@ record Generation(long number, Path directory) {
             try {
                 Files.move(directory, doomed, StandardCopyOption.ATOMIC_MOVE);
             } catch (IOException e) {
-                // A directory of a container image's layer cannot be renamed. Without its log, a generation is unused.
+                // A directory of a container image's layer cannot be renamed. Without its log, a segment is unused.
                 for (Path log : logs()) {
                     Files.delete(log);
                 }

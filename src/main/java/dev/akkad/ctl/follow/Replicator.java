@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * Keeps the target equal to the source. Its threads replay revisions, copy users and measure the lag. The caller's
  * thread copies leases and compactions and compares hashes, so none of these delays the replay.
  */
-final class Follower implements AutoCloseable {
+final class Replicator implements AutoCloseable {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(100);
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
     private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
@@ -56,7 +56,7 @@ final class Follower implements AutoCloseable {
     private boolean isFenced;
 
     /** @param attempt the state id of this command's cut-over, if it makes one */
-    Follower(Cluster source, Cluster targetReader, OptionalLong attempt, Workspace workspace, FollowMetrics metrics) {
+    Replicator(Cluster source, Cluster targetReader, OptionalLong attempt, Workspace workspace, FollowMetrics metrics) {
         this.source = source;
         this.targetReader = targetReader;
         this.workspace = workspace;

@@ -8,13 +8,13 @@ import java.util.Deque;
  *
  * <p>The commit index is not written with each commit, which would cost a second sync. So any entry of the journal may
  * have been applied, and only a leader can tell whether the last ones were committed. A member that stops, or has no
- * leader, therefore writes a fence at its commit index. It applies nothing beyond a fence until the event that lifts
+ * leader, therefore writes a barrier at its commit index. It applies nothing beyond a barrier until the event that lifts
  * it is durable, and after a restart it needs no leader to know that it has everything.
  */
-final class ApplyFence {
+final class ApplyBarrier {
     static final long NONE = Long.MAX_VALUE;
 
-    private record Change(long sequence, long fence) {}
+    private record Change(long sequence, long barrier) {}
 
     // Not durable yet, in order.
     private final Deque<Change> pending = new ArrayDeque<>();
@@ -22,8 +22,8 @@ final class ApplyFence {
     private long recoveryIndex;
 
     /** @param released last index that the journal or the store records as committed */
-    ApplyFence(RaftLog log, long released) {
-        this.durable = log.fence();
+    ApplyBarrier(RaftLog log, long released) {
+        this.durable = log.barrier();
         long index = Math.min(durable, log.lastIndex());
         while (index > released && isNoOp(log.entry(index))) {
             index--;
@@ -45,14 +45,14 @@ final class ApplyFence {
         recoveryIndex = Math.min(recoveryIndex, index);
     }
 
-    /** The write with this sequence sets, moves or lifts the fence. */
-    void changed(long sequence, long fence) {
-        pending.add(new Change(sequence, fence));
+    /** The write with this sequence sets, moves or lifts the barrier. */
+    void changed(long sequence, long barrier) {
+        pending.add(new Change(sequence, barrier));
     }
 
     void persisted(long sequence) {
         while (!pending.isEmpty() && pending.element().sequence() <= sequence) {
-            durable = pending.remove().fence();
+            durable = pending.remove().barrier();
         }
     }
 
@@ -63,7 +63,7 @@ final class ApplyFence {
         }
         long limit = durable;
         for (Change change : pending) {
-            limit = Math.min(limit, change.fence());
+            limit = Math.min(limit, change.barrier());
         }
         return limit;
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** Copies the {@link OtherCluster} to the standby. Its batches overlap, leave gaps, and arrive late or twice. */
-final class SimFollower {
+final class SimReplicator {
     private static final int PAUSE_MILLIS_MAX = 120;
     private static final int DELAY_MILLIS_MAX = 5000;
     private static final int BATCH_MAX = 20;
@@ -20,7 +20,7 @@ final class SimFollower {
     private final SplittableRandom random;
     private long reached = 1;
 
-    SimFollower(World world, StandbyModel model, OtherCluster source, int place) {
+    SimReplicator(World world, StandbyModel model, OtherCluster source, int place) {
         this.world = world;
         this.model = model;
         this.source = source;
@@ -53,7 +53,7 @@ final class SimFollower {
         };
     }
 
-    /** Changes that the source never made, under an earlier state id or that of a state without a follower. */
+    /** Changes that the source never made, under an earlier state id or that of a state without a replicator. */
     private void sendOutdated() {
         boolean isFollowed = model.mode() == Mode.STANDBY || model.mode() == Mode.HELD;
         long stateId = model.stateId() - random.nextInt(isFollowed ? 1 : 0, 4);

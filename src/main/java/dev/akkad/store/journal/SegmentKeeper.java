@@ -18,12 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the next generation ahead, and closes and removes former ones, on a thread of its own so that no append waits
+ * Opens the next segment ahead, and closes and removes former ones, on a thread of its own so that no append waits
  * for it. Tasks run in the order of the calls, which come from one thread at a time.
  */
-final class GenerationKeeper {
-    /** A generation that is open for writing. */
-    record Open(Generation generation, LevelDb db) {}
+final class SegmentKeeper {
+    /** A segment that is open for writing. */
+    record Open(Segment segment, LevelDb db) {}
 
     /** Work whose failure costs only disk space. */
     @FunctionalInterface
@@ -31,7 +31,7 @@ final class GenerationKeeper {
         void run() throws IOException;
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(GenerationKeeper.class);
+    private static final Logger LOG = LoggerFactory.getLogger(SegmentKeeper.class);
 
     private final Path directory;
     private final LevelSettings settings;
@@ -43,12 +43,12 @@ final class GenerationKeeper {
         return keeper;
     });
     /** Dropped and not yet removed, oldest first. Only the keeper's thread uses it. */
-    private final Deque<Generation> dropped = new ArrayDeque<>();
+    private final Deque<Segment> dropped = new ArrayDeque<>();
 
     private long spareNumber;
     private CompletableFuture<Open> spare;
 
-    GenerationKeeper(Path directory, long next, LevelSettings settings, SpaceGuard space, JournalHistory history) {
+    SegmentKeeper(Path directory, long next, LevelSettings settings, SpaceGuard space, JournalHistory history) {
         this.directory = directory;
         this.settings = settings;
         this.space = space;
@@ -66,7 +66,7 @@ final class GenerationKeeper {
         return spare.isDone();
     }
 
-    /** The next generation: empty, and with durable names. If this throws, it may be called again. */
+    /** The next segment: empty, and with durable names. If this throws, it may be called again. */
     Open takeSpare() throws IOException {
         if (spare.handle((open, failure) -> open == null).join()) {
             spare = openSpare(); // the cause may have passed since
@@ -85,11 +85,11 @@ final class GenerationKeeper {
     }
 
     private CompletableFuture<Open> openSpare() {
-        Generation generation = new Generation(spareNumber, JournalFiles.generation(directory, spareNumber));
+        Segment segment = new Segment(spareNumber, JournalFiles.segment(directory, spareNumber));
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        return open(generation);
+                        return open(segment);
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
@@ -97,33 +97,33 @@ final class GenerationKeeper {
                 thread);
     }
 
-    private Open open(Generation generation) throws IOException {
-        Directories.delete(generation.directory()); // what a failed attempt left
+    private Open open(Segment segment) throws IOException {
+        Directories.delete(segment.directory()); // what a failed attempt left
         space.check(0);
-        return new Open(generation, LevelDb.create(generation.directory(), settings));
+        return new Open(segment, LevelDb.create(segment.directory(), settings));
     }
 
-    /** Closes a generation, which frees its memtable. */
+    /** Closes a segment, which frees its memtable. */
     void close(Open open) {
         later(open.db()::close);
     }
 
-    /** Deletes a generation that has no record of its own. */
-    void delete(Generation generation) {
-        later(generation::delete);
+    /** Deletes a segment that has no record of its own. */
+    void delete(Segment segment) {
+        later(segment::delete);
     }
 
     /**
-     * Deletes generations or moves them to the history. One that fails waits for the next call, and so do later ones of
+     * Deletes segments or moves them to the history. One that fails waits for the next call, and so do later ones of
      * a history, which must have no gap.
      */
-    void drop(List<Generation> generations) {
+    void drop(List<Segment> segments) {
         later(() -> {
-            dropped.addAll(generations);
-            for (Generation generation : List.copyOf(dropped)) {
+            dropped.addAll(segments);
+            for (Segment segment : List.copyOf(dropped)) {
                 try {
-                    history.take(generation, space);
-                    dropped.remove(generation);
+                    history.take(segment, space);
+                    dropped.remove(segment);
                 } catch (IOException e) {
                     if (history.isKept()) {
                         throw e;
@@ -158,7 +158,7 @@ final class GenerationKeeper {
             if (!spare.isCompletedExceptionally()) {
                 spare.join().db().close();
             }
-            new Generation(spareNumber, JournalFiles.generation(directory, spareNumber)).delete();
+            new Segment(spareNumber, JournalFiles.segment(directory, spareNumber)).delete();
         });
         CompletableFuture.runAsync(thread::shutdown, thread).join();
     }

@@ -1,6 +1,6 @@
 package dev.akkad.store.journal;
 
-import dev.akkad.store.journal.Generation.Span;
+import dev.akkad.store.journal.Segment.Span;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.NoSpaceException;
@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The row of LevelDBs that holds the journal's records. Only the newest is open, and it ends long before its write
  * buffer is full. So the driver never flushes or merges, a byte is written once, and space returns by deleting whole
- * generations. Not thread-safe.
+ * segments. Not thread-safe.
  */
-public final class Generations {
+public final class Segments {
     /**
-     * After this many writes a generation ends at an eighth of its size: they outweigh the syncs that a new one costs,
+     * After this many writes a segment ends at an eighth of its size: they outweigh the syncs that a new one costs,
      * and a quiet member keeps a small memtable.
      */
     private static final int MANY_WRITES = 64;
@@ -29,7 +29,7 @@ public final class Generations {
     private static final int EARLY_END_SHARE = 8;
     /** The Java driver's memtable is on the heap, and may take this fraction of it. */
     private static final int HEAP_SHARE = 32;
-    /** A start copies a last generation below this fraction of the size into the next, so that restarts add none. */
+    /** A start copies a last segment below this fraction of the size into the next, so that restarts add none. */
     private static final int CARRIED_SHARE = 128;
 
     private final Path directory;
@@ -39,58 +39,58 @@ public final class Generations {
     private final Deque<Span> spans;
 
     private final List<ChainedRecord> carried = new ArrayList<>();
-    private final GenerationKeeper keeper;
-    private GenerationKeeper.@Nullable Open open;
+    private final SegmentKeeper keeper;
+    private SegmentKeeper.@Nullable Open open;
     private int writes;
 
-    /** Call {@link #sync} first, and then sync a mark file that names the generation that it returns. */
-    public Generations(JournalVerification verified, LevelSettings settings, SpaceGuard space, JournalHistory history)
+    /** Call {@link #sync} first, and then sync a mark file that names the segment that it returns. */
+    public Segments(JournalVerification verified, LevelSettings settings, SpaceGuard space, JournalHistory history)
             throws IOException {
         this.directory = verified.directory();
         this.space = space;
         this.spans = new ArrayDeque<>(verified.live);
         this.bytesMax = settings.driver().usesNative(directory)
-                ? settings.generationBytes()
-                : Math.min(settings.generationBytes(), Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+                ? settings.segmentBytes()
+                : Math.min(settings.segmentBytes(), Runtime.getRuntime().maxMemory() / HEAP_SHARE);
         settings.driver().factory(directory); // a driver that does not load fails the start, not the first append
         Span newest = spans.peekLast();
         if (newest != null && newest.bytes() < bytesMax / CARRIED_SHARE) {
-            newest.generation().scan(newest.first(), carried::add);
+            newest.segment().scan(newest.first(), carried::add);
         }
         Directories.createPrivate(directory);
         JournalFiles.deleteTemporary(directory);
         history.begin();
-        long number = newest == null ? 0 : newest.generation().number();
-        for (Generation unused : verified.unused) {
+        long number = newest == null ? 0 : newest.segment().number();
+        for (Segment unused : verified.unused) {
             unused.delete();
             number = Math.max(number, unused.number());
         }
-        this.keeper = new GenerationKeeper(directory, number + 1, settings, space, history);
+        this.keeper = new SegmentKeeper(directory, number + 1, settings, space, history);
         keeper.drop(List.copyOf(verified.dropped));
     }
 
     /**
      * Syncs the newest records: a process that was killed may have written its last batch without syncing it.
      *
-     * @return the generation that holds them; 0 if there are none
+     * @return the segment that holds them; 0 if there are none
      */
     public static long sync(JournalVerification verified) throws IOException {
         Span newest = verified.live.peekLast();
         if (newest == null) {
             return 0;
         }
-        for (Path log : newest.generation().logs()) {
+        for (Path log : newest.segment().logs()) {
             Directories.sync(log);
         }
-        return newest.generation().number();
+        return newest.segment().number();
     }
 
-    /** Whether a generation is open; if not, {@link #begin} must precede the next write. */
+    /** Whether a segment is open; if not, {@link #begin} must precede the next write. */
     public boolean isOpen() {
         return open != null;
     }
 
-    /** Opens a generation for the records from {@code first} on, and returns its number. */
+    /** Opens a segment for the records from {@code first} on, and returns its number. */
     public long begin(long first) throws IOException {
         try {
             open = keeper.takeSpare();
@@ -98,15 +98,15 @@ public final class Generations {
             throw NoSpaceException.ifFull(e);
         }
         writes = 0;
-        spans.add(new Span(open.generation(), first, first - 1, 0));
-        return open.generation().number();
+        spans.add(new Span(open.segment(), first, first - 1, 0));
+        return open.segment().number();
     }
 
     /**
-     * Writes one synced batch. After a failure it goes on in a new generation, which replaces whatever this write left.
+     * Writes one synced batch. After a failure it goes on in a new segment, which replaces whatever this write left.
      */
     public void write(List<ChainedRecord> records, JournalFormat.Mark mark) throws IOException {
-        GenerationKeeper.Open current = Objects.requireNonNull(open);
+        SegmentKeeper.Open current = Objects.requireNonNull(open);
         List<ChainedRecord> all = new ArrayList<>(carried);
         all.addAll(records);
         Span span = spans.removeLast();
@@ -129,7 +129,7 @@ public final class Generations {
         }
         carried.clear();
         deleteFrom(first); // the one that was carried over
-        spans.add(new Span(span.generation(), first, mark.last(), bytes));
+        spans.add(new Span(span.segment(), first, mark.last(), bytes));
         writes++;
         // End now, not before the next write: the memtable may hold a record of hundreds of MiB.
         if (bytes >= 2 * bytesMax || isDue(bytes) && keeper.hasSpare()) {
@@ -137,7 +137,7 @@ public final class Generations {
         }
     }
 
-    /** Ends the open generation, if that frees more than the next one takes. */
+    /** Ends the open segment, if that frees more than the next one takes. */
     public void endUnlessSmall() {
         if (open != null && spans.getLast().bytes() >= bytesMax / CARRIED_SHARE && keeper.hasSpare()) {
             end(open);
@@ -148,22 +148,22 @@ public final class Generations {
         return bytes >= (writes >= MANY_WRITES || space.low() ? bytesMax / EARLY_END_SHARE : bytesMax);
     }
 
-    private void end(GenerationKeeper.Open current) {
+    private void end(SegmentKeeper.Open current) {
         keeper.close(current);
         open = null;
     }
 
     private void deleteFrom(long first) {
         while (!spans.isEmpty() && spans.getLast().first() >= first) {
-            keeper.delete(spans.removeLast().generation());
+            keeper.delete(spans.removeLast().segment());
         }
     }
 
-    /** Removes the generations that end before {@code first}, which a synced mark must have passed. */
+    /** Removes the segments that end before {@code first}, which a synced mark must have passed. */
     public void dropBefore(long first) {
-        List<Generation> dropped = new ArrayList<>();
+        List<Segment> dropped = new ArrayList<>();
         while (spans.getFirst().last() < first) {
-            dropped.add(spans.removeFirst().generation());
+            dropped.add(spans.removeFirst().segment());
         }
         keeper.onCompaction();
         keeper.drop(dropped);
@@ -175,7 +175,7 @@ public final class Generations {
         for (Span span : spans) {
             long last = Math.min(to, span.last());
             if (next[0] <= last) {
-                span.generation().scan(next[0], record -> {
+                span.segment().scan(next[0], record -> {
                     if (record.sequence() != next[0]) {
                         return false;
                     }
@@ -189,7 +189,7 @@ public final class Generations {
         }
     }
 
-    /** Returns once every generation is closed, and the dropped ones are removed. */
+    /** Returns once every segment is closed, and the dropped ones are removed. */
     public void close() {
         if (open != null) {
             end(open);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /** What a restarted member can tell, from its journal alone, about the entries that it had applied. */
-final class ApplyFenceTest {
+final class ApplyBarrierTest {
     private static final long A = 2;
     private static final long B = 3;
 
@@ -13,7 +13,7 @@ final class ApplyFenceTest {
     private final Cluster cluster = Cluster.of(3).elect(1).propose(1, "a").settle();
 
     @Test
-    void withoutAFenceAnyEntryMayHaveBeenApplied() {
+    void withoutABarrierAnyEntryMayHaveBeenApplied() {
         cluster.isolate(1).propose(1, "b").crash(1).restart(1);
 
         assertThat(cluster.raft(1).recoveryIndex()).isEqualTo(B);
@@ -39,8 +39,8 @@ final class ApplyFenceTest {
     }
 
     @Test
-    void aFencedMemberRecoversWithoutALeader() {
-        cluster.isolate(1).propose(1, "b").step(1, Input.Fence.INSTANCE);
+    void aMemberWithABarrierRecoversWithoutALeader() {
+        cluster.isolate(1).propose(1, "b").step(1, Input.WriteBarrier.INSTANCE);
         cluster.crash(1).restart(1);
 
         assertThat(cluster.raft(1).recoveryIndex()).isEqualTo(A);
@@ -62,15 +62,15 @@ final class ApplyFenceTest {
     }
 
     @Test
-    void aMemberThatHasNotRecoveredWritesNoFence() {
+    void aMemberThatHasNotRecoveredWritesNoBarrier() {
         cluster.isolate(2).crash(2).restart(2);
 
-        assertThat(cluster.step(2, Input.Fence.INSTANCE).events()).isEmpty();
+        assertThat(cluster.step(2, Input.WriteBarrier.INSTANCE).events()).isEmpty();
     }
 
     @Test
-    void nothingBeyondAFenceIsAppliedUntilItIsDurablyLifted() {
-        cluster.propose(1, "b").deliverOnce().step(2, Input.Fence.INSTANCE);
+    void nothingBeyondABarrierIsAppliedUntilItIsDurablyLifted() {
+        cluster.propose(1, "b").deliverOnce().step(2, Input.WriteBarrier.INSTANCE);
 
         cluster.holdWrites(2).settle();
         assertThat(cluster.raft(2).committed()).isEqualTo(B);

@@ -29,16 +29,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a follower meets in months: learners, renewals, a full disk, and a source that has moved on. */
+/** What a replicator meets in months: learners, renewals, a full disk, and a source that has moved on. */
 @Group.Follow
 @SharesTheMachine
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
-final class LongRunningFollowerIT {
+final class LongRunningReplicatorIT {
     @TempDir
     private Path directory;
 
-    private static void awaitKey(Move move, RunningCommand follower, String key, String login) {
-        follower.await(
+    private static void awaitKey(Move move, RunningCommand replicator, String key, String login) {
+        replicator.await(
                 key + " arrives",
                 () -> move.target
                         .akkadctl("get", key, "--consistency=s", login)
@@ -52,17 +52,17 @@ final class LongRunningFollowerIT {
         TestCluster source = move.source.cluster();
         String endpoints =
                 source.addLearner().endpoint() + "," + source.member(0).endpoint();
-        RunningCommand follower =
+        RunningCommand replicator =
                 new RunningCommand(endpoints, "follow", move.target.cluster().endpoints(), "--compare-interval=0");
         move.source.put("before", "");
-        awaitKey(move, follower, "before", ROOT);
+        awaitKey(move, replicator, "before", ROOT);
 
         source.member(0).kill();
-        follower.awaitOutput("failed, retrying: the source");
+        replicator.awaitOutput("failed, retrying: the source");
         source.start(0);
         move.source.put("after", "");
 
-        awaitKey(move, follower, "after", ROOT);
+        awaitKey(move, replicator, "after", ROOT);
         assertThat(source.member(0).metric("etcd_mvcc_hash_rev_duration_seconds_count"))
                 .isZero();
     }
@@ -81,7 +81,7 @@ final class LongRunningFollowerIT {
         etcd.start(0);
         Move.enableAuthentication(move.source);
         String target = move.seeded(ROOT).target.cluster().member(0).clientUrl();
-        RunningCommand follower = new RunningCommand(
+        RunningCommand replicator = new RunningCommand(
                 url,
                 "follow",
                 target,
@@ -90,18 +90,18 @@ final class LongRunningFollowerIT {
                 "--key=" + files.get(2),
                 "--user=root",
                 "--password-file=" + password);
-        follower.awaitOutput("hashes equal");
+        replicator.awaitOutput("hashes equal");
 
         renew("second", files);
         etcd.member(0).kill();
         etcd.start(0);
         changePassword(move, "secret", "renewed");
-        follower.awaitOutput("the source: etcdserver: authentication failed");
+        replicator.awaitOutput("the source: etcdserver: authentication failed");
         Files.writeString(password, "renewed\n");
         move.source.akkadctl("put", "after", "", "--user=root:renewed").ok();
-        awaitKey(move, follower, "after", "--user=root:renewed");
+        awaitKey(move, replicator, "after", "--user=root:renewed");
 
-        follower.stop();
+        replicator.stop();
         changePassword(move, "renewed", "third");
         assertFails(move.run("--user=root:third"), "the target: etcdserver: authentication failed");
         RunningCommand restarted = move.follow("--user=root:third", "--dest-user=root:renewed");
@@ -135,25 +135,25 @@ final class LongRunningFollowerIT {
         Move.enableAuthentication(move.source);
         Path work = Files.createDirectory(directory.resolve("work"));
         String metrics = "http://127.0.0.1:" + Ports.free(1).get(0);
-        RunningCommand follower =
+        RunningCommand replicator =
                 move.seeded(ROOT).follow(ROOT, "--work-dir=" + work, "--listen-metrics-url=" + metrics);
-        follower.awaitOutput("hashes equal");
+        replicator.awaitOutput("hashes equal");
         Files.delete(work);
 
         asRoot(move.source, "user delete leaver", "put password rotated");
 
-        follower.await(
+        replicator.await(
                 "the key and the users are lag",
                 () -> HttpPage.get(metrics + "/metrics")
                         .lines("akkad_follow_")
                         .contains("akkad_follow_lag_revisions 2"));
-        follower.awaitOutput("users failed, retrying");
+        replicator.awaitOutput("users failed, retrying");
         assertThat(move.target
                         .akkadctl("get", "password", "--consistency=s", "--user=leaver:pw")
                         .ok())
                 .isEmpty();
         Files.createDirectory(work);
-        awaitKey(move, follower, "password", ROOT);
+        awaitKey(move, replicator, "password", ROOT);
         assertThat(move.target.akkadctl("user", "list", ROOT).lines()).containsExactly("root");
     }
 
@@ -161,8 +161,8 @@ final class LongRunningFollowerIT {
     void secondStandbyOfARetiredSourceHasNoLagOfZero() {
         Move move = new Move(ETCD, AKKAD, 1).seeded();
         String metrics = "http://127.0.0.1:" + Ports.free(1).get(0);
-        RunningCommand follower = move.follow("--listen-metrics-url=" + metrics);
-        move.awaitEqual(follower);
+        RunningCommand replicator = move.follow("--listen-metrics-url=" + metrics);
+        move.awaitEqual(replicator);
 
         move.source.call(
                 Rpcs.MaintenanceCalls.ALARM,
@@ -171,7 +171,7 @@ final class LongRunningFollowerIT {
                         .setAlarm(AlarmType.CORRUPT)
                         .setMemberID(Fences.of(0xffffff, 1).memberId()));
 
-        follower.awaitOutput("lag unknown");
+        replicator.awaitOutput("lag unknown");
         assertThat(HttpPage.get(metrics + "/metrics").lines("akkad_follow_"))
                 .contains("akkad_follow_lag_revisions NaN");
         assertFails(move.run("--abort"), "the source stays fenced");

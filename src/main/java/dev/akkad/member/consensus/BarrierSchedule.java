@@ -7,10 +7,10 @@ import dev.akkad.raft.Raft;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the journal gets an {@link Input.Fence}: at a stop, and after an election timeout without a leader.
+ * Decides when the journal gets an {@link Input.WriteBarrier}: at a stop, and after an election timeout without a leader.
  * In both cases the next start may find no majority. An ordinary election ends sooner, and costs no further sync.
  */
-final class Fencing {
+final class BarrierSchedule {
     private static final long HAS_LEADER = Long.MAX_VALUE;
 
     private final MemberEnvironment env;
@@ -19,7 +19,7 @@ final class Fencing {
     private long dueMillis = HAS_LEADER;
     private @Nullable Runnable stopped;
 
-    Fencing(MemberEnvironment env, MachineState machineState) {
+    BarrierSchedule(MemberEnvironment env, MachineState machineState) {
         this.env = env;
         this.machineState = machineState;
     }
@@ -29,17 +29,17 @@ final class Fencing {
         stopped = done;
     }
 
-    /** Whether peers are ignored, because their entries would lift the fence. */
+    /** Whether peers are ignored, because their entries would lift the barrier. */
     boolean isStopping() {
         return stopped != null;
     }
 
-    /** Call once per turn; null = no fence is due. */
+    /** Call once per turn; null = no barrier is due. */
     @Nullable
     Input next(Raft raft) {
         boolean isDue = isLongWithoutLeader(raft) || isStopping();
-        boolean isNeeded = isDue && raft.mayFence() && machineState.durableIndex() < raft.lastIndex();
-        return isNeeded ? Input.Fence.INSTANCE : null;
+        boolean isNeeded = isDue && raft.mayWriteBarrier() && machineState.durableIndex() < raft.lastIndex();
+        return isNeeded ? Input.WriteBarrier.INSTANCE : null;
     }
 
     /** Call when no write is pending. */

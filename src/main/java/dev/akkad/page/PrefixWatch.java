@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Streams the changes below a prefix to one viewer: a line a second, with the first 50 and the number of the rest. */
-final class PrefixFollower implements WatchListener {
+final class PrefixWatch implements WatchListener {
     private static final int EVENTS_A_SECOND = 50;
     private static final int CREDIT = 4096;
 
@@ -25,7 +25,7 @@ final class PrefixFollower implements WatchListener {
     private int spent;
     private boolean isCreated;
 
-    PrefixFollower(Member member, Exchange exchange) {
+    PrefixWatch(Member member, Exchange exchange) {
         KeyRange range = KeyRange.prefixed(exchange.bytes("prefix"));
         this.exchange = exchange;
         this.watch = member.as(exchange.caller()).openWatch(this);
