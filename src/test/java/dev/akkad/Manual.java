@@ -21,9 +21,12 @@ public final class Manual {
                 .toList();
     }
 
-    /** The operator's index, then the pages that it lists, in its order. */
+    /** The operator's index, then the pages under docs/operations that it lists, in its order. */
     public static List<Path> operations() {
-        return Stream.concat(Stream.of(OPERATIONS), links(OPERATIONS).stream().map(OPERATIONS::resolveSibling))
+        Stream<String> tasks = links(OPERATIONS).stream()
+                .filter(link -> link.startsWith("operations/") && link.endsWith(".md"))
+                .distinct();
+        return Stream.concat(Stream.of(OPERATIONS), tasks.map(OPERATIONS::resolveSibling))
                 .toList();
     }
 

@@ -29,11 +29,9 @@ final class GuideIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "docs/BACKUP.md",
                 "docs/CLI.md",
                 "docs/CLIENTS.md",
                 "docs/KUBERNETES.md",
-                "docs/MIGRATION.md",
                 "docs/SECURITY.md"
             })
     @Group.Manual

@@ -14,12 +14,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Runs the blocks of a page, or of a part of one, in one bash session, and compares what they print. */
 final class GuideRun {
     private static final Duration BLOCK_LIMIT = Duration.ofMinutes(3);
-    private static final List<String> PORTS =
-            List.of("2379", "22379", "32379", "2380", "22380", "32380", "2479", "2579", "2580");
+    private static final List<String> PORTS = Stream.of("2379", "2380", "2479", "2579", "2580")
+            .flatMap(port -> Stream.of(port, "2" + port, "3" + port))
+            .toList();
 
     private final String page;
     private final Path directory;

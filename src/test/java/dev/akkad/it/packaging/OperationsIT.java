@@ -11,6 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -24,6 +27,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Group.Manual
 final class OperationsIT {
     private static final String WALKS = "src/test/resources/walks/";
+    private static final Path MIGRATION = Path.of("docs/MIGRATION.md");
+    private static final Pattern ON_EVERY_HOST = Pattern.compile("(?ms)^# On every host.*?(?=^```$)");
+
+    /** These continue each other on a cluster of their own, with TLS and authentication. */
+    private static final List<Path> RECOVERY = List.of(
+            Path.of("docs/BACKUP.md"), Path.of("docs/operations/undo.md"), Path.of("docs/operations/restore.md"));
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -31,17 +40,21 @@ final class OperationsIT {
     /** The pages continue each other in the order of the index, on one cluster. */
     @Test
     void theCommandsOfThePagesWork() throws IOException {
-        List<String> lines = Manual.operations().stream()
-                .flatMap(page -> Manual.read(page).lines())
-                .map(OperationsIT::onLoopback)
+        List<Path> pages = Manual.operations().stream()
+                .filter(page -> !RECOVERY.contains(page))
                 .toList();
-        assertThat(Guide.parse(lines))
-                .as("commands, none of which may leave this machine")
-                .isNotEmpty()
-                .noneMatch(step -> step.script().contains("10.0.0."));
-        Files.copy(Program.CHECKOUT.resolve(WALKS + "hosts.sh"), directory.resolve("hosts.sh"));
 
-        GuideRun.run("the pages of docs/OPERATIONS.md, joined", lines, directory);
+        walk("the pages of docs/OPERATIONS.md, joined", joined(pages));
+    }
+
+    @Test
+    void aSecureClusterIsBackedUpAndRestored() throws IOException {
+        walk("backup.sh and " + RECOVERY + ", joined", setUp("backup.sh") + joined(RECOVERY));
+    }
+
+    @Test
+    void aClusterMovesInFromEtcdAndBack() throws IOException {
+        walk("migration.sh and " + MIGRATION + ", joined", setUp("migration.sh") + Manual.read(MIGRATION));
     }
 
     @ParameterizedTest
@@ -52,7 +65,44 @@ final class OperationsIT {
         GuideRun.run(file, Files.readAllLines(Program.CHECKOUT.resolve(file)), directory);
     }
 
-    /** Maps the page's three hosts to three pairs of loopback ports, which {@link GuideRun} replaces by free ones. */
+    private void walk(String title, String text) throws IOException {
+        List<String> lines =
+                onEveryHost(text).lines().map(OperationsIT::onLoopback).toList();
+        assertThat(Guide.parse(lines))
+                .as("commands, none of which may leave this machine")
+                .isNotEmpty()
+                .noneMatch(step -> step.script().contains("10.0.0."));
+        Files.copy(Program.CHECKOUT.resolve(WALKS + "hosts.sh"), directory.resolve("hosts.sh"));
+
+        GuideRun.run(title, lines, directory);
+    }
+
+    private static String joined(List<Path> pages) {
+        return pages.stream().map(Manual::read).collect(Collectors.joining());
+    }
+
+    /** The script as a block of the page, so that its addresses are replaced too. */
+    private static String setUp(String script) {
+        return "```sh\n. ./hosts.sh\n" + Manual.read(Path.of(WALKS, script)) + "```\n";
+    }
+
+    /** A block that begins with "# On every host" is written for n1, and the reader repeats it for n2 and n3. */
+    private static String onEveryHost(String text) {
+        return ON_EVERY_HOST
+                .matcher(text)
+                .replaceAll(block ->
+                        Matcher.quoteReplacement(block.group() + onHost(2, block.group()) + onHost(3, block.group())));
+    }
+
+    private static String onHost(int host, String block) {
+        return block.lines()
+                .map(line -> line.contains("--initial-cluster ")
+                        ? line
+                        : line.replace("n1", "n" + host).replace("10.0.0.1", "10.0.0." + host))
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    /** Maps the page's three hosts to three sets of loopback ports, which {@link GuideRun} replaces by free ones. */
     private static String onLoopback(String line) {
         return line.replace("10.0.0.1:", "127.0.0.1:")
                 .replace("10.0.0.2:", "127.0.0.1:2")
