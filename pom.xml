@@ -1230,7 +1230,7 @@
                 <include>dev/akkad/**</include>
               </includes>
               <excludes>
-                <exclude>dev/akkad/wire/proto/**</exclude>
+                <exclude>dev/akkad/wire/pb/**</exclude>
               </excludes>
             </configuration>
             <executions>

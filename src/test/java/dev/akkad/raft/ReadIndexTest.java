@@ -11,7 +11,7 @@ import dev.akkad.raft.Step.ReadReady;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Thesis 6.4, and what etcd learned since (fault model 5.3). */
+/** Thesis 6.4, and what etcd learned since. */
 final class ReadIndexTest {
     @Test
     void leaderAnswersOnlyAfterAQuorumConfirmsARoundThatBeganAfterTheRead() {

@@ -212,7 +212,7 @@ final class ReplicationPaperTest {
         assertThat(Cores.releasedAfter(follower, 0)).hasSize(1);
     }
 
-    /** The write of a replaced entry must not count for the one that took its place (fault model 5.2, ABA). */
+    /** The write of a replaced entry must not count for the one that took its place (the ABA problem). */
     @Test
     void writeOfAReplacedEntryDoesNotMakeItsSuccessorDurable() {
         Raft follower = Cores.follower(2, 3, 1);
@@ -356,7 +356,7 @@ final class ReplicationPaperTest {
         assertThat(step.messages()).contains(new Heartbeat(1, 1, 2, 3, 0), new Heartbeat(1, 1, 3, 0, 0));
     }
 
-    /** Fault model 5.2: a commit index beyond one's log must not be believed, nor crash the member. */
+    /** A commit index beyond one's log must not be believed, nor crash the member. */
     @Test
     void commitBeyondTheLogIsNotBelieved() {
         Raft follower = Cores.follower(2, 3, 1);

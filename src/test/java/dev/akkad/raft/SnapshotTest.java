@@ -79,7 +79,7 @@ final class SnapshotTest {
         assertThat(alive.signals()).containsExactly(new SnapshotNeeded(3));
     }
 
-    /** Fault model R11: a member that lags is never left with neither entries nor a snapshot. */
+    /** A member that lags is never left with neither entries nor a snapshot. */
     @Test
     void snapshotThatIsNotAcknowledgedInTimeIsAskedAbout() {
         Raft leader = compactedLeader();
