@@ -1,7 +1,7 @@
 package dev.akkad.api.http2;
 
 import dev.akkad.api.call.ListenAddress;
-import dev.akkad.base.PerSecond;
+import dev.akkad.base.LogThrottle;
 import dev.akkad.machine.StandbyState.Mode;
 import dev.akkad.member.port.Relay;
 import dev.akkad.member.port.Sockets;
@@ -43,7 +43,7 @@ public final class Front extends ChannelInboundHandlerAdapter {
     private final Supplier<@Nullable Mode> currentMode;
     private final Set<ChannelHandlerContext> connections = ConcurrentHashMap.newKeySet();
     private final LongAdder accepted = new LongAdder();
-    private final PerSecond warnings = new PerSecond(1, () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime()));
+    private final LogThrottle warnings = LogThrottle.perSecond(1);
     private CompletableFuture<List<SocketAddress>> lookup = CompletableFuture.completedFuture(List.of());
     /** Accepted at the moment of a transition. If they were cut, gRPC would back off for a second. */
     private final Queue<Channel> waiting = new ArrayDeque<>();
@@ -168,7 +168,7 @@ public final class Front extends ChannelInboundHandlerAdapter {
     }
 
     private void refuse(Channel client, String reason) {
-        if (warnings.take()) {
+        if (warnings.admits(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
             LOG.warn("the front cannot relay a client to {}: {}", address.upstream(), reason);
         }
         close(client);

@@ -1,6 +1,6 @@
 package dev.akkad.api.http2;
 
-import dev.akkad.base.PerSecond;
+import dev.akkad.base.LogThrottle;
 import dev.akkad.tls.HandshakeFailures;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -14,15 +14,14 @@ public final class RejectionLog {
     private static final Logger LOG = LoggerFactory.getLogger(RejectionLog.class);
     private static final int LINES_PER_SECOND = 10;
 
-    private final PerSecond lines =
-            new PerSecond(LINES_PER_SECOND, () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime()));
+    private final LogThrottle lines = LogThrottle.perSecond(LINES_PER_SECOND);
     private final AtomicLong suppressed = new AtomicLong();
 
     /** @param remote the client's {@code host:port} */
     void onFailure(String remote, Throwable failure) {
         if (failure instanceof IOException && !(failure instanceof SSLException)) {
             LOG.debug("connection from {} closed during the handshake", remote);
-        } else if (lines.take()) {
+        } else if (lines.admits(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
             LOG.atWarn()
                     .addKeyValue("remote-addr", remote)
                     .addKeyValue("error", HandshakeFailures.reason(failure))

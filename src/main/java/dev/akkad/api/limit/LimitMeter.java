@@ -1,6 +1,7 @@
 package dev.akkad.api.limit;
 
 import dev.akkad.base.Keys;
+import dev.akkad.base.LogThrottle;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -10,10 +11,9 @@ import org.slf4j.LoggerFactory;
 /** Counts what each rule has limited, and logs that at most once a minute. Thread-safe. */
 public final class LimitMeter {
     private static final Logger LOG = LoggerFactory.getLogger(LimitMeter.class);
-    private static final long REMINDER_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Map<Series, Long> counts = new HashMap<>();
-    private final Map<Series, Long> loggedNanos = new HashMap<>();
+    private final LogThrottle lines = LogThrottle.perMinute(1);
 
     public enum Action {
         DELAYED,
@@ -39,12 +39,7 @@ public final class LimitMeter {
     /** Returns whether a line is due. */
     private synchronized boolean add(Series series, long nowNanos) {
         counts.merge(series, 1L, Long::sum);
-        Long logged = loggedNanos.get(series);
-        if (logged != null && nowNanos - logged < REMINDER_NANOS) {
-            return false;
-        }
-        loggedNanos.put(series, nowNanos);
-        return true;
+        return lines.admits(series, TimeUnit.NANOSECONDS.toMillis(nowNanos));
     }
 
     public synchronized Map<Series, Long> counts() {

@@ -1,5 +1,6 @@
 package dev.akkad.ctl.daemon;
 
+import dev.akkad.base.LogThrottle;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.GrpcStatus;
@@ -8,13 +9,13 @@ import dev.akkad.input.FileText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
 /** Work that is repeated until it succeeds: logs and counts its failures, and backs off. */
 public final class Task {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
-    private static final Duration REMINDER = Duration.ofMinutes(1);
     private static final Pattern REFUSAL =
             Pattern.compile("authentication failed|permission denied|user name is empty");
 
@@ -28,11 +29,10 @@ public final class Task {
     private final long attemptsMax;
     private final Workspace workspace;
     private final AtomicLong failures = new AtomicLong();
+    private final LogThrottle reasons = LogThrottle.perMinute(1);
     private boolean hasSucceeded;
     private long failuresInARow;
-    private String reason = "";
     private Deadline retry = Deadline.after(Duration.ZERO);
-    private Deadline reminder = Deadline.NEVER;
 
     public Task(String name, Duration pauseMax, long attemptsMax, Workspace workspace) {
         this.name = name;
@@ -73,10 +73,8 @@ public final class Task {
         if (failures.incrementAndGet() >= attemptsMax) {
             throw new Failure(Failure.ERROR, name + " failed: " + text);
         }
-        if (!text.equals(reason) || reminder.isOver()) {
+        if (reasons.admits(text, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
             workspace.log(name + " failed, retrying: " + text);
-            reason = text;
-            reminder = Deadline.after(REMINDER);
         }
         retry = Deadline.after(FIRST_PAUSE.multipliedBy(1L << Math.min(failuresInARow++, 20)))
                 .within(pauseMax);
@@ -99,7 +97,7 @@ public final class Task {
         }
         hasSucceeded = true;
         failuresInARow = 0;
-        reason = "";
+        reasons.reset();
     }
 
     public void awaitRetry() throws InterruptedException {

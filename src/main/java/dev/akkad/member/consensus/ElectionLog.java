@@ -1,14 +1,13 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.base.Dispatch;
+import dev.akkad.base.LogThrottle;
 import dev.akkad.member.Clock;
 import dev.akkad.raft.ElectionLoss;
 import dev.akkad.raft.Step;
 import dev.akkad.raft.VoteRefusal;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +42,8 @@ final class ElectionLog {
                     .build();
 
     private final Clock clock;
-    private final Map<Step.ElectionNotice, Long> loggedAtMillis = new HashMap<>();
+    private final LogThrottle repeats = new LogThrottle(1, PERIOD.toMillis());
+    private final LogThrottle lines = new LogThrottle(LINES_MAX, PERIOD.toMillis());
     private long suppressed;
 
     ElectionLog(Clock clock) {
@@ -52,8 +52,7 @@ final class ElectionLog {
 
     void log(Step.ElectionNotice notice) {
         long now = clock.monotonicMillis();
-        loggedAtMillis.values().removeIf(at -> now - at >= PERIOD.toMillis());
-        if (loggedAtMillis.size() >= LINES_MAX || loggedAtMillis.putIfAbsent(notice, now) != null) {
+        if (!repeats.admits(notice, now) || !lines.admits(now)) {
             suppressed++;
             return;
         }

@@ -1,5 +1,6 @@
 package dev.akkad.member.meter;
 
+import dev.akkad.base.LogThrottle;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -15,7 +16,6 @@ import org.slf4j.LoggerFactory;
 public final class AutopilotLog {
     private static final Logger LOG = LoggerFactory.getLogger(AutopilotLog.class);
     private static final int KEPT_MAX = 32;
-    private static final long REMINDER_MILLIS = 60_000;
     /** A joiner repeats its request at least this often. */
     private static final long CURRENT_MILLIS = 12_000;
     /** The others wait as a matter of course, or have a finding of their own. */
@@ -36,6 +36,7 @@ public final class AutopilotLog {
 
     public final Counts waits = new Counts();
 
+    private final LogThrottle reasons = LogThrottle.perMinute(1);
     private final Deque<Line> lines = new ArrayDeque<>();
     private final Map<String, Waiting> waiting = new TreeMap<>();
     private volatile boolean hasFilesAside;
@@ -55,9 +56,7 @@ public final class AutopilotLog {
             long since = before != null && isCurrent(before, wallMillis) ? before.sinceMillis() : wallMillis;
             waiting.put(rule, new Waiting(reason, since, wallMillis));
         }
-        if (lines.stream()
-                .noneMatch(line ->
-                        line.text().equals(reason) && Math.abs(wallMillis - line.wallMillis()) < REMINDER_MILLIS)) {
+        if (reasons.admits(reason, wallMillis)) {
             waits.of(rule).increment();
             LOG.atWarn().addKeyValue("rule", rule).log("autopilot waits: " + reason);
             keep(new Line(wallMillis, rule, true, reason));

@@ -1,5 +1,6 @@
 package dev.akkad.member.meter;
 
+import dev.akkad.base.LogThrottle;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -47,7 +48,7 @@ public final class Drops {
     }
 
     private final Map<Reason, Long> counts = new EnumMap<>(Reason.class);
-    private final Map<Reason, Long> loggedMillis = new EnumMap<>(Reason.class);
+    private final LogThrottle lines = new LogThrottle(1, LOG_PERIOD_MILLIS);
 
     /** @param peer the sender or the receiver */
     public void add(Reason reason, long peer, long messages, long nowMillis) {
@@ -63,12 +64,7 @@ public final class Drops {
     /** @return whether a log line is due */
     private synchronized boolean count(Reason reason, long messages, long nowMillis) {
         counts.merge(reason, messages, Long::sum);
-        Long logged = loggedMillis.get(reason);
-        if (logged != null && nowMillis - logged < LOG_PERIOD_MILLIS) {
-            return false;
-        }
-        loggedMillis.put(reason, nowMillis);
-        return true;
+        return lines.admits(reason, nowMillis);
     }
 
     public synchronized long count(Reason reason) {

@@ -1,7 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.PerSecond;
+import dev.akkad.base.LogThrottle;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.EtcdError;
@@ -14,7 +14,6 @@ import dev.akkad.member.state.PeerState;
 import dev.akkad.wire.EntryCodec;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,13 +35,14 @@ final class EntryCheck {
     private final long self;
     private final int requestBytesMax;
     private final PeerState peers;
-    private final PerSecond lines;
+    private final Clock clock;
+    private final LogThrottle lines = LogThrottle.perSecond(1);
 
     EntryCheck(long self, int requestBytesMax, PeerState peers, Clock clock) {
         this.self = self;
         this.requestBytesMax = requestBytesMax;
         this.peers = peers;
-        this.lines = new PerSecond(1, () -> TimeUnit.NANOSECONDS.toSeconds(clock.monotonicNanos()));
+        this.clock = clock;
     }
 
     /** @param agreed the protocol that the log records */
@@ -127,7 +127,7 @@ final class EntryCheck {
     }
 
     private void log(int entryBytes, String reason) {
-        if (lines.take()) {
+        if (lines.admits(clock.monotonicMillis())) {
             LOG.warn("refused a request of {} bytes: {}", entryBytes, reason);
         }
     }

@@ -2,11 +2,10 @@ package dev.akkad.member.remote;
 
 import static dev.akkad.tls.HandshakeFailures.reason;
 
-import dev.akkad.base.PerSecond;
+import dev.akkad.base.LogThrottle;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -14,22 +13,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs failed peer handshakes and frames from other clusters. A repeated reason is logged once and then every
- * thousandth time, and the total rate is limited, so that no remote host can flood the log.
+ * Logs failed peer handshakes and frames from other clusters. A repeated reason is logged once a minute, and the
+ * total rate is limited, so that no remote host can flood the log.
  */
 public final class PeerRejections {
     private static final Logger LOG = LoggerFactory.getLogger(PeerRejections.class);
-    private static final int REPEATS_PER_LINE = 1_000;
-    private static final int REASONS_MAX = 64;
     private static final int LINES_PER_SECOND = 10;
     private static final int TEXT_MAX = 200;
 
-    private final PerSecond lines;
-    private final Map<String, Integer> repeats = new LinkedHashMap<>();
+    private final LongSupplier seconds;
+    private final LogThrottle repeats = LogThrottle.perMinute(1);
+    private final LogThrottle lines = LogThrottle.perSecond(LINES_PER_SECOND);
 
     /** @param seconds a monotonic clock */
     public PeerRejections(LongSupplier seconds) {
-        this.lines = new PerSecond(LINES_PER_SECOND, seconds);
+        this.seconds = seconds;
     }
 
     /** @param remote where the connection came from; null = unknown */
@@ -77,12 +75,9 @@ public final class PeerRejections {
         }
     }
 
-    private synchronized boolean shouldLog(String text) {
-        int before = repeats.getOrDefault(text, 0);
-        if (before == 0 && repeats.size() >= REASONS_MAX) {
-            repeats.remove(repeats.keySet().iterator().next());
-        }
-        repeats.put(text, before + 1);
-        return before % REPEATS_PER_LINE == 0 && lines.take();
+    private boolean shouldLog(String text) {
+        long now = TimeUnit.SECONDS.toMillis(seconds.getAsLong());
+        // A remote host chooses the text and its length, so only the hash is kept.
+        return repeats.admits(text.hashCode(), now) && lines.admits(now);
     }
 }

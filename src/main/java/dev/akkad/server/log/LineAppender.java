@@ -5,10 +5,13 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.akkad.base.LogThrottle;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +21,17 @@ import org.jspecify.annotations.Nullable;
  * when the disk is full once.
  */
 final class LineAppender extends AppenderBase<ILoggingEvent> {
+    /** In each period. The rest are counted, and the count is logged with the first event after the period. */
+    static final int SIMILAR_LINES_MAX = 20;
+
+    static final long PERIOD_MILLIS = 10_000;
+
     private static final byte[] END_OF_LINE = {'\n'};
 
     private final LogEncoder encoder;
     private final OutputStream out;
-    private final RepeatedLines<ILoggingEvent> repeated = new RepeatedLines<>();
+    private final LogThrottle throttle = new LogThrottle(SIMILAR_LINES_MAX, PERIOD_MILLIS);
+    private final Map<Object, ILoggingEvent> lastSuppressed = new HashMap<>();
     /** Whether a part of the last line may be missing. */
     private boolean isCut;
 
@@ -40,15 +49,25 @@ final class LineAppender extends AppenderBase<ILoggingEvent> {
 
     @Override
     protected void append(ILoggingEvent event) {
-        long now = event.getTimeStamp();
-        repeated.due(now).forEach(lines -> write(summary(lines, event)));
+        throttle.endPeriods(
+                event.getTimeStamp(),
+                (kind, times) -> write(summary(Objects.requireNonNull(lastSuppressed.remove(kind)), times, event)));
         boolean isUnlimited = !event.getLevel().isGreaterOrEqual(Level.INFO) || LogMarkers.isFatal(event);
-        if (isUnlimited || repeated.isWritten(kind(event), event, now)) {
+        if (isUnlimited || admits(event)) {
             boolean isLost = !write(event);
             if (fallback != null && (LogMarkers.isFatal(event) || isLost && ExitLog.wrote(event))) {
                 fallback.write(event);
             }
         }
+    }
+
+    private boolean admits(ILoggingEvent event) {
+        String kind = kind(event);
+        if (throttle.admits(kind, event.getTimeStamp())) {
+            return true;
+        }
+        lastSuppressed.put(kind, event);
+        return false;
     }
 
     /** The key for rate limiting: logger, message template and exception class. */
@@ -61,17 +80,17 @@ final class LineAppender extends AppenderBase<ILoggingEvent> {
                 + (failure == null ? "" : failure.getClassName());
     }
 
-    private static ILoggingEvent summary(RepeatedLines.Repeated<ILoggingEvent> lines, ILoggingEvent now) {
+    private static ILoggingEvent summary(ILoggingEvent last, long times, ILoggingEvent now) {
         LoggingEvent event = new LoggingEvent();
-        event.setLoggerName(lines.last().getLoggerName());
-        event.setLevel(lines.last().getLevel());
+        event.setLoggerName(last.getLoggerName());
+        event.setLevel(last.getLevel());
         event.setInstant(now.getInstant());
         event.setMDCPropertyMap(Map.of());
         event.setMessage(String.format(
                 Locale.ROOT,
                 "repeated %,d times: %s",
-                lines.times(),
-                lines.last().getFormattedMessage()));
+                times,
+                last.getFormattedMessage()));
         return event;
     }
 

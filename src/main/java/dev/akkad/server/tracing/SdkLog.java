@@ -1,8 +1,7 @@
 package dev.akkad.server.tracing;
 
-import java.util.HashMap;
+import dev.akkad.base.LogThrottle;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.logging.Handler;
@@ -17,12 +16,11 @@ import org.slf4j.LoggerFactory;
  */
 final class SdkLog extends Handler {
     private static final Logger LOG = LoggerFactory.getLogger(SdkLog.class);
-    private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** A logger that nobody references loses its settings. */
     private static final java.util.logging.Logger SDK = java.util.logging.Logger.getLogger("io.opentelemetry");
 
     private final LongSupplier clock;
-    private final Map<String, Long> loggedNanos = new HashMap<>();
+    private final LogThrottle lines = LogThrottle.perMinute(1);
 
     SdkLog(LongSupplier clock) {
         this.clock = clock;
@@ -37,11 +35,8 @@ final class SdkLog extends Handler {
     }
 
     @Override
-    public synchronized void publish(LogRecord line) {
-        long now = clock.getAsLong();
-        Long last = loggedNanos.get(line.getLoggerName());
-        if (last == null || now - last >= PERIOD_NANOS) {
-            loggedNanos.put(line.getLoggerName(), now);
+    public void publish(LogRecord line) {
+        if (lines.admits(String.valueOf(line.getLoggerName()), TimeUnit.NANOSECONDS.toMillis(clock.getAsLong()))) {
             LOG.warn("tracing: {}{}", line.getMessage(), line.getThrown() == null ? "" : " " + line.getThrown());
         }
     }

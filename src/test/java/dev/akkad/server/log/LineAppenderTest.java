@@ -74,20 +74,20 @@ final class LineAppenderTest {
 
     @Test
     void linesThatRepeatAreCounted() {
-        for (int i = 0; i < 12_345 + RepeatedLines.WRITTEN_MAX; i++) {
+        for (int i = 0; i < 12_345 + LineAppender.SIMILAR_LINES_MAX; i++) {
             log(Level.ERROR, "actor {} failed", i);
         }
         log(Level.INFO, "something else");
-        assertThat(messages()).hasSize(RepeatedLines.WRITTEN_MAX + 1).endsWith("something else");
+        assertThat(messages()).hasSize(LineAppender.SIMILAR_LINES_MAX + 1).endsWith("something else");
 
-        now = now.plusMillis(RepeatedLines.PERIOD_MILLIS);
+        now = now.plusMillis(LineAppender.PERIOD_MILLIS);
         log(Level.ERROR, "actor {} failed", "x");
 
         assertThat(messages())
-                .hasSize(RepeatedLines.WRITTEN_MAX + 3)
+                .hasSize(LineAppender.SIMILAR_LINES_MAX + 3)
                 .endsWith(
                         "something else",
-                        "repeated 12,345 times: actor " + (12_344 + RepeatedLines.WRITTEN_MAX) + " failed",
+                        "repeated 12,345 times: actor " + (12_344 + LineAppender.SIMILAR_LINES_MAX) + " failed",
                         "actor x failed");
     }
 
