@@ -1,5 +1,6 @@
 package dev.akkad.server.log;
 
+import dev.akkad.base.JsonStrings;
 import dev.akkad.input.GoText;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * string.
  */
 public final class JsonLine {
-    private static final String HEX = "0123456789abcdef";
-
     private final StringBuilder line = new StringBuilder(256);
 
     public JsonLine(String level, Instant time, String caller, String message) {
@@ -117,37 +116,6 @@ public final class JsonLine {
     }
 
     private void appendText(String text) {
-        line.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            appendEscaped(text, i);
-        }
-        line.append('"');
-    }
-
-    private void appendEscaped(String text, int at) {
-        char c = text.charAt(at);
-        switch (c) {
-            case '"' -> line.append("\\\"");
-            case '\\' -> line.append("\\\\");
-            case '\n' -> line.append("\\n");
-            case '\r' -> line.append("\\r");
-            case '\t' -> line.append("\\t");
-            default -> {
-                if (c < ' ' || c == 0x7f) {
-                    line.append("\\u00").append(HEX.charAt(c >> 4)).append(HEX.charAt(c & 15));
-                } else if (Character.isSurrogate(c) && !isPaired(text, at)) {
-                    line.append("\\ufffd");
-                } else {
-                    line.append(c);
-                }
-            }
-        }
-    }
-
-    private static boolean isPaired(String text, int at) {
-        char c = text.charAt(at);
-        return Character.isHighSurrogate(c)
-                ? at + 1 < text.length() && Character.isLowSurrogate(text.charAt(at + 1))
-                : at > 0 && Character.isHighSurrogate(text.charAt(at - 1));
+        line.append(JsonStrings.quoteForLog(text));
     }
 }
