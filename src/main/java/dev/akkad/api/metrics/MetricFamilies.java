@@ -1,7 +1,6 @@
 package dev.akkad.api.metrics;
 
 import dev.akkad.member.meter.Distribution;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,7 +12,7 @@ import java.util.TreeMap;
  * <p>Our own code because the Prometheus client appends {@code _total} to counters that etcd names without it, and
  * writes {@code le="1.0"} where rules written for etcd expect {@code le="1"}.
  */
-final class MetricFamilies {
+public final class MetricFamilies {
     /** Divisors that convert what a {@link Distribution} holds to the unit on the page. */
     static final double SECONDS = 1e9;
 
@@ -86,11 +85,11 @@ final class MetricFamilies {
         return family(name, help, "summary");
     }
 
-    void counter(String name, String help, Number value, String... labels) {
+    public void counter(String name, String help, Number value, String... labels) {
         counters(name, help).add(value, labels);
     }
 
-    void gauge(String name, String help, Number value, String... labels) {
+    public void gauge(String name, String help, Number value, String... labels) {
         gauges(name, help).add(value, labels);
     }
 
@@ -111,7 +110,7 @@ final class MetricFamilies {
         values.forEach((value, distribution) -> histogram(name, help, unit, distribution, label, value));
     }
 
-    byte[] page() {
+    public String text() {
         StringBuilder page = new StringBuilder(128 * 1024);
         for (Family family : families.values()) {
             if (!family.linesByLabels.isEmpty()) {
@@ -119,6 +118,6 @@ final class MetricFamilies {
                 family.linesByLabels.values().forEach(page::append);
             }
         }
-        return page.toString().getBytes(StandardCharsets.UTF_8);
+        return page.toString();
     }
 }

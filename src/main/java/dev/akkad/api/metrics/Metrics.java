@@ -9,6 +9,7 @@ import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.Counts;
 import dev.akkad.member.meter.Guard;
 import dev.akkad.member.remote.ClusterNode;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -241,7 +242,7 @@ public final class Metrics {
             PlaceholderMetrics.write(families);
             sections.forEach(section -> section.accept(families));
             scrapes.of("200").increment();
-            return families.page();
+            return families.text().getBytes(StandardCharsets.UTF_8);
         } finally {
             scraping.decrement();
         }

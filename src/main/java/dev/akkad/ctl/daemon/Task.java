@@ -1,5 +1,6 @@
 package dev.akkad.ctl.daemon;
 
+import dev.akkad.api.metrics.MetricFamilies;
 import dev.akkad.base.LogThrottle;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
@@ -108,8 +109,8 @@ public final class Task {
         return name;
     }
 
-    /** Any thread may call it. */
-    public long failures() {
-        return failures.get();
+    /** Adds this task's series to the counter {@code metric}. Any thread may call it. */
+    public void reportFailures(MetricFamilies page, String metric) {
+        page.counter(metric, "Failed attempts.", failures.get(), "task", name);
     }
 }

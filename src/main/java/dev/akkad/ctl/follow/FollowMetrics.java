@@ -1,6 +1,6 @@
 package dev.akkad.ctl.follow;
 
-import dev.akkad.ctl.daemon.MetricsText;
+import dev.akkad.api.metrics.MetricFamilies;
 import dev.akkad.ctl.daemon.Task;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,23 +48,23 @@ final class FollowMetrics {
 
     synchronized String text() {
         Number revisions = lag.isKnown() ? (Number) lag.revisions() : (Number) Double.NaN;
-        return new MetricsText("akkad_follow_")
-                .gauge("revision", "The target's revision.", lag.targetRevision())
-                .gauge(
-                        "lag_revisions",
-                        "Revisions that the target lacks; NaN while the source takes no writes.",
-                        revisions)
-                .gauge(
-                        "lag_seconds",
-                        "The target has every write that is older.",
-                        lag.time().toMillis() / 1e3)
-                .gauge("hashes_equal_timestamp_seconds", "When HashKV was last equal.", equalAt.getEpochSecond())
-                .gauge("hashes_equal_revision", "At which revision HashKV was last equal.", equalRevision)
-                .gauge(
-                        "compare_interval_seconds",
-                        "How often HashKV is compared; 0 = never.",
-                        compareInterval.toMillis() / 1e3)
-                .failures(tasks)
-                .toString();
+        MetricFamilies page = new MetricFamilies();
+        page.gauge("akkad_follow_revision", "The target's revision.", lag.targetRevision());
+        page.gauge(
+                "akkad_follow_lag_revisions",
+                "Revisions that the target lacks; NaN while the source takes no writes.",
+                revisions);
+        page.gauge(
+                "akkad_follow_lag_seconds",
+                "The target has every write that is older.",
+                lag.time().toMillis() / 1e3);
+        page.gauge("akkad_follow_hashes_equal_timestamp_seconds", "When HashKV was last equal.", equalAt.getEpochSecond());
+        page.gauge("akkad_follow_hashes_equal_revision", "At which revision HashKV was last equal.", equalRevision);
+        page.gauge(
+                "akkad_follow_compare_interval_seconds",
+                "How often HashKV is compared; 0 = never.",
+                compareInterval.toMillis() / 1e3);
+        tasks.forEach(task -> task.reportFailures(page, "akkad_follow_failures_total"));
+        return page.text();
     }
 }

@@ -3,7 +3,6 @@ package dev.akkad.api.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.member.meter.Distribution;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
@@ -82,6 +81,6 @@ class TextFormatTest {
     }
 
     private String page() {
-        return new String(families.page(), StandardCharsets.UTF_8);
+        return families.text();
     }
 }

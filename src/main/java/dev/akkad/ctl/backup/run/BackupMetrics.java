@@ -1,8 +1,8 @@
 package dev.akkad.ctl.backup.run;
 
+import dev.akkad.api.metrics.MetricFamilies;
 import dev.akkad.ctl.backup.Catalog;
 import dev.akkad.ctl.backup.Name;
-import dev.akkad.ctl.daemon.MetricsText;
 import dev.akkad.ctl.daemon.Task;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,26 +60,26 @@ final class BackupMetrics {
                 : Optional.of("the writes of the last " + age.toSeconds() + " s cannot be restored");
     }
 
-    /** In Prometheus' text format. */
     synchronized String text() {
-        MetricsText text = new MetricsText("akkad_backup_");
+        MetricFamilies page = new MetricFamilies();
         Instant snapshot = catalog.newest(Name.Kind.SNAPSHOT).map(Name::time).orElse(Instant.EPOCH);
         Instant verified = catalog.newest(Name.Kind.VERIFIED).map(Name::marked).orElse(Instant.EPOCH);
-        text.gauge(
-                "last_success_timestamp_seconds",
+        page.gauge(
+                "akkad_backup_last_success_timestamp_seconds",
                 "Every write before this time can be restored.",
                 completeUntil.getEpochSecond());
-        text.gauge("last_snapshot_timestamp_seconds", "Time of the newest snapshot.", snapshot.getEpochSecond());
-        text.gauge(
-                "last_verification_timestamp_seconds",
+        page.gauge("akkad_backup_last_snapshot_timestamp_seconds", "Time of the newest snapshot.", snapshot.getEpochSecond());
+        page.gauge(
+                "akkad_backup_last_verification_timestamp_seconds",
                 "When a snapshot last passed a verification.",
                 verified.getEpochSecond());
-        text.gauge("damaged_objects", "Findings of this program's last verification.", damage);
-        text.gauge("revision", "The newest revision that can be restored.", revision);
-        text.gauge("generation", "Rises after a gap, or a restore of the cluster.", generation);
-        text.gauge(
-                "generation_start_timestamp_seconds", "When the generation began.", generationStart.getEpochSecond());
-        text.gauge("size_bytes", "Size of all objects at the last listing.", catalog.bytes(catalog.all()));
-        return text.failures(tasks).toString();
+        page.gauge("akkad_backup_damaged_objects", "Findings of this program's last verification.", damage);
+        page.gauge("akkad_backup_revision", "The newest revision that can be restored.", revision);
+        page.gauge("akkad_backup_generation", "Rises after a gap, or a restore of the cluster.", generation);
+        page.gauge(
+                "akkad_backup_generation_start_timestamp_seconds", "When the generation began.", generationStart.getEpochSecond());
+        page.gauge("akkad_backup_size_bytes", "Size of all objects at the last listing.", catalog.bytes(catalog.all()));
+        tasks.forEach(task -> task.reportFailures(page, "akkad_backup_failures_total"));
+        return page.text();
     }
 }
