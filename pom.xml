@@ -714,6 +714,7 @@
                 <include>dev/akkad/input/*</include>
                 <include>dev/akkad/tls/*</include>
                 <include>dev/akkad/wire/pb/**</include>
+                <include>dev/akkad/wire/GrpcCode*</include>
               </includes>
             </configuration>
           </execution>

@@ -1,5 +1,7 @@
 package dev.akkad.wire;
 
+import java.util.List;
+
 /** gRPC's status codes: number on the wire, the spelling metrics use, and the HTTP status of the JSON gateway. */
 public enum GrpcCode {
     OK(0, "OK", 200),
@@ -20,6 +22,8 @@ public enum GrpcCode {
     DATA_LOSS(15, "DataLoss", 500),
     UNAUTHENTICATED(16, "Unauthenticated", 401);
 
+    private static final List<GrpcCode> BY_NUMBER = List.of(values());
+
     private final int number;
     private final String spelling;
     private final int httpStatus;
@@ -28,6 +32,11 @@ public enum GrpcCode {
         this.number = number;
         this.spelling = spelling;
         this.httpStatus = httpStatus;
+    }
+
+    /** A number that gRPC does not define is {@link #UNKNOWN}. */
+    public static GrpcCode of(int number) {
+        return number >= 0 && number < BY_NUMBER.size() ? BY_NUMBER.get(number) : UNKNOWN;
     }
 
     public int number() {

@@ -2,9 +2,9 @@ package dev.akkad.ctl.bench;
 
 import dev.akkad.ctl.client.Connection;
 import dev.akkad.ctl.client.Exchange;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.Loops;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public final class BesideLists implements Workload {
         load.prepare(connections, lanes);
         Loops loops = new Loops(1);
         // The first connection belongs to the first lane.
-        BiConsumer<Integer, String> failed = (status, text) ->
+        BiConsumer<GrpcCode, String> failed = (status, text) ->
                 connections.get(0).loop().execute(() -> lanes.get(0).failed(status, text));
         List<Lister> listers = new ArrayList<>();
         try {
@@ -92,11 +92,11 @@ public final class BesideLists implements Workload {
 
     private final class Lister extends Exchange {
         private final Connection connection;
-        private final BiConsumer<Integer, String> failed;
+        private final BiConsumer<GrpcCode, String> failed;
         private final CompletableFuture<Void> stopped = new CompletableFuture<>();
         private boolean stopping;
 
-        private Lister(Connection connection, BiConsumer<Integer, String> failed) {
+        private Lister(Connection connection, BiConsumer<GrpcCode, String> failed) {
             this.connection = connection;
             this.failed = failed;
         }
@@ -144,8 +144,8 @@ public final class BesideLists implements Workload {
         protected void message(ByteBuf buffer, int length) {}
 
         @Override
-        protected void ended(int status, String text) {
-            if (status == GrpcStatus.OK) {
+        protected void ended(GrpcCode status, String text) {
+            if (status == GrpcCode.OK) {
                 listed.incrementAndGet();
             } else if (!stopping) {
                 failed.accept(status, "list: " + text);

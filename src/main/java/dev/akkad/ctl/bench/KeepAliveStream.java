@@ -2,8 +2,8 @@ package dev.akkad.ctl.bench;
 
 import dev.akkad.ctl.client.Connection;
 import dev.akkad.ctl.client.Exchange;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
+import dev.akkad.wire.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.collection.LongObjectHashMap;
 import java.util.ArrayDeque;
@@ -55,7 +55,7 @@ final class KeepAliveStream extends Exchange {
             waiting = false;
             boolean alive = ttlSeconds > 0;
             lane.ended(
-                    startNanos, nowNanos, alive ? GrpcStatus.OK : GrpcStatus.NOT_FOUND, alive ? "" : "no such lease");
+                    startNanos, nowNanos, alive ? GrpcCode.OK : GrpcCode.NOT_FOUND, alive ? "" : "no such lease");
             lane.next(this, nowNanos);
         }
     }
@@ -107,7 +107,7 @@ final class KeepAliveStream extends Exchange {
         }
         Lease lease = leases.get(id);
         if (lease == null) {
-            lane.failed(GrpcStatus.UNKNOWN, "a response for an unknown lease");
+            lane.failed(GrpcCode.UNKNOWN, "a response for an unknown lease");
         } else {
             lease.answered(ttlSeconds);
         }
@@ -115,7 +115,7 @@ final class KeepAliveStream extends Exchange {
 
     /** The stream is not reopened: its leases stop. */
     @Override
-    protected void ended(int status, String text) {
+    protected void ended(GrpcCode status, String text) {
         List<Lease> orphans =
                 leases.values().stream().filter(lease -> lease.waiting).toList();
         leases.clear();

@@ -1,6 +1,6 @@
 package dev.akkad.ctl.bench;
 
-import dev.akkad.ctl.client.GrpcStatus;
+import dev.akkad.wire.GrpcCode;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -136,14 +136,14 @@ public final class Lane {
         }
     }
 
-    void failed(int status, String text) {
+    void failed(GrpcCode status, String text) {
         ended++;
-        errors.merge(status, new ErrorCount(1, text), ErrorCount::and);
+        errors.merge(status.number(), new ErrorCount(1, text), ErrorCount::and);
     }
 
     /** A request has ended. */
-    void ended(long startNanos, long nowNanos, int status, String text) {
-        if (status == GrpcStatus.OK) {
+    void ended(long startNanos, long nowNanos, GrpcCode status, String text) {
+        if (status == GrpcCode.OK) {
             succeeded(startNanos, nowNanos);
         } else {
             failed(status, text);

@@ -2,12 +2,12 @@ package dev.akkad.ctl.bench;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.ctl.client.Connection;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.OneCall;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
@@ -22,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 
 /** The operations of an API server, and what it remembers between them. Used on one event loop. */
 final class MixCalls {
-    private static final int UNIMPLEMENTED = 12;
     private static final int PAGE_KEYS = 500;
     private static final int EVENT_BYTES_MAX = 500;
     private static final int LEASE_SECONDS = 15;
@@ -171,7 +170,7 @@ final class MixCalls {
     private static CompletableFuture<Void> stream(Connection connection, RangeRequest.Builder request) {
         return OneCall.make(connection, KvCalls.RANGE_STREAM, request.build())
                 .thenAccept(first -> {})
-                .exceptionallyCompose(failure -> status(failure) == UNIMPLEMENTED
+                .exceptionallyCompose(failure -> status(failure) == GrpcCode.UNIMPLEMENTED
                         ? pages(connection, request.setLimit(PAGE_KEYS))
                         : CompletableFuture.failedFuture(failure));
     }
@@ -200,8 +199,8 @@ final class MixCalls {
                 : CompletableFuture.failedFuture(failure);
     }
 
-    static int status(Throwable failure) {
-        return cause(failure) instanceof RpcException rpc ? rpc.code() : GrpcStatus.UNKNOWN;
+    static GrpcCode status(Throwable failure) {
+        return cause(failure) instanceof RpcException rpc ? rpc.code() : GrpcCode.UNKNOWN;
     }
 
     static String text(Throwable failure) {

@@ -2,8 +2,8 @@ package dev.akkad.ctl.bench;
 
 import dev.akkad.ctl.client.Connection;
 import dev.akkad.ctl.client.Exchange;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.Rpcs.WatchCalls;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchProgressRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
@@ -85,7 +85,7 @@ final class MixWatches extends Exchange {
         response.over(buffer, buffer.readerIndex(), buffer.readerIndex() + length);
         while (response.next()) {
             if (response.number == RESPONSE_CANCELED && response.value != 0) {
-                lost(GrpcStatus.CANCELLED, "a watch was canceled");
+                lost(GrpcCode.CANCELLED, "a watch was canceled");
             } else if (response.number == RESPONSE_CREATED && response.value != 0 && --uncreated == 0) {
                 ready.complete(null);
             }
@@ -93,13 +93,13 @@ final class MixWatches extends Exchange {
     }
 
     @Override
-    protected void ended(int status, String text) {
+    protected void ended(GrpcCode status, String text) {
         over = true;
         lost(status, text.isEmpty() ? "a watch stream has ended" : text);
     }
 
-    private void lost(int status, String text) {
+    private void lost(GrpcCode status, String text) {
         lane.failed(status, text);
-        ready.completeExceptionally(new BenchException(GrpcStatus.name(status) + " " + text));
+        ready.completeExceptionally(new BenchException(status + " " + text));
     }
 }

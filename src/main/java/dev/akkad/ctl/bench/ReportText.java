@@ -1,6 +1,6 @@
 package dev.akkad.ctl.bench;
 
-import dev.akkad.ctl.client.GrpcStatus;
+import dev.akkad.wire.GrpcCode;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -30,7 +30,7 @@ public final class ReportText {
         text.append(String.format(Locale.ROOT, "  %-12s%d%n", "errors", report.errorCount()));
         report.errors()
                 .forEach((status, error) -> text.append(String.format(
-                        Locale.ROOT, "    %d x %s: %s%n", error.count(), GrpcStatus.name(status), error.firstText())));
+                        Locale.ROOT, "    %d x %s: %s%n", error.count(), GrpcCode.of(status).name(), error.firstText())));
         if (report.unanswered() > 0) {
             text.append(String.format(Locale.ROOT, "    %d without an answer at the end%n", report.unanswered()));
         }
@@ -61,7 +61,7 @@ public final class ReportText {
         Map<String, Object> errors = new LinkedHashMap<>();
         report.errors()
                 .forEach((status, error) -> errors.put(
-                        GrpcStatus.name(status), Map.of("count", error.count(), "first", error.firstText())));
+                        GrpcCode.of(status).name(), Map.of("count", error.count(), "first", error.firstText())));
         fields.put("errors_by_status", errors);
         fields.put("unanswered", report.unanswered());
         return fields;

@@ -2,7 +2,7 @@ package dev.akkad.ctl.bench;
 
 import dev.akkad.ctl.client.Connection;
 import dev.akkad.ctl.client.Exchange;
-import dev.akkad.ctl.client.GrpcStatus;
+import dev.akkad.wire.GrpcCode;
 import io.netty.buffer.ByteBuf;
 
 /** A client of unary calls. */
@@ -69,10 +69,10 @@ final class UnaryClient extends Exchange implements Client {
     }
 
     @Override
-    protected void ended(int status, String text) {
+    protected void ended(GrpcCode status, String text) {
         long nowNanos = System.nanoTime();
-        if (status == GrpcStatus.OK && empty) {
-            lane.failed(GrpcStatus.NOT_FOUND, "a response without the expected result");
+        if (status == GrpcCode.OK && empty) {
+            lane.failed(GrpcCode.NOT_FOUND, "a response without the expected result");
         } else {
             lane.ended(startNanos, nowNanos, status, text);
         }

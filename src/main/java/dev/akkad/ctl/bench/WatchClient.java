@@ -2,8 +2,8 @@ package dev.akkad.ctl.bench;
 
 import dev.akkad.ctl.client.Connection;
 import dev.akkad.ctl.client.Exchange;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
+import dev.akkad.wire.GrpcCode;
 import io.netty.buffer.ByteBuf;
 
 /** Puts a key and waits for the answer and for one event from each watcher. */
@@ -78,9 +78,9 @@ final class WatchClient extends Exchange implements Client {
     }
 
     @Override
-    protected void ended(int status, String text) {
+    protected void ended(GrpcCode status, String text) {
         answered = true;
-        if (status != GrpcStatus.OK) {
+        if (status != GrpcCode.OK) {
             eventsMissing = 0;
             lane.failed(status, text);
             lane.next(this, System.nanoTime());

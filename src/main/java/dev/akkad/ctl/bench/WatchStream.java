@@ -2,8 +2,8 @@ package dev.akkad.ctl.bench;
 
 import dev.akkad.ctl.client.Connection;
 import dev.akkad.ctl.client.Exchange;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.Rpcs.WatchCalls;
+import dev.akkad.wire.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +78,7 @@ final class WatchStream extends Exchange {
                 }
                 case RESPONSE_CANCELED -> {
                     if (response.value != 0) {
-                        lost(GrpcStatus.CANCELLED, "a watch was canceled");
+                        lost(GrpcCode.CANCELLED, "a watch was canceled");
                     }
                 }
                 case RESPONSE_EVENTS -> event(buffer, nowNanos);
@@ -110,12 +110,12 @@ final class WatchStream extends Exchange {
     }
 
     @Override
-    protected void ended(int status, String text) {
+    protected void ended(GrpcCode status, String text) {
         lost(status, text.isEmpty() ? "a watch stream has ended" : text);
     }
 
-    private void lost(int status, String text) {
+    private void lost(GrpcCode status, String text) {
         lane.failed(status, text);
-        ready.completeExceptionally(new BenchException(GrpcStatus.name(status) + " " + text));
+        ready.completeExceptionally(new BenchException(status + " " + text));
     }
 }

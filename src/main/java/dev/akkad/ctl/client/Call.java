@@ -2,6 +2,7 @@ package dev.akkad.ctl.client;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import dev.akkad.wire.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -102,12 +103,12 @@ final class Call<A extends MessageLite> extends Exchange {
     }
 
     @Override
-    protected void ended(int status, String text) {
+    protected void ended(GrpcCode status, String text) {
 
         if (parseError != null) {
-            end(new RpcException(GrpcStatus.INTERNAL, parseError, ""));
+            end(new RpcException(GrpcCode.INTERNAL, parseError, ""));
         } else {
-            end(status == GrpcStatus.OK ? null : new RpcException(status, text, ""));
+            end(status == GrpcCode.OK ? null : new RpcException(status, text, ""));
         }
     }
 

@@ -3,6 +3,7 @@ package dev.akkad.ctl.client;
 import com.google.protobuf.ByteString;
 import dev.akkad.ctl.client.Rpcs.HealthCalls;
 import dev.akkad.ctl.client.Rpcs.WatchCalls;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
@@ -113,7 +114,7 @@ public final class ChangeFeed implements AutoCloseable {
      */
     public List<Revision> poll(Duration timeout) throws RpcException, GapException, InterruptedException {
         joiner.requireUnbroken();
-        if (end != null && end.code() == GrpcStatus.RESOURCE_EXHAUSTED && !isFragmented) {
+        if (end != null && end.code() == GrpcCode.RESOURCE_EXHAUSTED && !isFragmented) {
             isFragmented = true;
             stream = open(WatchCalls.WATCH, Deadline.after(LOGIN_TIMEOUT));
             end = null;

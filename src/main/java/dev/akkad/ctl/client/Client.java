@@ -2,6 +2,7 @@ package dev.akkad.ctl.client;
 
 import com.google.protobuf.MessageLite;
 import dev.akkad.ctl.client.Rpcs.AuthCalls;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.AuthenticateRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -124,7 +125,7 @@ public final class Client implements AutoCloseable {
                     continue;
                 }
                 boolean mayRepeat = e.isRefused()
-                        || e.code() == GrpcStatus.UNAVAILABLE && rpc.repeatable()
+                        || e.code() == GrpcCode.UNAVAILABLE && rpc.repeatable()
                         || e.isFromLearner()
                                 && pinned == null
                                 && settings.addresses().size() > 1;
@@ -241,7 +242,7 @@ public final class Client implements AutoCloseable {
     /** Returns an open connection, after logging in if necessary. */
     private Connection ready(Rpc<?> rpc, Deadline deadline) throws RpcException, InterruptedException {
         if (pinned != null && !pinned.isOpen()) {
-            throw new RpcException(GrpcStatus.UNAVAILABLE, "the connection is closed", "").from(settings.cluster());
+            throw new RpcException(GrpcCode.UNAVAILABLE, "the connection is closed", "").from(settings.cluster());
         }
         int pause = PAUSE_MILLIS;
         while (true) {
@@ -306,7 +307,7 @@ public final class Client implements AutoCloseable {
                     if (failure != null) {
                         answered.completeExceptionally(failure);
                     } else if (answer.isEmpty()) {
-                        answered.completeExceptionally(new RpcException(GrpcStatus.INTERNAL, "no response", ""));
+                        answered.completeExceptionally(new RpcException(GrpcCode.INTERNAL, "no response", ""));
                     } else {
                         answered.complete(answer.get(0));
                     }

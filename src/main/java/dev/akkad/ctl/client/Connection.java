@@ -2,6 +2,7 @@ package dev.akkad.ctl.client;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.akkad.wire.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -397,10 +398,10 @@ public final class Connection implements ChannelInboundHandler {
         streams.clear();
         waiting.clear();
         partlySent.clear();
-        orphans.forEach(exchange -> end(exchange, GrpcStatus.UNAVAILABLE, closeReason));
+        orphans.forEach(exchange -> end(exchange, GrpcCode.UNAVAILABLE, closeReason));
     }
 
-    private static void end(Exchange exchange, int status, String text) {
+    private static void end(Exchange exchange, GrpcCode status, String text) {
         forget(exchange);
         exchange.ended(status, text);
     }
@@ -424,7 +425,7 @@ public final class Connection implements ChannelInboundHandler {
         return streams.get(streamId);
     }
 
-    void streamEnded(int streamId, int status, String text) {
+    void streamEnded(int streamId, GrpcCode status, String text) {
         Exchange exchange = streams.remove(streamId);
         if (exchange != null) {
             waiting.remove(exchange);

@@ -1,5 +1,6 @@
 package dev.akkad.ctl.client;
 
+import dev.akkad.wire.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,11 +48,11 @@ public abstract class Exchange {
      * @param status the gRPC status, 0 on success
      * @param text the server's message, possibly empty
      */
-    protected abstract void ended(int status, String text);
+    protected abstract void ended(GrpcCode status, String text);
 
     /** The call has ended and the server has not processed it, so it is safe to retry. */
     protected void refused(String text) {
-        ended(GrpcStatus.UNAVAILABLE, text);
+        ended(GrpcCode.UNAVAILABLE, text);
     }
 
     /** A larger response ends the call. */

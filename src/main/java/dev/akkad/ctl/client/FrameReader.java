@@ -2,6 +2,7 @@ package dev.akkad.ctl.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.akkad.wire.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.Http2Error;
@@ -92,7 +93,7 @@ final class FrameReader {
                 if (code == Frame.REFUSED_STREAM) {
                     connection.streamRefused(streamId, text);
                 } else {
-                    connection.streamEnded(streamId, GrpcStatus.ofReset(code), text);
+                    connection.streamEnded(streamId, ofReset(code), text);
                 }
             }
             case Frame.SETTINGS -> {
@@ -187,15 +188,18 @@ final class FrameReader {
     }
 
     private void head(ResponseHeaders.Head head, boolean endsStream, int streamId) {
-        if (endsStream) {
-            boolean silent = head.grpcStatus() == ResponseHeaders.NO_STATUS;
-            connection.streamEnded(
-                    streamId, silent ? GrpcStatus.UNKNOWN : head.grpcStatus(), silent ? "no grpc-status" : head.text());
-        } else if (head.grpcStatus() > GrpcStatus.OK) { // a proxy's error: the body that follows is not gRPC
+        GrpcCode status = head.grpcStatus();
+        if (status == null) {
+            if (endsStream) {
+                connection.streamEnded(streamId, GrpcCode.UNKNOWN, "no grpc-status");
+            }
+        } else if (endsStream) {
+            connection.streamEnded(streamId, status, head.text());
+        } else if (status != GrpcCode.OK) { // a proxy's error: the body that follows is not gRPC
             Exchange exchange = connection.stream(streamId);
             if (exchange != null) {
                 connection.cancel(exchange);
-                exchange.ended(head.grpcStatus(), head.text());
+                exchange.ended(status, head.text());
             }
         }
     }
@@ -216,7 +220,7 @@ final class FrameReader {
             continueMessage(exchange, exchange.partial.writeBytes(data, end - data.readerIndex()));
         }
         if (endsStream) {
-            connection.streamEnded(streamId, GrpcStatus.UNKNOWN, "no grpc-status");
+            connection.streamEnded(streamId, GrpcCode.UNKNOWN, "no grpc-status");
         }
     }
 
@@ -263,7 +267,7 @@ final class FrameReader {
             return false;
         }
         connection.cancel(exchange);
-        exchange.ended(GrpcStatus.RESOURCE_EXHAUSTED, "a response of " + length + " bytes is too large");
+        exchange.ended(GrpcCode.RESOURCE_EXHAUSTED, "a response of " + length + " bytes is too large");
         return true;
     }
 
@@ -273,5 +277,13 @@ final class FrameReader {
                 data.getByte(data.readerIndex()) == 0 && length >= 0 && length <= MESSAGE_BYTES_MAX,
                 "invalid gRPC message prefix");
         return length;
+    }
+
+    private static GrpcCode ofReset(int errorCode) {
+        return switch (errorCode) {
+            case Frame.CANCEL -> GrpcCode.CANCELLED;
+            case Frame.ENHANCE_YOUR_CALM -> GrpcCode.RESOURCE_EXHAUSTED;
+            default -> GrpcCode.INTERNAL;
+        };
     }
 }

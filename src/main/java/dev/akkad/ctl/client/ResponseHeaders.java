@@ -2,29 +2,28 @@ package dev.akkad.ctl.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.akkad.wire.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.collection.LongObjectHashMap;
 import java.net.URLDecoder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes the response headers of one connection. Nearly all blocks are a few HPACK table indexes, so results are
  * cached by those bytes; any block that may have changed the table clears the cache.
  */
 final class ResponseHeaders {
-    /** No {@code grpc-status} in it. */
-    static final int NO_STATUS = -1;
-
     private static final long LIST_BYTES_MAX = 65_536;
     private static final int KNOWN_MAX = 256;
 
     private final DefaultHttp2HeadersDecoder decoder = new DefaultHttp2HeadersDecoder(false, LIST_BYTES_MAX);
     private final LongObjectHashMap<Head> known = new LongObjectHashMap<>();
 
-    /** @param grpcStatus {@value #NO_STATUS} if absent @param text {@code grpc-message}, decoded */
-    record Head(int grpcStatus, String text) {}
+    /** @param grpcStatus null if absent @param text {@code grpc-message}, decoded */
+    record Head(@Nullable GrpcCode grpcStatus, String text) {}
 
     /** Consumes the readable bytes. */
     Head read(int streamId, ByteBuf block) throws Http2Exception {
@@ -67,15 +66,27 @@ final class ResponseHeaders {
         if (grpc != null) {
             String text = message == null ? "" : message.toString();
             try {
-                return new Head(Integer.parseInt(grpc.toString()), percentDecoded(text));
+                return new Head(GrpcCode.of(Integer.parseInt(grpc.toString())), percentDecoded(text));
             } catch (NumberFormatException e) {
-                return new Head(GrpcStatus.INTERNAL, "malformed grpc-status: " + grpc);
+                return new Head(GrpcCode.INTERNAL, "malformed grpc-status: " + grpc);
             }
         }
         if (http != null && !http.toString().equals("200") && !http.toString().startsWith("1")) {
-            return new Head(GrpcStatus.ofHttp(http.toString()), "HTTP status " + http);
+            return new Head(ofHttp(http.toString()), "HTTP status " + http);
         }
-        return new Head(NO_STATUS, "");
+        return new Head(null, "");
+    }
+
+    /** The code for a response that is not gRPC, such as a proxy's error page. */
+    private static GrpcCode ofHttp(String status) {
+        return switch (status) {
+            case "400" -> GrpcCode.INTERNAL;
+            case "401" -> GrpcCode.UNAUTHENTICATED;
+            case "403" -> GrpcCode.PERMISSION_DENIED;
+            case "404" -> GrpcCode.UNIMPLEMENTED;
+            case "429", "502", "503", "504" -> GrpcCode.UNAVAILABLE;
+            default -> GrpcCode.UNKNOWN;
+        };
     }
 
     private static String percentDecoded(String text) {

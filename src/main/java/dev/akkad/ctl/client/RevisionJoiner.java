@@ -1,5 +1,6 @@
 package dev.akkad.ctl.client;
 
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import dev.akkad.wire.pb.mvccpb.Event;
 import java.time.Instant;
@@ -60,7 +61,7 @@ final class RevisionJoiner {
             throw new ChangeFeed.GapException(gap);
         }
         if (cancellation != null) {
-            throw new RpcException(GrpcStatus.CANCELLED, cancellation, "");
+            throw new RpcException(GrpcCode.CANCELLED, cancellation, "");
         }
     }
 }

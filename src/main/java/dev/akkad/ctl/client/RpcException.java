@@ -1,39 +1,21 @@
 package dev.akkad.ctl.client;
 
-import java.util.List;
+import dev.akkad.wire.GrpcCode;
 
 /** A failed call: the server's error, or the reason why the call did not reach it. */
 public final class RpcException extends Exception {
     private static final long serialVersionUID = 1L;
     private static final String ETCD = "etcdserver: ";
     private static final String TIMED_OUT = "context deadline exceeded";
-    private static final List<String> NAMES = List.of(
-            "OK",
-            "Canceled",
-            "Unknown",
-            "InvalidArgument",
-            "DeadlineExceeded",
-            "NotFound",
-            "AlreadyExists",
-            "PermissionDenied",
-            "ResourceExhausted",
-            "FailedPrecondition",
-            "Aborted",
-            "OutOfRange",
-            "Unimplemented",
-            "Internal",
-            "Unavailable",
-            "DataLoss",
-            "Unauthenticated");
 
-    private final int code;
+    private final GrpcCode code;
     private final String text;
     private final String tried;
     private boolean inLogin;
     private boolean isRefused;
     private String cluster = "";
 
-    RpcException(int code, String text, String tried) {
+    RpcException(GrpcCode code, String text, String tried) {
         super(text, null, false, false);
         this.code = code;
         this.text = text;
@@ -42,17 +24,17 @@ public final class RpcException extends Exception {
 
     /** The server ended a stream without an error. */
     public static RpcException lost() {
-        return new RpcException(14, "the server has ended the stream", "");
+        return new RpcException(GrpcCode.UNAVAILABLE, "the server has ended the stream", "");
     }
 
     /** The deadline passed; {@code tried} lists the unreachable endpoints and may be empty. */
     public static RpcException timedOut(String tried) {
-        return new RpcException(4, TIMED_OUT, tried);
+        return new RpcException(GrpcCode.DEADLINE_EXCEEDED, TIMED_OUT, tried);
     }
 
     /** A call that the server has not processed, and that is therefore safe to retry. */
     static RpcException refused(String text) {
-        RpcException refusal = new RpcException(GrpcStatus.UNAVAILABLE, text, "");
+        RpcException refusal = new RpcException(GrpcCode.UNAVAILABLE, text, "");
         refusal.isRefused = true;
         return refusal;
     }
@@ -63,9 +45,9 @@ public final class RpcException extends Exception {
 
     /** Whether the call may succeed later or at another endpoint. */
     public boolean isTransient() {
-        return code == GrpcStatus.UNAVAILABLE
-                || code == GrpcStatus.DEADLINE_EXCEEDED
-                || code == GrpcStatus.CANCELLED
+        return code == GrpcCode.UNAVAILABLE
+                || code == GrpcCode.DEADLINE_EXCEEDED
+                || code == GrpcCode.CANCELLED
                 || text.equals(TIMED_OUT)
                 || text.equals(ETCD + "too many requests");
     }
@@ -88,7 +70,7 @@ public final class RpcException extends Exception {
     }
 
     /** gRPC's status. */
-    public int code() {
+    public GrpcCode code() {
         return code;
     }
 
@@ -132,11 +114,7 @@ public final class RpcException extends Exception {
     /** Worded like etcd's Go client: etcd's own errors as plain text, all others with their code. */
     @Override
     public String getMessage() {
-        boolean isKnown = text.startsWith(ETCD) || code == 4 && text.equals(TIMED_OUT);
-        return isKnown ? text : "rpc error: code = " + name(code) + " desc = " + text;
-    }
-
-    private static String name(int code) {
-        return code >= 0 && code < NAMES.size() ? NAMES.get(code) : "Code(" + code + ")";
+        boolean isKnown = text.startsWith(ETCD) || code == GrpcCode.DEADLINE_EXCEEDED && text.equals(TIMED_OUT);
+        return isKnown ? text : "rpc error: code = " + code.spelling() + " desc = " + text;
     }
 }

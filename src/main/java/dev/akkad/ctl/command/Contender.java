@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
 import dev.akkad.ctl.client.WatchStream;
 import dev.akkad.ctl.print.Prefixes;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
@@ -176,7 +176,7 @@ final class Contender implements AutoCloseable {
                     LeaseRevokeRequest.newBuilder().setID(lease).build(),
                     Deadline.after(TIMEOUT));
         } catch (RpcException e) {
-            if (e.code() != GrpcStatus.NOT_FOUND) {
+            if (e.code() != GrpcCode.NOT_FOUND) {
                 session.warn(key.toStringUtf8() + " remains until its lease expires: " + e.getMessage());
             }
         } catch (InterruptedException e) {

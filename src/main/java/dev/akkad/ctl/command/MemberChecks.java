@@ -4,11 +4,11 @@ import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.AutopilotCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.input.GoText;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.autopilotpb.AutopilotStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
@@ -143,7 +143,7 @@ final class MemberChecks {
                                     session.deadline())
                             .getMaxLearners());
                 } catch (RpcException e) {
-                    if (e.code() != GrpcStatus.UNIMPLEMENTED) {
+                    if (e.code() != GrpcCode.UNIMPLEMENTED) {
                         throw e;
                     }
                 }

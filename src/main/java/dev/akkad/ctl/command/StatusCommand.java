@@ -6,10 +6,10 @@ import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.ClientSettings;
 import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.VerdictCalls;
 import dev.akkad.ctl.print.GoJson;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.verdictpb.VerdictRequest;
 import dev.akkad.wire.pb.verdictpb.VerdictResponse;
 import dev.akkad.wire.pb.verdictpb.VerdictResponse.Finding;
@@ -98,7 +98,7 @@ final class StatusCommand {
         try {
             return withoutLogin.call(VerdictCalls.GET, request, deadline);
         } catch (RpcException e) {
-            if (e.code() != GrpcStatus.UNIMPLEMENTED) {
+            if (e.code() != GrpcCode.UNIMPLEMENTED) {
                 throw e;
             }
             return EtcdStatus.ask(withLogin, deadline);

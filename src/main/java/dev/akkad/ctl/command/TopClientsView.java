@@ -3,10 +3,10 @@ package dev.akkad.ctl.command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.ClientCalls;
 import dev.akkad.ctl.print.Sizes;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.clientspb.ClientUsage;
 import dev.akkad.wire.pb.clientspb.PrefixUsage;
 import dev.akkad.wire.pb.clientspb.TopRequest;
@@ -112,7 +112,7 @@ final class TopClientsView {
                         member.getValue().call(ClientCalls.TOP, TopRequest.getDefaultInstance(), session.deadline());
                 reports.put(report.getMemberId(), report);
             } catch (RpcException e) {
-                if (other == null && !e.isTransient() && e.code() != GrpcStatus.UNIMPLEMENTED) {
+                if (other == null && !e.isTransient() && e.code() != GrpcCode.UNIMPLEMENTED) {
                     throw Session.failure(Failure.ERROR, e);
                 }
                 problems.add(problem(member.getKey(), e));
@@ -135,7 +135,7 @@ final class TopClientsView {
 
     /** Why a member did not answer a call of {@link ClientCalls}. */
     static String problem(Address address, RpcException e) {
-        if (e.code() == GrpcStatus.UNIMPLEMENTED) {
+        if (e.code() == GrpcCode.UNIMPLEMENTED) {
             return address.text() + " does not record its clients: it is etcd, or an older akkad";
         }
         return e.tried().isEmpty() ? address.text() + ": " + e.text() : e.tried();

@@ -4,7 +4,6 @@ import com.google.protobuf.MessageLite;
 import dev.akkad.ctl.client.ChangeFeed;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.Rpc;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.AuthCalls;
@@ -14,6 +13,7 @@ import dev.akkad.ctl.client.Rpcs.LeaseCalls;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.ctl.client.Rpcs.VerdictCalls;
 import dev.akkad.ctl.print.Prefixes;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.autopilotpb.AutopilotStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
@@ -105,7 +105,7 @@ public final class Source {
             return client.call(AutopilotCalls.STATUS, AutopilotStatusRequest.getDefaultInstance(), deadline)
                     .getHistory();
         } catch (RpcException e) {
-            if (e.code() != GrpcStatus.UNIMPLEMENTED) {
+            if (e.code() != GrpcCode.UNIMPLEMENTED) {
                 throw e;
             }
             return 0;

@@ -4,9 +4,9 @@ import dev.akkad.api.metrics.MetricFamilies;
 import dev.akkad.base.LogThrottle;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.input.FileText;
+import dev.akkad.wire.GrpcCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -89,7 +89,7 @@ public final class Task {
         if (!e.tried().isEmpty()) {
             return ": " + e.tried();
         }
-        return e.code() == GrpcStatus.DEADLINE_EXCEEDED ? ": the member is slow, or has no majority" : "";
+        return e.code() == GrpcCode.DEADLINE_EXCEEDED ? ": the member is slow, or has no majority" : "";
     }
 
     public void succeeded() {

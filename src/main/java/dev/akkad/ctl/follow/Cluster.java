@@ -6,7 +6,6 @@ import dev.akkad.ctl.client.Address;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.ClientSettings;
 import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.Rpc;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.AuthCalls;
@@ -18,6 +17,7 @@ import dev.akkad.ctl.client.Rpcs.StandbyCalls;
 import dev.akkad.ctl.daemon.Source;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleListRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
@@ -76,7 +76,7 @@ final class Cluster implements AutoCloseable {
             return new Cluster(
                     client, status(client, true, deadline).getHeader().getClusterId(), true);
         } catch (RpcException e) {
-            if (e.code() != GrpcStatus.UNIMPLEMENTED) {
+            if (e.code() != GrpcCode.UNIMPLEMENTED) {
                 throw e;
             }
             client.callIdempotent(

@@ -1,7 +1,6 @@
 package dev.akkad.ctl.follow;
 
 import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.MaintenanceCalls;
 import dev.akkad.handover.Party;
@@ -11,6 +10,7 @@ import dev.akkad.machine.Fences;
 import dev.akkad.machine.Response.AlarmMember;
 import dev.akkad.machine.Response.Standby;
 import dev.akkad.machine.StandbyState.Mode;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.Responses;
 import dev.akkad.wire.StandbyMessages;
@@ -68,7 +68,7 @@ record ClusterParty(Cluster cluster, List<Roster.Node> nodes) implements Party<R
                     StandbyChange.newBuilder().setStateId(from.state().id()).setTransition(transition)));
         } catch (RpcException e) {
             boolean isUnknown =
-                    e.code() == GrpcStatus.INVALID_ARGUMENT || e.text().equals(EtcdError.STANDBY_UNSUPPORTED.text());
+                    e.code() == GrpcCode.INVALID_ARGUMENT || e.text().equals(EtcdError.STANDBY_UNSUPPORTED.text());
             if (to == Mode.ABORTING && isUnknown) {
                 return transition(from, Mode.STANDBY, stateId, peer);
             }

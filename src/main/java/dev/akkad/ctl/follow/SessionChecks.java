@@ -5,7 +5,6 @@ import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.ClientSettings;
 import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
@@ -14,6 +13,7 @@ import dev.akkad.ctl.daemon.Source;
 import dev.akkad.ctl.print.Prefixes;
 import dev.akkad.input.GoText;
 import dev.akkad.machine.EtcdError;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
@@ -144,7 +144,7 @@ final class SessionChecks {
         }
         Optional<RpcException> refusal = read(context, target.settings().withToken(FUTURE_TOKEN));
         if (refusal.isPresent()
-                && refusal.get().code() == GrpcStatus.DEADLINE_EXCEEDED
+                && refusal.get().code() == GrpcCode.DEADLINE_EXCEEDED
                 && !refusal.get().isUnconnected()) {
             throw new Failure(
                             Failure.ERROR, "the target uses simple tokens: etcd would hang on those that clients bring")

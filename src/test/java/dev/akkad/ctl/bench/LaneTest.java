@@ -2,7 +2,7 @@ package dev.akkad.ctl.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.ctl.client.GrpcStatus;
+import dev.akkad.wire.GrpcCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,13 +111,13 @@ class LaneTest {
     void errorsAreCountedByStatusAndKeepTheFirstMessage() {
         lane.begin(1, 100, 200, -1);
 
-        lane.ended(0, 1, GrpcStatus.UNAVAILABLE, "no leader");
-        lane.ended(0, 2, GrpcStatus.UNAVAILABLE, "still none");
-        lane.ended(0, 3, GrpcStatus.NOT_FOUND, "gone");
+        lane.ended(0, 1, GrpcCode.UNAVAILABLE, "no leader");
+        lane.ended(0, 2, GrpcCode.UNAVAILABLE, "still none");
+        lane.ended(0, 3, GrpcCode.NOT_FOUND, "gone");
 
         assertThat(lane.tally().errors())
-                .containsEntry(GrpcStatus.UNAVAILABLE, new ErrorCount(2, "no leader"))
-                .containsEntry(GrpcStatus.NOT_FOUND, new ErrorCount(1, "gone"));
+                .containsEntry(GrpcCode.UNAVAILABLE.number(), new ErrorCount(2, "no leader"))
+                .containsEntry(GrpcCode.NOT_FOUND.number(), new ErrorCount(1, "gone"));
         assertThat(lane.tally().latencies().getTotalCount()).isZero();
     }
 

@@ -2,7 +2,7 @@ package dev.akkad.ctl.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.ctl.client.GrpcStatus;
+import dev.akkad.wire.GrpcCode;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class ReportTextTest {
             25_000,
             2.5,
             new Report.Latency(1.5, 1.25, 10, 20.5, 31.0625),
-            Map.of(GrpcStatus.UNAVAILABLE, new ErrorCount(3, "no leader")),
+            Map.of(GrpcCode.UNAVAILABLE.number(), new ErrorCount(3, "no leader")),
             2,
             0.125);
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Damage;
+import dev.akkad.wire.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -65,8 +66,8 @@ class ConnectionTest {
         }
 
         @Override
-        protected void ended(int status, String text) {
-            heard.add(GrpcStatus.name(status) + " " + text);
+        protected void ended(GrpcCode status, String text) {
+            heard.add(status + " " + text);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.akkad.ctl.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.wire.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -45,7 +46,7 @@ final class DialerTest {
         protected void message(ByteBuf buffer, int length) {}
 
         @Override
-        protected void ended(int status, String text) {
+        protected void ended(GrpcCode status, String text) {
             errors.add(text);
         }
     };

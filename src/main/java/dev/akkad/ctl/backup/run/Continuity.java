@@ -9,11 +9,11 @@ import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.ChangeFeed;
 import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.daemon.Source;
 import dev.akkad.input.FileText;
 import dev.akkad.store.level.DamagedException;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.backuppb.Header;
 import dev.akkad.wire.pb.mvccpb.Event;
@@ -212,7 +212,7 @@ record Continuity(Run run, Source source, Runnable onSharedTarget) {
         } catch (ChangeFeed.GapException | RpcException e) {
             // Before 3.5.16, etcd drops the deletes of the compact revision itself: the watch skips it, or stays
             // silent.
-            if (compacted < last || e instanceof RpcException call && call.code() != GrpcStatus.DEADLINE_EXCEEDED) {
+            if (compacted < last || e instanceof RpcException call && call.code() != GrpcCode.DEADLINE_EXCEEDED) {
                 throw e;
             }
             return Optional.empty();

@@ -3,10 +3,10 @@ package dev.akkad.ctl.backup.run;
 import dev.akkad.ctl.backup.Origin;
 import dev.akkad.ctl.client.ChangeFeed;
 import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.daemon.Source;
 import dev.akkad.ctl.daemon.Workspace;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.backuppb.Change;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +75,7 @@ final class Receiver {
                 afterProbe.run();
             } catch (RpcException e) {
                 // Failing over would lose the snapshot. A member without a leader still ends the watch.
-                if (e.code() != GrpcStatus.DEADLINE_EXCEEDED || !source.isBusy()) {
+                if (e.code() != GrpcCode.DEADLINE_EXCEEDED || !source.isBusy()) {
                     throw e;
                 }
             }

@@ -1,10 +1,10 @@
 package dev.akkad.ctl.backup.run;
 
 import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.daemon.Source;
 import dev.akkad.input.FileText;
+import dev.akkad.wire.GrpcCode;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -42,7 +42,7 @@ final class Reporter {
             source.copy().reportBackup(completeUntil, staleAfter);
             reported = completeUntil;
         } catch (RpcException e) {
-            if (e.code() != GrpcStatus.UNIMPLEMENTED) { // etcd, or an older release
+            if (e.code() != GrpcCode.UNIMPLEMENTED) { // etcd, or an older release
                 run.workspace().log("warning: cannot report the backup to the cluster: " + FileText.of(e));
             }
         }

@@ -5,10 +5,10 @@ import dev.akkad.ctl.backup.undo.Plan.Action;
 import dev.akkad.ctl.backup.undo.Plan.Step;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.client.Rpcs.KvCalls;
 import dev.akkad.ctl.client.Rpcs.LeaseCalls;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
@@ -83,7 +83,7 @@ final class Reverter {
                     ? step.action()
                     : Action.SKIP_WRITTEN;
         } catch (RpcException e) {
-            if (e.code() != GrpcStatus.NOT_FOUND) {
+            if (e.code() != GrpcCode.NOT_FOUND) {
                 throw e;
             }
             return Action.SKIP_LEASE_ENDED;

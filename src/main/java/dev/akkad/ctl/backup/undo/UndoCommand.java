@@ -5,12 +5,12 @@ import dev.akkad.ctl.backup.undo.Plan.Action;
 import dev.akkad.ctl.backup.undo.Plan.Step;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Values;
-import dev.akkad.ctl.client.GrpcStatus;
 import dev.akkad.ctl.client.RpcException;
 import dev.akkad.ctl.command.Session;
 import dev.akkad.ctl.command.Visible;
 import dev.akkad.ctl.daemon.CommandWorkspace;
 import dev.akkad.input.Typed;
+import dev.akkad.wire.GrpcCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 /** The action of {@code akkadctl undo}. */
 public final class UndoCommand {
     /** What the cluster says of one key, such as its size or a permission. Other errors would meet the next key too. */
-    private static final Set<Integer> REFUSALS =
-            Set.of(GrpcStatus.INVALID_ARGUMENT, GrpcStatus.PERMISSION_DENIED, GrpcStatus.RESOURCE_EXHAUSTED);
+    private static final Set<GrpcCode> REFUSALS =
+            Set.of(GrpcCode.INVALID_ARGUMENT, GrpcCode.PERMISSION_DENIED, GrpcCode.RESOURCE_EXHAUSTED);
 
     private final Session session;
     private final Values flags;

@@ -8,7 +8,7 @@ import dev.akkad.ctl.bench.Probe;
 import dev.akkad.ctl.bench.Report;
 import dev.akkad.ctl.bench.Target;
 import dev.akkad.ctl.bench.UnaryLoad;
-import dev.akkad.ctl.client.GrpcStatus;
+import dev.akkad.wire.GrpcCode;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.ByteBuffer;
@@ -109,7 +109,7 @@ final class H2load {
                 succeeded,
                 succeeded / Double.parseDouble(rate.group(1)),
                 new Report.Latency(millis(time, 5), 0, 0, 0, millis(time, 3)),
-                failed == 0 ? Map.of() : Map.of(GrpcStatus.UNKNOWN, new ErrorCount(failed, "reported by h2load")),
+                failed == 0 ? Map.of() : Map.of(GrpcCode.UNKNOWN.number(), new ErrorCount(failed, "reported by h2load")),
                 0,
                 0);
     }

@@ -5,7 +5,7 @@ import dev.akkad.ctl.bench.LoadOptions;
 import dev.akkad.ctl.bench.Members;
 import dev.akkad.ctl.bench.Probe;
 import dev.akkad.ctl.bench.Report;
-import dev.akkad.ctl.client.GrpcStatus;
+import dev.akkad.wire.GrpcCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,7 +111,7 @@ final class StorageLoad {
                     "--duration=" + GoLoad.duration(seconds)));
             command.addAll(flags);
             GoLoad.Outcome outcome = GoLoad.run(command, warmupSeconds + seconds, probe);
-            if (!(mayBeRefused && outcome.report().errors().keySet().equals(Set.of(GrpcStatus.RESOURCE_EXHAUSTED)))) {
+            if (!(mayBeRefused && outcome.report().errors().keySet().equals(Set.of(GrpcCode.RESOURCE_EXHAUSTED.number())))) {
                 output.failedCalls(outcome.report());
             }
             return outcome;
