@@ -42,7 +42,7 @@ class BenchCompareIT {
                         "| one member, range, linearizable, 10 in flight | per second | ",
                         "| one member, fill, then restart, 1000 keys | per second | ");
         assertThat(first.out().lines().filter(line -> line.contains("errors, in all rounds")))
-                .containsOnly("|  | errors, in all rounds | 0 | 0 |  |")
+                .allMatch(line -> line.endsWith(" | errors, in all rounds | 0 | 0 | - |"))
                 .hasSize(3);
         // One cluster of each server has served two rows: both became ready in the same time.
         List<String> measurements = Files.readAllLines(kept);
@@ -79,10 +79,12 @@ class BenchCompareIT {
     }
 
     @Test
-    void theOverviewPrintsTheRowsAskedForAndLeavesNothingBehind() {
+    void theOverviewPrintsTheRowsAskedForAndLeavesNothingBehind(@TempDir Path images) {
+        Path chart = images.resolve("chart.svg");
         Ran ran = Ran.bench(List.of(
                 "compare",
                 "--rows=idle,steady,lists",
+                "--chart=" + chart,
                 "--servers=etcd",
                 "--rounds=1",
                 "--age=0",
@@ -97,6 +99,7 @@ class BenchCompareIT {
                 .containsPattern("`idle` . idle, from 0 s: processor time, ms/s . - . [0-9]")
                 .containsPattern("`steady` . 20 puts/s, from 0 s: median, ms . - . [0-9]")
                 .containsPattern("`lists` . latest watch event .*, ms . - . [0-9]");
+        assertThat(chart).content().startsWith("<svg ").contains("latest watch event");
         assertThat(directory).isEmptyDirectory();
     }
 
@@ -125,7 +128,7 @@ class BenchCompareIT {
                 .filteredOn(line -> line.matches(".* \\| processor time each, leader, us" + ratio))
                 .hasSize(6);
         assertThat(lines)
-                .filteredOn("|  | errors, in all rounds | 0 | 0 |  |"::equals)
+                .filteredOn(line -> line.endsWith(" | errors, in all rounds | 0 | 0 | - |"))
                 .hasSize(6);
         assertThat(directory).isEmptyDirectory();
     }
@@ -147,7 +150,7 @@ class BenchCompareIT {
 
         assertThat(ran.exitCode()).isEqualTo(BenchProgram.FAILED);
         assertThat(ran.err()).contains("etcdserver: request is too large");
-        assertThat(ran.out()).containsPattern("errors, in all rounds . [1-9]");
+        assertThat(ran.out()).containsPattern("errors, in all rounds . - . [1-9]");
     }
 
     @Test

@@ -78,6 +78,8 @@ class BenchProgramTest {
                         + " kubernetes and kubernetes-old",
                 "compare --rows gateway --rate 5 | --rate is only for other rows than kubernetes, kubernetes-old,"
                         + " fan-out, gateway, burst, million, ten-million",
+                "compare --chart no/such.svg | --chart: no/such.svg (expected: a file that can be written)",
+                "compare --chart . | --chart: . (expected: a file that can be written)",
                 "compare --members 0 | --members: 0 (expected: 1 to 9)",
                 "compare --servers zetcd | --servers: zetcd (expected: etcd or akkad)",
             })

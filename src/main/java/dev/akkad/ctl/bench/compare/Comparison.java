@@ -1,144 +1,111 @@
 package dev.akkad.ctl.bench.compare;
 
-import dev.akkad.ctl.bench.BenchException;
-import dev.akkad.ctl.bench.KeySpace;
-import dev.akkad.ctl.bench.LoadRun;
-import dev.akkad.ctl.bench.LoadSettings;
-import dev.akkad.ctl.bench.Members;
-import dev.akkad.ctl.bench.Probe;
-import dev.akkad.ctl.bench.Report;
-import dev.akkad.ctl.bench.Target;
+import static dev.akkad.ctl.bench.compare.Row.Group.CLIENTS;
+import static dev.akkad.ctl.bench.compare.Row.Group.FEATURES;
+import static dev.akkad.ctl.bench.compare.Row.Group.LARGE;
+import static dev.akkad.ctl.bench.compare.Row.Group.NUMBERED;
+import static dev.akkad.ctl.bench.compare.Row.Group.OVERVIEW;
+import static dev.akkad.ctl.bench.compare.Row.Group.STORAGE;
+
+import dev.akkad.ctl.bench.compare.load.GoLoad;
+import dev.akkad.ctl.bench.compare.probe.Disk;
+import dev.akkad.ctl.bench.compare.process.Cleanup;
+import dev.akkad.ctl.bench.compare.report.Chart;
+import dev.akkad.ctl.bench.compare.report.Line;
+import dev.akkad.ctl.bench.compare.report.Output;
+import dev.akkad.ctl.bench.compare.rows.LargeRows;
+import dev.akkad.ctl.bench.compare.rows.RestoreRow;
+import dev.akkad.ctl.bench.compare.rows.StorageRows;
+import dev.akkad.ctl.bench.compare.trial.Locations;
+import dev.akkad.ctl.bench.compare.trial.Options;
+import dev.akkad.ctl.bench.compare.trial.Trial;
+import dev.akkad.ctl.cli.Invocation;
+import dev.akkad.ctl.cli.Values;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.LongStream;
 
-/** Measures rows for one product: a new cluster, warm-up, load, figures. */
+/** One run of {@code bench compare}: checks what the rows need, runs them, and prints their table and chart. */
 final class Comparison {
-    private static final Row WARMUP_ROW = new Row(Row.Kind.PUT, 100);
-    /** The warm-up with a row's own load, as a share of the common warm-up. */
-    private static final double OWN_WARMUP_SHARE = 1.0 / 3;
+    /** A measurement could not be made, or a call has failed. */
+    private static final int FAILED = 1;
 
-    private final LoadGenerator generator;
-    private final Path directory;
-    private final KeySpace space;
-    private final int valueLength;
-    private final double warmupSeconds;
-    private final double seconds;
-    private final boolean spread;
-    private final @Nullable Path h2load;
+    private final Rows rows;
+    private final Options options;
+    private final Output output;
+    private final Locations locations;
 
-    /**
-     * @param spread whether to connect to all members instead of only the leader
-     * @param h2load the path of h2load; null if it was not given
-     */
-    Comparison(
-            LoadGenerator generator,
-            Path directory,
-            KeySpace space,
-            int valueLength,
-            double warmupSeconds,
-            double seconds,
-            boolean spread,
-            @Nullable Path h2load) {
-        this.generator = generator;
-        this.directory = directory;
-        this.space = space;
-        this.valueLength = valueLength;
-        this.warmupSeconds = warmupSeconds;
-        this.seconds = seconds;
-        this.spread = spread;
-        this.h2load = h2load;
+    Comparison(Invocation call) {
+        Values flags = call.flags();
+        boolean goDefaults = flags.text("load").equals("go") && !flags.isGiven("rows");
+        this.rows = Rows.parse(goDefaults ? GoLoad.DEFAULT_ROWS : flags.text("rows"));
+        this.options = new Options(rows.names(), flags);
+        this.output = new Output(call.out(), call.err());
+        this.locations = new Locations(flags, output::progress);
     }
 
-    /** Receives what was measured, or why it could not be. */
-    interface Results {
-        void measured(Row row, Measurement measurement) throws IOException;
-
-        void failed(Row row, BenchException cause);
-    }
-
-    /** Measures the rows one after the other on one cluster, which is warmed up once. */
-    void measure(Product product, int members, List<Row> rows, Results results)
-            throws IOException, InterruptedException {
-        Path own = directory.resolve(product.name() + "-" + rows.get(0).name() + "-" + members);
-        Cluster cluster;
+    /** Returns the exit code. */
+    int run() throws IOException, InterruptedException {
+        new FlagRules(rows, options).check();
+        requireServers();
+        Path directory = locations.createDirectory();
         try {
-            cluster = Cluster.start(product, members, own);
-        } catch (BenchException e) {
-            rows.forEach(row -> results.failed(row, e));
-            return;
-        }
-        try {
-            boolean warm = false;
-            for (Row row : rows) {
-                try {
-                    results.measured(row, measure(cluster, own, row, warm));
-                } catch (BenchException e) {
-                    results.failed(row, e);
-                }
-                warm = true;
+            Disk.requireFree(directory, bytesNeeded());
+            if (options.goLoad() || rows.has(CLIENTS, STORAGE, LARGE, FEATURES)) {
+                locations.goProgram();
             }
+            measure(new Trial(options, locations, output, directory));
+            return output.hasFailed() ? FAILED : 0;
         } finally {
-            cluster.remove();
+            Cleanup.delete(directory);
         }
     }
 
-    private Measurement measure(Cluster cluster, Path own, Row row, boolean warm)
-            throws IOException, InterruptedException {
-        List<Target> endpoints = cluster.endpoints();
-        Target leader = Members.leader(endpoints);
-        List<Target> targets = spread ? endpoints : List.of(leader);
-        ProcessorProbe probe = new ProcessorProbe(cluster.pids());
-        if (!warm && !row.restarts()) {
-            warmUp(targets);
-        }
-        Report report = switch (row.kind()) {
-            case RESTART -> fill(targets, row, probe);
-            case H2LOAD -> byH2load(leader, row, probe, own);
-            default -> load(targets, row, probe);
-        };
-        if (row.restarts()) {
-            cluster.restart();
-        }
-        return measurement(report, probe, endpoints.indexOf(leader), cluster);
-    }
-
-    private void warmUp(List<Target> targets) throws IOException, InterruptedException {
-        if (warmupSeconds > 0) {
-            generator.run(new LoadGenerator.Job(targets, WARMUP_ROW, false, 0, warmupSeconds), Probe.NONE);
+    private void measure(Trial whole) throws IOException, InterruptedException {
+        for (Trial.Body body : rows.list().stream().map(Row::body).distinct().toList()) {
+            try {
+                whole.nested(rows.filter(row -> row.body().equals(body)).toString(), body);
+            } finally {
+                print();
+            }
         }
     }
 
-    private Report load(List<Target> targets, Row row, Probe probe) throws IOException, InterruptedException {
-        double warmup = warmupSeconds * OWN_WARMUP_SHARE;
-        return generator.run(new LoadGenerator.Job(targets, row, row.needsKeys(), warmup, seconds), probe);
-    }
-
-    /** Puts every key once, as fast as possible. */
-    private Report fill(List<Target> targets, Row row, Probe probe) throws BenchException, InterruptedException {
-        try (LoadRun run =
-                LoadRun.connect(new LoadSettings(targets, row.clients(), row.connections(), 1, row.number(), 0, 0))) {
-            return run.run(row.workload(space, valueLength, targets.get(0)), probe);
+    private void print() throws IOException {
+        output.table().flush();
+        List<Line> lines = output.table().printed();
+        Path chart = options.path("chart");
+        if (chart != null && !lines.isEmpty()) {
+            Files.writeString(chart, Chart.svg(lines));
         }
     }
 
-    private Report byH2load(Target leader, Row row, Probe probe, Path own) throws IOException, InterruptedException {
-        if (h2load == null) {
-            throw new BenchException("the row " + row.name() + " needs --h2load");
+    /** A missing program must be known before the first row is measured. */
+    private void requireServers() throws IOException {
+        if (rows.has(NUMBERED, OVERVIEW, CLIENTS, STORAGE) || rows.take("servers")) {
+            locations.servers();
         }
-        return new H2load(h2load, own).run(leader, row, space, valueLength, seconds, probe);
+        if (rows.has(LARGE, FEATURES)) {
+            locations.akkad();
+            locations.baseline();
+        }
+        if (rows.hasAny("follow", "follow-into-etcd", "follow-delete")) {
+            locations.etcd();
+        }
+        if (rows.hasAny("kubernetes", "kubernetes-old")) {
+            locations.kubernetes();
+        }
     }
 
-    private static Measurement measurement(Report report, ProcessorProbe probe, int leader, Cluster cluster)
-            throws IOException {
-        double micros = report.count() == 0 ? 0 : 1e6 / report.count();
-        int followers = cluster.pids().size() - 1;
-        return new Measurement(
-                report,
-                probe.seconds(leader) * micros,
-                followers == 0 ? 0 : (probe.sum() - probe.seconds(leader)) * micros / followers,
-                cluster.residentMebibytes(),
-                cluster.readySeconds());
+    /** About the most disk space that a row takes. */
+    private long bytesNeeded() {
+        return LongStream.of(
+                        rows.has(STORAGE) ? StorageRows.bytesNeeded(options) : 0,
+                        rows.has(LARGE) ? LargeRows.bytesNeeded(options) : 0,
+                        rows.has(FEATURES) ? Disk.LOAD_BYTES : 0,
+                        rows.hasAny("restore") ? RestoreRow.bytesNeeded(options) : 0)
+                .reduce(0, Math::max);
     }
 }

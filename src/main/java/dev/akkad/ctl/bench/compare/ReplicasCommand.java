@@ -5,19 +5,21 @@ import dev.akkad.ctl.bench.KeySpace;
 import dev.akkad.ctl.bench.LoadRun;
 import dev.akkad.ctl.bench.LoadSettings;
 import dev.akkad.ctl.bench.Members;
-import dev.akkad.ctl.bench.Probe;
 import dev.akkad.ctl.bench.Report;
 import dev.akkad.ctl.bench.ReportText;
 import dev.akkad.ctl.bench.Target;
 import dev.akkad.ctl.bench.UnaryLoad;
 import dev.akkad.ctl.bench.WatchLoad;
 import dev.akkad.ctl.bench.Workload;
+import dev.akkad.ctl.bench.compare.probe.ProcessorProbe;
+import dev.akkad.ctl.bench.compare.process.Cluster;
+import dev.akkad.ctl.bench.compare.process.Product;
+import dev.akkad.ctl.bench.compare.trial.Locations;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Flag;
 import dev.akkad.ctl.cli.Invocation;
 import dev.akkad.ctl.cli.Values;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,13 +62,12 @@ public final class ReplicasCommand {
 
     private void run() throws IOException, InterruptedException {
         checkFlags();
-        Path program =
-                CompareCommand.executable(flags.isGiven("akkad") ? flags.path("akkad") : null, null, "bin/akkad");
-        Path directory = CompareCommand.ownDirectory(flags.isGiven("dir") ? flags.path("dir") : null);
+        Locations locations = new Locations(flags, call.err()::println);
+        Path program = locations.akkad().program();
         List<String> memberFlags =
                 List.of("--max-learners=" + flags.count("replicas"), "--strict-reconfig-check=false");
         Cluster cluster = Cluster.start(
-                new Product("akkad", program, memberFlags, ""), flags.count("members"), directory.toAbsolutePath());
+                new Product("akkad", program, memberFlags, ""), flags.count("members"), locations.createDirectory());
         try {
             while (replicas.size() < flags.count("replicas")) {
                 replicas.add(cluster.addReplica());
@@ -109,7 +110,8 @@ public final class ReplicasCommand {
     private double measure(Cluster cluster, String title, Workload load) throws IOException, InterruptedException {
         Target leader = Members.leader(cluster.endpoints());
         long term = Members.status(leader).getRaftTerm();
-        Usage usage = new Usage(cluster.pids().get(cluster.endpoints().indexOf(leader)), new ArrayList<>());
+        long pid = cluster.pids().get(cluster.endpoints().indexOf(leader));
+        ProcessorProbe usage = new ProcessorProbe(List.of(pid));
         Report report;
         try (LoadRun run = LoadRun.connect(settings())) {
             report = run.run(load, usage);
@@ -120,7 +122,7 @@ public final class ReplicasCommand {
         if (Members.status(leader).getRaftTerm() != term) {
             throw new BenchException("the leader changed during a measurement");
         }
-        double millis = 1000 * usage.seconds() / flags.fraction("seconds");
+        double millis = 1000 * usage.sum() / flags.fraction("seconds");
         call.out()
                 .printf(
                         Locale.ROOT,
@@ -155,30 +157,5 @@ public final class ReplicasCommand {
 
     private Workload watchedPuts() {
         return new WatchLoad(KEYS, flags.count("value-size"), flags.count("watchers"), true);
-    }
-
-    /** The processor time of one process within the measured window. */
-    private record Usage(long pid, List<ProcessorTime> samples) implements Probe {
-        @Override
-        public void windowBegins() {
-            sample();
-        }
-
-        @Override
-        public void windowEnds() {
-            sample();
-        }
-
-        private void sample() {
-            try {
-                samples.add(ProcessorTime.of(pid));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        double seconds() {
-            return samples.get(1).secondsSince(samples.get(0));
-        }
     }
 }
