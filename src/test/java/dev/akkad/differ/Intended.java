@@ -5,7 +5,7 @@ package dev.akkad.differ;
  * that concern etcd 3.7.
  */
 enum Intended {
-    UNSTABLE_SORT(Judge.ETCD_3_7, "Ties in a sort are ordered by key"),
+    UNSTABLE_SORT(Judge.ETCD_3_7, "Results that tie in a sort are ordered by key"),
     SORTED_STREAM(
             Judge.ETCD_3_7,
             "RangeStream with a sort target but no order answers like Range; etcd omits and repeats keys"),

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 @SuppressWarnings("ImmutableEnumChecker") // Functions without state.
 enum ParityRule {
     CLIENT_LOG(
-            "Failed calls print no client log",
+            "A failed call prints its error without the JSON log line of etcd's client",
             (line, judge) -> judge.stderr().contains("{\"level\":"),
             judge -> judge.withStderr(withoutLines(judge.stderr(), "\\{\"level\":.*")),
             UnaryOperator.identity()),
@@ -28,17 +28,17 @@ enum ParityRule {
             judge -> judge.withStdout("").withStderr(once(judge.stderr().replaceAll("(?s)\nUsage:\n.*", "\n"))),
             ParityRule::withoutHint),
     UNKNOWN_COMMAND(
-            "An unknown command is reported once",
+            "An unknown command is reported once, where etcdctl reports it twice",
             (line, judge) -> judge.stderr().contains("unknown command"),
             judge -> judge.withStderr(once(withoutLines(judge.stderr(), "(Run '|Did you mean|\\t).*"))),
             ParityRule::withoutHint),
     UNKNOWN_SUBCOMMAND(
-            "An unknown subcommand exits 1",
+            "An unknown subcommand exits with code 1 instead of 0",
             (line, judge) -> line.isOf("endpoint foo") && judge.exit() == 0,
             judge -> new ParityRun(1, "", "Error: unknown command \"foo\" for \"etcdctl endpoint\"\n"),
             ParityRule::withoutHint),
     MEMBER_NAMES(
-            "Member commands also take names",
+            "The `member` commands accept a member's name in place of its id",
             (line, judge) -> judge.stderr().contains("strconv.ParseUint"),
             UnaryOperator.identity(),
             ours -> ours.withStderr(withoutLines(ours.stderr(), "akkadctl: no member is named .*"))),
@@ -125,7 +125,7 @@ enum ParityRule {
             judge -> judge.withStdout(hexIds(judge.stdout())),
             ours -> ours.withStdout(hexIds(ours.stdout()))),
     RANGE_WARNING(
-            "`del` with two keys warns without pausing",
+            "`del` with two keys warns that it deletes a range, but does not pause",
             (line, judge) -> line.isOf("del p/1 p/3"),
             judge -> judge.withStderr(withoutLines(judge.stderr(), "(In etcd v3\\.6, |Warning: ).*")),
             ours -> ours.withStderr(withoutLines(ours.stderr(), "Warning: .*")));

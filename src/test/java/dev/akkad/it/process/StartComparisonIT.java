@@ -41,19 +41,19 @@ final class StartComparisonIT {
 
     /** The refusals in the manual, each with a pattern for akkad's error. */
     private static final Map<String, String> PERMITTED = Map.of(
-            "lost log, duplicate; damaged, foreign or mixed files in `member`",
+            "The member has lost its log, duplicates a running member, or finds damaged or foreign files.",
             "damaged|it holds member/",
-            "file in a directory's place; `member` as `--data-dir`",
+            "A file is where a directory should be, or `--data-dir` names the subdirectory `member`.",
             "[Nn]ot a directory|plain: file exists|itself a member directory",
-            "v2 discovery",
+            "The cluster is to be found through v2 discovery.",
             "initial cluster unset",
-            "unusable CA, CRL, token key or log file",
+            "A CA file, revocation list, token key or log file is unusable.",
             "(open|read) \\S+\\.crl|malformed crl|find any certificate|curve of|cannot open --log-outputs",
-            "only disabled cipher suites",
+            "`--cipher-suites` names only suites that are disabled.",
             "TLS cipher suite",
-            "URL with a password or impossible port; name not in UTF-8",
+            "A URL has a password or an impossible port, or the member's name is not UTF-8.",
             "xxxxx@|:99999|not valid UTF-8",
-            "invalid setting that only akkad reads",
+            "A setting that only akkad reads is invalid.",
             "--lab|(?i:keep.log|listen.page.url|leader.priority|nospace.compaction.retention)");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -63,11 +63,10 @@ final class StartComparisonIT {
     void theManualListsThePermittedRefusals() {
         assertThat(Manual.read(Path.of("docs/COMPATIBILITY.md"))
                         .lines()
-                        .dropWhile(line -> !line.equals("## Starting"))
-                        .skip(1)
-                        .takeWhile(line -> !line.startsWith("## "))
-                        .filter(line -> line.startsWith("- "))
-                        .map(line -> line.substring(2)))
+                        .dropWhile(line -> !line.startsWith("| refused start |"))
+                        .skip(2)
+                        .takeWhile(line -> line.startsWith("|"))
+                        .map(line -> line.split("\\|", -1)[1].strip()))
                 .containsExactlyInAnyOrderElementsOf(PERMITTED.keySet());
     }
 
