@@ -1,6 +1,7 @@
 package dev.akkad.server;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.VMOption;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -26,6 +27,9 @@ public final class HeapSizing {
         long usedBytes();
 
         long committedBytes();
+
+        /** The share of the processors that all processes have used since the last call; negative if unknown. */
+        double machineLoad();
 
         /** Stops all threads. */
         void compact();
@@ -53,9 +57,16 @@ public final class HeapSizing {
     /** Marking frees only regions that are all garbage. Compacting frees the rest, and up to this size it is quick. */
     static final long COMPACTED_BYTES_MAX = 96L << 20;
 
+    /**
+     * Above this load, a process that uses little processor time may be starved. Compacting would then take ten times
+     * as long, and could outlast an election time-out.
+     */
+    static final double MACHINE_LOAD_MAX = 0.9;
+
     private final Heap heap;
     private Duration processorTime = Duration.ZERO;
     private long restingChecks;
+    private boolean isCompactionDue;
 
     /** The smallest that the heap has been since the last work. */
     private long restingBytes;
@@ -99,11 +110,18 @@ public final class HeapSizing {
             int bounded = Math.max(ROOM_PERCENT_MIN, Math.min(ROOM_PERCENT_MAX, percent));
             heap.keepFree(bounded, bounded + 10);
             heap.markPeriodically(false);
+            isCompactionDue = false;
         } else if (restingChecks == CHECKS_UNTIL_MARKING) {
             heap.keepFree(5, 10);
             heap.markPeriodically(true);
+            heap.machineLoad(); // begins the period that the next call measures
         } else if (restingChecks == CHECKS_UNTIL_COMPACTION) {
             heap.markPeriodically(false);
+            isCompactionDue = true;
+        }
+
+        if (isCompactionDue && heap.machineLoad() <= MACHINE_LOAD_MAX) {
+            isCompactionDue = false;
             if (heap.usedBytes() <= COMPACTED_BYTES_MAX) {
                 heap.compact();
             }
@@ -150,6 +168,12 @@ public final class HeapSizing {
         @Override
         public long committedBytes() {
             return Runtime.getRuntime().totalMemory();
+        }
+
+        @Override
+        public double machineLoad() {
+            return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                    .getCpuLoad();
         }
 
         @Override

@@ -18,6 +18,7 @@ final class HeapSizingTest {
         long committed;
         List<Integer> free = List.of();
         boolean isMarking;
+        double machineLoad;
         int compactions;
 
         @Override
@@ -38,6 +39,11 @@ final class HeapSizingTest {
         @Override
         public long committedBytes() {
             return committed;
+        }
+
+        @Override
+        public double machineLoad() {
+            return machineLoad;
         }
 
         @Override
@@ -96,6 +102,29 @@ final class HeapSizingTest {
         rest(100);
 
         assertThat(heap.compactions).isEqualTo(2);
+    }
+
+    @Test
+    void aStarvedProcessIsCompactedOnlyOnceTheMachineHasTime() {
+        heap.machineLoad = 1;
+        rest(100);
+        assertThat(heap.compactions).isZero();
+
+        heap.machineLoad = HeapSizing.MACHINE_LOAD_MAX;
+        rest(100);
+
+        assertThat(heap.compactions).isOne();
+    }
+
+    @Test
+    void workCancelsACompactionThatWaits() {
+        heap.machineLoad = 1;
+        rest(100);
+
+        heap.machineLoad = 0;
+        work();
+
+        assertThat(heap.compactions).isZero();
     }
 
     @Test
