@@ -19,11 +19,14 @@ public final class Akkadctl {
 
     public static void main(String[] arguments) throws InterruptedException {
         Preload.forCalls();
-        // Set first: Netty's search for a logging framework would take longer than the command itself.
-        InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
+        if (System.getProperty("slf4j.provider") == null) {
+            // Set first: Netty's search for a logging framework would take longer than a client command itself.
+            InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
+        }
         Io io = Runner.standardIo();
         int exitCode = run("akkadctl", Typed.arguments(arguments), Typed.environment(), io);
         // No orderly shutdown: the kernel closes what is still open, and does it faster.
+        // After a signal, exit would also wait for the hook that waits for this thread.
         Runtime.getRuntime().halt(exitCode);
     }
 

@@ -45,6 +45,7 @@ final class ToolsArchiveTest {
         Path home = Files.createDirectories(root.resolve("akkad"));
         Path bin = Files.createDirectories(home.resolve("bin"));
         Files.copy(Path.of("bin/akkad"), bin.resolve("akkad"));
+        Files.createSymbolicLink(bin.resolve("jvm"), Path.of("bin/jvm").toAbsolutePath());
         Files.createSymbolicLink(bin.resolve("akkadctl"), Path.of("akkad"));
         Files.setPosixFilePermissions(bin.resolve("akkad"), PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.createDirectories(home.resolve("lib"));

@@ -63,13 +63,20 @@ class LauncherScriptTest {
     /** Copies the launcher as a checkout has it. */
     private static Path copyOfCheckout(Path bin) throws IOException {
         Files.copy(SCRIPT.resolveSibling("checkout.sh"), bin.resolve("checkout.sh"));
+        Files.createSymbolicLink(bin.resolve("jvm"), SCRIPT.resolveSibling("jvm"));
         return Files.copy(SCRIPT, bin.resolve("akkad"));
     }
 
-    /** A checkout whose Java prints its arguments. */
+    /** A checkout whose Java prints its arguments, with the options of each argument file in its place. */
     private Path echoingLauncher() throws IOException {
         Path bin = Files.createDirectory(directory.resolve("bin"));
-        Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/echo"));
+        Path java = Files.writeString(bin.resolve("java"), """
+                #!/bin/sh
+                for word; do
+                  case $word in @*) grep '^-' "${word#@}" ;; *) echo "$word" ;; esac
+                done | paste -s -d ' ' -
+                """);
+        assertThat(java.toFile().setExecutable(true)).isTrue();
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
         Files.createFile(Files.createDirectory(directory.resolve("target")).resolve("akkad.jar"));
         Path script = copyOfCheckout(bin);
@@ -80,6 +87,7 @@ class LauncherScriptTest {
     @Test
     void akkadctlGetsTheWholeClassPathOnlyForSnapshotFilesAndBackups() throws Exception {
         Path link = Files.createSymbolicLink(directory.resolve("etcdctl"), echoingLauncher());
+        environment.put("AKKAD_JAVA_OPTS", "-Xmx1g");
 
         for (String line : List.of(
                 "snapshot restore f",
@@ -89,7 +97,7 @@ class LauncherScriptTest {
                 "follow host:1",
                 "undo k")) {
             assertThat(run(link, 0, line.split(" ", -1)))
-                    .contains("/akkad.jar:", "/s3/* ")
+                    .contains("/akkad.jar:", "/s3/* ", "-Xmx1g", "MaxRAMPercentage", "ExitOnOutOfMemoryError")
                     .doesNotContain("TieredStopAtLevel");
         }
         for (String line : List.of(
@@ -98,8 +106,13 @@ class LauncherScriptTest {
                 "snapshot save restore",
                 "endpoint status",
                 "get backup",
+                "--debug get backup",
+                "--user backup get a",
+                "--user",
                 "user list")) {
-            assertThat(run(link, 0, line.split(" ", -1))).contains("/akkad-ctl.jar:", "TieredStopAtLevel");
+            assertThat(run(link, 0, line.split(" ", -1)))
+                    .contains("/akkad-ctl.jar:", "TieredStopAtLevel")
+                    .doesNotContain("-Xmx1g");
         }
     }
 

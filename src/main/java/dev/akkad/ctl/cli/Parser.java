@@ -127,7 +127,7 @@ public final class Parser<C> {
      * Whether a flag before the command's name takes the next argument as its value: only if it does so in every
      * command that may follow.
      */
-    private boolean takesNext(String argument, Command<C> at) {
+    boolean takesNext(String argument, Command<C> at) {
         if (argument.contains("=")) {
             return false;
         }
@@ -147,7 +147,7 @@ public final class Parser<C> {
         return isKnown;
     }
 
-    private static void addFlags(Command<?> command, List<Flag> all) {
+    static void addFlags(Command<?> command, List<Flag> all) {
         all.addAll(command.flags());
         for (Command<?> child : command.children()) {
             addFlags(child, all);

@@ -17,7 +17,7 @@ final class BackupCommand {
                                     "run",
                                     "<directory or s3://bucket/prefix>",
                                     "Stores snapshots and every change between them, until stopped",
-                                    BackupCommand::withoutLauncher,
+                                    new LazyAction("dev.akkad.ctl.backup.run.RunCommand", "run"),
                                     Flag.bool("once", "catch up, do what is due, and exit"),
                                     Flag.duration(
                                             "changes-interval", "5s", "how long a change waits before its upload"),
@@ -55,7 +55,7 @@ final class BackupCommand {
                     "undo",
                     "<prefix> --to-rev <N> | --to-time <time> | --only-rev <M>",
                     "Reverts the keys under a prefix in a running cluster",
-                    BackupCommand::withoutLauncher,
+                    new LazyAction("dev.akkad.ctl.backup.undo.UndoCommand", "run"),
                     Flag.integer("to-rev", 0, "make the prefix what it was at this revision"),
                     Flag.text("to-time", "", "the same for a time such as '10:41 UTC' or '15m ago'; needs --from"),
                     Flag.integer("until-rev", 0, "spare keys written after this revision (default: current)"),
@@ -88,10 +88,5 @@ final class BackupCommand {
         session.requireWords(0, "backup forget accepts no arguments");
         session.call(VerdictCalls.REPORT_BACKUP, BackupReport.getDefaultInstance());
         session.io().out().println("No backup is expected until backup run reports again");
-    }
-
-    @SuppressWarnings("DoNotCallSuggester") // an action that OfflineAkkadctl replaces
-    static void withoutLauncher(Session session) throws Failure {
-        throw new Failure(Failure.ERROR, session.line().title() + " needs the akkadctl script");
     }
 }

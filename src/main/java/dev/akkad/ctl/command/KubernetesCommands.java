@@ -13,7 +13,7 @@ final class KubernetesCommands {
                     "recover",
                     "<surviving pod> | backup | empty",
                     "Begins a cluster that has lost its majority anew, from one pod's data, the backup, or nothing",
-                    BackupCommand::withoutLauncher,
+                    new LazyAction("dev.akkad.ctl.kubernetes.Recovery", "run"),
                     Flag.bool("yes", "do it; otherwise only say what would be done"),
                     BackupFlags.GENERATION,
                     Flag.integer("rev", 0, "revision of the backup (default: the newest)"),
@@ -27,7 +27,7 @@ final class KubernetesCommands {
                     "control",
                     "",
                     "Admits and removes members as the StatefulSets change, until stopped",
-                    BackupCommand::withoutLauncher,
+                    new LazyAction("dev.akkad.ctl.kubernetes.Controller", "run"),
                     ENABLE_AUTH)
             .examples("kubernetes control", "the controller's container");
 
@@ -35,7 +35,7 @@ final class KubernetesCommands {
                     "prepare",
                     "-- <the member's flags>",
                     "Waits until this pod's member may start; founds or restores the cluster if ordered to",
-                    BackupCommand::withoutLauncher,
+                    new LazyAction("dev.akkad.ctl.kubernetes.Preparation", "run"),
                     ENABLE_AUTH,
                     Flag.bool("has-backup", "found no cluster while BACKUP_TARGET is unset"),
                     BackupFlags.IDENTITY)
@@ -46,7 +46,7 @@ final class KubernetesCommands {
                     "stop",
                     "",
                     "Hands leadership over, and keeps a member that is scaled away serving until it is removed",
-                    BackupCommand::withoutLauncher,
+                    new LazyAction("dev.akkad.ctl.kubernetes.PreStop", "run"),
                     Flag.duration("linger", "5s", "how long Services take to drop the pod"),
                     Flag.duration("timeout", "45s", "how long to wait for the removal"))
             .examples("kubernetes stop", "the pre-stop hook");

@@ -49,11 +49,11 @@ public final class Session implements AutoCloseable {
         return io;
     }
 
-    Parsed<Session> line() {
+    public Parsed<Session> line() {
         return line;
     }
 
-    Map<String, String> environment() {
+    public Map<String, String> environment() {
         return environment;
     }
 

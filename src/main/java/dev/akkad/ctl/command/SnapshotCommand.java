@@ -46,23 +46,18 @@ final class SnapshotCommand {
                                     "status",
                                     "<filename>",
                                     "Verifies and summarizes a snapshot file",
-                                    SnapshotCommand::offline)
+                                    new LazyAction("dev.akkad.ctl.utl.SnapshotActions", "status"))
                             .with(SnapshotFlags.STATUS)
                             .examples("snapshot status backup.db -w table", "as akkadutl does"),
                     Command.<Session>of(
                                     "restore",
                                     "<filename> [options]",
                                     "Restores an etcd member snapshot to an etcd directory",
-                                    SnapshotCommand::offline)
+                                    new LazyAction("dev.akkad.ctl.utl.SnapshotActions", "restore"))
                             .with(SnapshotFlags.RESTORE)
                             .examples("snapshot restore backup.db --data-dir new.etcd", "as akkadutl does")));
 
     private SnapshotCommand() {}
-
-    /** Reached only without the launcher, which starts {@code OfflineAkkadctl} for these commands. */
-    private static void offline(Session session) throws Failure {
-        throw new Failure(Failure.ERROR, session.line().title() + " needs the akkadctl script; or use akkadutl");
-    }
 
     private static void save(Session session) throws Failure, InterruptedException {
         session.requireWords(1, "snapshot save expects one argument <filename>");

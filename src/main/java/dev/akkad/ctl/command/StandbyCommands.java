@@ -18,7 +18,7 @@ public final class StandbyCommands {
                     "follow",
                     "<target endpoints>",
                     "Keeps a restored cluster equal to the one at --endpoints, and moves the clients there",
-                    BackupCommand::withoutLauncher,
+                    new LazyAction("dev.akkad.ctl.follow.FollowCommand", "run"),
                     Flag.bool(
                             "check",
                             "print what would go wrong in a cut-over, and change nothing; exits 7 if anything would"),

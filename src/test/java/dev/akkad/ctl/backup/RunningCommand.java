@@ -3,7 +3,7 @@ package dev.akkad.ctl.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
-import dev.akkad.ctl.OfflineAkkadctl;
+import dev.akkad.ctl.Akkadctl;
 import dev.akkad.ctl.command.Io;
 import dev.akkad.it.cluster.ClusterExtension;
 import java.io.ByteArrayOutputStream;
@@ -24,7 +24,8 @@ public final class RunningCommand {
 
     public RunningCommand(String endpoints, Object... arguments) {
         PrintStream stream = new PrintStream(output, true, StandardCharsets.UTF_8);
-        this.exit = new FutureTask<>(() -> OfflineAkkadctl.run(
+        this.exit = new FutureTask<>(() -> Akkadctl.run(
+                "akkadctl",
                 Stream.of(arguments).map(Object::toString).toList(),
                 Map.of("ETCDCTL_ENDPOINTS", endpoints),
                 new Io(InputStream.nullInputStream(), stream, stream, false)));

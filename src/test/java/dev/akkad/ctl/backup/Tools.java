@@ -1,7 +1,7 @@
 package dev.akkad.ctl.backup;
 
+import dev.akkad.ctl.Akkadctl;
 import dev.akkad.ctl.Akkadutl;
-import dev.akkad.ctl.OfflineAkkadctl;
 import dev.akkad.ctl.command.Io;
 import dev.akkad.it.cluster.Shell;
 import java.io.ByteArrayOutputStream;
@@ -27,7 +27,7 @@ public final class Tools {
     }
 
     public static Shell.Result akkadctl(String endpoints, Object... arguments) {
-        return run((line, io) -> OfflineAkkadctl.run(line, Map.of("ETCDCTL_ENDPOINTS", endpoints), io), arguments);
+        return run((line, io) -> Akkadctl.run("akkadctl", line, Map.of("ETCDCTL_ENDPOINTS", endpoints), io), arguments);
     }
 
     private static Shell.Result run(Main main, Object... arguments) {

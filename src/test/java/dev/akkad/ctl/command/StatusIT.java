@@ -8,7 +8,7 @@ import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.ctl.OfflineAkkadctl;
+import dev.akkad.ctl.Akkadctl;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Form;
@@ -62,7 +62,8 @@ final class StatusIT {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream both = new PrintStream(out, true, StandardCharsets.UTF_8);
         try {
-            int exit = OfflineAkkadctl.run(
+            int exit = Akkadctl.run(
+                    "akkadctl",
                     List.of(arguments), environment, new Io(InputStream.nullInputStream(), both, both, false));
             return new Shell.Result(List.of(arguments), exit, out.toString(StandardCharsets.UTF_8), "", Duration.ZERO);
         } catch (InterruptedException e) {

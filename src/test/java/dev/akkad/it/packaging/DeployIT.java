@@ -104,6 +104,8 @@ final class DeployIT {
         for (String file : List.of(
                 "-rwxr-xr-x usr/share/akkad/bin/akkad",
                 "-rwxr-xr-x usr/share/akkad/bin/hand-over",
+                "-rw-r--r-- usr/share/akkad/bin/jvm/common.args",
+                "-rw-r--r-- usr/share/akkad/bin/jvm/commands.sh",
                 "lrwxrwxrwx usr/bin/akkadctl -> ../share/akkad/bin/akkadctl",
                 "lrwxrwxrwx usr/bin/akkadutl -> ../share/akkad/bin/akkadutl",
                 "-rw-r--r-- usr/share/akkad/akkad.jar",
