@@ -44,9 +44,10 @@ public final class CheckMetrics {
     }
 
     void write(MetricFamilies families) {
-        MetricFamilies.Family runs = families.counters("etcd_server_healthchecks_total", "Checks run.");
+        MetricFamilies.Family runs = families.counters(
+                "etcd_server_healthchecks_total", "Runs of each check behind /livez and /readyz.");
         MetricFamilies.Family last =
-                families.gauges("etcd_server_healthcheck", "Result of each check, the last time it ran.");
+                families.gauges("etcd_server_healthcheck", "Whether each health check passed when it last ran.");
         for (Check check : byPath.values()) {
             runs.add(check.successes, "type", check.type, "name", check.name, "status", "success");
             runs.add(check.errors, "type", check.type, "name", check.name, "status", "error");

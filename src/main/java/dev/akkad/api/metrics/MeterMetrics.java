@@ -42,7 +42,9 @@ final class MeterMetrics {
         families.counters(
                 "akkad_autopilot_steps_total", "Steps that the autopilot has taken.", "rule", log.steps.all());
         families.counters(
-                "akkad_autopilot_waits_total", "Reasons for waiting, each once a minute.", "rule", log.waits.all());
+                "akkad_autopilot_waits_total",
+                "Times that the autopilot had to wait; each reason counts once a minute.",
+                "rule", log.waits.all());
         families.gauge(
                 "akkad_autopilot_waiting_seconds",
                 "For how long a join, repair or promotion has waited without a step.",
@@ -62,7 +64,9 @@ final class MeterMetrics {
                             "akkad_certificate_expiry_timestamp_seconds",
                             "When the certificate that must be renewed first expires; 0 without TLS.")
                     .add(validity.notAfter().getEpochSecond(), "port", port.text());
-            families.gauges("akkad_certificate_renewal_timestamp_seconds", "When its renewal is due; 0 without TLS.")
+            families.gauges(
+                    "akkad_certificate_renewal_timestamp_seconds",
+                    "When a certificate is due for renewal; 0 without TLS.")
                     .add(validity.renewalDue().getEpochSecond(), "port", port.text());
         }
     }
@@ -74,7 +78,7 @@ final class MeterMetrics {
             families.counter(prefix + "txn_total", "Requests of several operations.", keys.txns);
             families.counter(prefix + "range_total", "Ranges, those in transactions among them.", keys.ranges);
         }
-        families.gauge("etcd_debugging_mvcc_keys_total", "Keys.", keys.live());
+        families.gauge("etcd_debugging_mvcc_keys_total", "Keys that exist now.", keys.live());
         families.gauge("etcd_debugging_auth_revision", "Revision of users and roles.", keys.authRevision());
         families.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Bytes of keys and values put.", keys.putBytes);
     }
@@ -88,7 +92,7 @@ final class MeterMetrics {
                         .forEach((op, values) -> durations.addHistogram(
                                 SECONDS, values, "version", "v3", "op", op, "success", success)));
         families.histogram(
-                "akkad_apply_batch_entries", "Entries handed to the machine at once.", UNSCALED, keys.batchEntries);
+                "akkad_apply_batch_entries", "Log entries applied in one batch.", UNSCALED, keys.batchEntries);
     }
 
     private void compactions(KeyMeters keys) {
@@ -98,7 +102,7 @@ final class MeterMetrics {
                 keys.compactedRevisions);
         families.gauge(
                 "etcd_debugging_mvcc_db_compaction_last",
-                "When the last compaction was through, in seconds since 1970; 0 = none since the start.",
+                "When the last compaction finished, in seconds since 1970; 0 = none since the start.",
                 keys.lastCompactionSeconds.get());
         families.histogram(
                 "etcd_debugging_mvcc_index_compaction_pause_duration_milliseconds",
@@ -148,16 +152,16 @@ final class MeterMetrics {
         families.counter("etcd_debugging_lease_granted_total", "Leases granted.", leases.granted);
         families.counter("etcd_debugging_lease_revoked_total", "Leases revoked.", leases.revoked);
         families.counter("etcd_debugging_lease_renewed_total", "Renewals, seen by the leader.", leases.renewed);
-        families.counter("etcd_debugging_server_lease_expired_total", "Leases that ran out.", leases.expired);
+        families.counter("etcd_debugging_server_lease_expired_total", "Leases that expired.", leases.expired);
         families.histogram(
-                "etcd_debugging_lease_ttl_total", "Seconds of the leases granted.", UNSCALED, leases.ttlSeconds);
+                "etcd_debugging_lease_ttl_total", "TTLs of granted leases, in seconds.", UNSCALED, leases.ttlSeconds);
     }
 
     private void watches(WatchMeters watches) {
         families.gauge("akkad_watch_sessions", "Watch streams that the member serves.", watches.sessions);
         families.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", watches.sessions);
-        families.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", watches.watchers);
-        families.gauge("etcd_debugging_mvcc_slow_watcher_total", "Watchers that catch up.", watches.slowWatchers);
+        families.gauge("etcd_debugging_mvcc_watcher_total", "Open watches.", watches.watchers);
+        families.gauge("etcd_debugging_mvcc_slow_watcher_total", "Watches that lag behind.", watches.slowWatchers);
         families.gauge(
                 "etcd_debugging_mvcc_pending_events_total",
                 "Events that wait for a client to take them.",
@@ -175,7 +179,7 @@ final class MeterMetrics {
                 watches.eventSends);
         families.histogram(
                 prefix + "watch_stream_duration_per_event_seconds",
-                "The same seconds, shared among the events of the response.",
+                "Seconds until a watch response was written, divided by its events.",
                 SECONDS,
                 watches.sendsPerEvent);
         families.histogram(
@@ -185,7 +189,7 @@ final class MeterMetrics {
                 watches.controlSends);
         families.histogram(
                 prefix + "progress_duration_seconds",
-                "Seconds until a notice of progress was written.",
+                "Seconds until a progress notification was written.",
                 SECONDS,
                 watches.progressSends);
     }
@@ -216,7 +220,7 @@ final class MeterMetrics {
                 raft.journalEntries);
         families.counters(
                 "akkad_actor_starts_total",
-                "Lives of the actors that are rebuilt when they die; the first is one of them.",
+                "Starts of each actor; above 1, it has failed and restarted.",
                 "actor",
                 raft.lives.all());
     }

@@ -105,7 +105,7 @@ public final class MethodMetrics {
                     promotionFailures.all());
             MetricFamilies.Family streams = families.counters(
                     "etcd_network_server_stream_failures_total",
-                    "Streams on which the client could not be understood.");
+                    "Streams on which a client's message could not be parsed.");
             streamFailures.all().forEach((api, count) -> streams.add(count, "Type", "receive", "API", api));
         }
     }

@@ -69,7 +69,7 @@ public final class Metrics {
 
     /** Adds a feature gate; call once for each. @param stage ALPHA or BETA */
     public void feature(String name, String stage, boolean isOn) {
-        sections.add(families -> families.gauges("etcd_server_feature_enabled", "Whether a feature gate is open.")
+        sections.add(families -> families.gauges("etcd_server_feature_enabled", "Whether a feature gate is on.")
                 .add(isOn ? 1 : 0, "name", name, "stage", stage));
     }
 
@@ -94,7 +94,7 @@ public final class Metrics {
             }
             families.gauge(
                     "akkad_answer_memory_bytes",
-                    "Memory of answers that are being made or that clients have not taken yet.",
+                    "Memory of responses that are being built or that clients have not read yet.",
                     member.answers().heldBytes());
         });
     }
@@ -115,7 +115,7 @@ public final class Metrics {
                             limited.add(count, "rule", series.rule(), "action", Keys.of(series.action())));
             families.gauge(
                     "akkad_client_limits_loaded",
-                    "Whether the rules in force are those of the file.",
+                    "Whether the limits in force are those of the --client-limits file.",
                     isCurrent.getAsBoolean() ? 1 : 0);
         });
     }
@@ -262,7 +262,7 @@ public final class Metrics {
         families.gauge("promhttp_metric_handler_requests_in_flight", "Scrapes under way.", scraping);
         families.gauge("etcd_server_version", "Version of this server.", 1, "server_version", version.server());
         families.gauge("akkad_build_info", "Version of akkad itself.", 1, "version", Build.VERSION);
-        families.gauges("etcd_server_go_version", "What the server runs on; etcd's name for it.")
+        families.gauges("etcd_server_go_version", "The Java version, in place of etcd's Go version.")
                 .add(1, "server_go_version", "java" + Runtime.version().feature());
     }
 }

@@ -55,7 +55,7 @@ final class PeerMetrics {
     private void links(PeerMeters peers) {
         MetricFamilies.Family active =
                 families.gauges("etcd_network_active_peers", "Whether each other member answers.");
-        MetricFamilies.Family known = families.gauges("etcd_network_known_peers", "All members, this one too.");
+        MetricFamilies.Family known = families.gauges("etcd_network_known_peers", "1 for each member of the cluster.");
         MetricFamilies.Family disconnects =
                 families.counters("etcd_network_disconnected_peers_total", "How often a member ceased to answer.");
         known.add(1, "Local", self, "Remote", self);
@@ -68,7 +68,7 @@ final class PeerMetrics {
 
     private void snapshots(String direction, String label, PeerMeters.SnapshotMeters snapshots) {
         String prefix = "etcd_network_snapshot_" + direction;
-        families.counters(prefix + "_success", "Snapshots through.", label, snapshots.successes.all());
+        families.counters(prefix + "_success", "Snapshots transferred.", label, snapshots.successes.all());
         families.counters(prefix + "_failures", "Snapshots that failed.", label, snapshots.failures.all());
         families.gauges(prefix + "_inflights_total", "Snapshots under way.", label, snapshots.inFlight.all());
         families.histograms(

@@ -14,16 +14,23 @@ final class PlaceholderMetrics {
 
     static void write(MetricFamilies families) {
         durations(
-                families, "etcd_debugging_disk_backend_commit_rebalance_duration_seconds", "No pages are rebalanced.");
-        durations(families, "etcd_debugging_disk_backend_commit_spill_duration_seconds", "No pages are spilled.");
-        durations(families, "etcd_debugging_snap_save_marshalling_duration_seconds", "There are no snapshot files.");
-        durations(families, "etcd_debugging_snap_save_total_duration_seconds", "There are no snapshot files.");
-        durations(families, "etcd_snap_fsync_duration_seconds", "There are no snapshot files.");
-        families.gauge("etcd_grpc_proxy_cache_hits_total", "There is no proxy.", 0);
-        families.gauge("etcd_grpc_proxy_cache_keys_total", "There is no proxy.", 0);
-        families.gauge("etcd_grpc_proxy_cache_misses_total", "There is no proxy.", 0);
-        families.counter("etcd_grpc_proxy_events_coalescing_total", "There is no proxy.", 0);
-        families.gauge("etcd_grpc_proxy_watchers_coalescing_total", "There is no proxy.", 0);
+                families,
+                "etcd_debugging_disk_backend_commit_rebalance_duration_seconds",
+                "Always 0: there is no bbolt.");
+        durations(
+                families, "etcd_debugging_disk_backend_commit_spill_duration_seconds", "Always 0: there is no bbolt.");
+        durations(
+                families, "etcd_debugging_snap_save_marshalling_duration_seconds",
+                "Always 0: there are no Raft snapshot files.");
+        durations(
+                families, "etcd_debugging_snap_save_total_duration_seconds",
+                "Always 0: there are no Raft snapshot files.");
+        durations(families, "etcd_snap_fsync_duration_seconds", "Always 0: there are no Raft snapshot files.");
+        families.gauge("etcd_grpc_proxy_cache_hits_total", "Always 0: there is no proxy.", 0);
+        families.gauge("etcd_grpc_proxy_cache_keys_total", "Always 0: there is no proxy.", 0);
+        families.gauge("etcd_grpc_proxy_cache_misses_total", "Always 0: there is no proxy.", 0);
+        families.counter("etcd_grpc_proxy_events_coalescing_total", "Always 0: there is no proxy.", 0);
+        families.gauge("etcd_grpc_proxy_watchers_coalescing_total", "Always 0: there is no proxy.", 0);
     }
 
     private static void durations(MetricFamilies families, String name, String help) {

@@ -59,7 +59,7 @@ public final class RuntimeMetrics {
                 allocatedByPool.all());
         families.histograms(
                 "akkad_gc_pause_seconds",
-                "Seconds for which the collector of garbage stopped everything.",
+                "Seconds for which garbage collection paused the member.",
                 MetricFamilies.SECONDS,
                 "gc",
                 gcPauses.all());

@@ -33,25 +33,29 @@ final class StatusMetrics {
         families.gauge("etcd_server_is_learner", "Whether this member is a learner.", status.learner() ? 1 : 0);
         families.gauge(
                 "akkad_standby_mode",
-                "0 serving, 1 standby, 2 held, 3 fenced, 4 aborting.",
+                "The cluster's mode in a migration: 0 serving, 1 standby, 2 held, 3 fenced, 4 aborting.",
                 status.mode().ordinal());
         families.gauge("etcd_server_proposals_committed_total", "Entries committed.", raft.committed());
         families.gauge("etcd_server_proposals_applied_total", "Entries applied.", raft.applied());
-        families.counter("etcd_server_leader_changes_seen_total", "Leaders seen.", raft.leaderChanges());
+        families.counter("etcd_server_leader_changes_seen_total", "Changes of leader seen.", raft.leaderChanges());
     }
 
     private static void store(MetricFamilies families, MemberStatus.Store store) {
         long quota = store.quotaBytes();
         for (String prefix : new String[] {"etcd_mvcc_", "etcd_debugging_mvcc_"}) { // the second is etcd 3.4's
-            families.gauge(prefix + "db_total_size_in_bytes", "Bytes on disk.", store.sizeBytes());
+            families.gauge(prefix + "db_total_size_in_bytes", "Bytes of the store on disk.", store.sizeBytes());
         }
-        families.gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "Bytes in use.", store.sizeInUseBytes());
+        families.gauge(
+                "etcd_mvcc_db_total_size_in_use_in_bytes",
+                "Bytes of the store that are in use.",
+                store.sizeInUseBytes());
         families.gauge("etcd_server_quota_backend_bytes", "Quota of the store.", quota == 0 ? -1 : quota);
         families.gauge(
                 "akkad_quota_used_ratio",
-                "Bytes of the store by its quota, from 1 on growth is refused; 0 without a quota.",
+                "The used share of the quota; at 1, NOSPACE is raised. 0 without a quota.",
                 quota <= 0 ? 0 : (double) store.quotaUsedBytes() / quota);
         families.gauge("etcd_debugging_mvcc_current_revision", "Current revision.", store.revision());
-        families.gauge("etcd_debugging_mvcc_compact_revision", "Last compaction.", store.compactRevision());
+        families.gauge(
+                "etcd_debugging_mvcc_compact_revision", "Revision of the last compaction.", store.compactRevision());
     }
 }

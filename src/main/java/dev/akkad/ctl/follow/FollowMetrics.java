@@ -56,10 +56,16 @@ final class FollowMetrics {
                 revisions);
         page.gauge(
                 "akkad_follow_lag_seconds",
-                "The target has every write that is older.",
+                "The target has every write that is older than this many seconds.",
                 lag.time().toMillis() / 1e3);
-        page.gauge("akkad_follow_hashes_equal_timestamp_seconds", "When HashKV was last equal.", equalAt.getEpochSecond());
-        page.gauge("akkad_follow_hashes_equal_revision", "At which revision HashKV was last equal.", equalRevision);
+        page.gauge(
+                "akkad_follow_hashes_equal_timestamp_seconds",
+                "When the hashes of source and target were last equal.",
+                equalAt.getEpochSecond());
+        page.gauge(
+                "akkad_follow_hashes_equal_revision",
+                "The revision at which the hashes of source and target were last equal.",
+                equalRevision);
         page.gauge(
                 "akkad_follow_compare_interval_seconds",
                 "How often HashKV is compared; 0 = never.",

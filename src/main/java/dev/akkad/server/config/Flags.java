@@ -91,7 +91,9 @@ final class Flags {
                         "Shorten the wait for the first election after a start."),
                 honoured("listen-peer-urls", URLS, "http://localhost:2380", "Where to listen for other members."),
                 honoured("listen-client-urls", URLS, CLIENT_URL_DEFAULT, "Where to listen for clients."),
-                honoured("front", TEXT, "", "URL=HOST:PORT,...: client URLs that relay there on a standby."),
+                honoured(
+                        "front", TEXT, "",
+                        "URL=HOST:PORT,...: extra client URLs, which a standby relays to HOST:PORT."),
                 honoured("front-serves", BOOL, "false", "The fronts serve although this cluster has won no cut-over."),
                 honoured(
                         "listen-client-http-urls",
@@ -127,8 +129,12 @@ final class Flags {
                 honoured("socket-reuse-port", BOOL, "false", "Let other processes listen on the client ports too."),
                 honoured("socket-reuse-address", BOOL, "false", "Addresses in TIME_WAIT are always reused."),
                 honoured("enable-grpc-gateway", BOOL, "true", "Serve the API as JSON under /v3/ too."),
-                honoured("raft-read-timeout", DURATION, "5s", "Above 5s: how long a silent peer connection is kept."),
-                honoured("raft-write-timeout", DURATION, "5s", "The same; the longer of the two counts."),
+                honoured(
+                        "raft-read-timeout", DURATION, "5s",
+                        "How long a silent peer connection is kept; counts only above 5s."),
+                honoured(
+                        "raft-write-timeout", DURATION, "5s",
+                        "Like --raft-read-timeout; the longer of the two counts."),
                 honoured("feature-gates", TEXT, "", "Switches: Name=true,Name2=false; or AllAlpha, AllBeta."));
     }
 
@@ -177,15 +183,19 @@ final class Flags {
                 ignored("discovery-fallback", TEXT, "proxy", "There is no v2 discovery."),
                 honoured("strict-reconfig-check", BOOL, "true", "Refuse membership changes that risk the quorum."),
                 honoured("pre-vote", BOOL, "true", "Run a pre-vote before each election."),
-                honoured("auto-compaction-mode", TEXT, "periodic", "periodic or revision."),
-                honoured("auto-compaction-retention", TEXT, "0", "30m, 1 (hour), or revisions to keep; 0 = off."),
+                honoured(
+                        "auto-compaction-mode", TEXT, "periodic",
+                        "periodic keeps a span of time; revision keeps a number of revisions."),
+                honoured(
+                        "auto-compaction-retention", TEXT, "0",
+                        "History to keep: a duration (1 means 1h), or a number of revisions; 0 = all."),
                 ignored("v2-deprecation", TEXT, "write-only", "There is no v2 store."));
     }
 
     private static List<Flag> security() {
         return List.of(
-                honoured("cert-file", TEXT, "", "Certificate for clients, PEM."),
-                honoured("key-file", TEXT, "", "Key of the certificate for clients, PEM."),
+                honoured("cert-file", TEXT, "", "Certificate that this member shows to clients, PEM."),
+                honoured("key-file", TEXT, "", "Private key of --cert-file, PEM."),
                 honoured("client-cert-auth", BOOL, "false", "Require client certificates."),
                 honoured("trusted-ca-file", TEXT, "", "CA of the clients' certificates, PEM."),
                 honoured("auto-tls", BOOL, "false", "Generate a self-signed certificate for the client port."),
@@ -198,8 +208,8 @@ final class Flags {
                         TEXT,
                         "",
                         "Common names allowed in clients' certificates; etcd has this only in its configuration file."),
-                honoured("peer-cert-file", TEXT, "", "Certificate for other members, PEM."),
-                honoured("peer-key-file", TEXT, "", "Key of the certificate for other members, PEM."),
+                honoured("peer-cert-file", TEXT, "", "Certificate that this member shows to other members, PEM."),
+                honoured("peer-key-file", TEXT, "", "Private key of --peer-cert-file, PEM."),
                 honoured("peer-client-cert-auth", BOOL, "false", "Require certificates from other members."),
                 honoured("peer-trusted-ca-file", TEXT, "", "CA of the members' certificates, PEM."),
                 honoured("peer-auto-tls", BOOL, "false", "Generate a self-signed certificate for the peer port."),
@@ -334,7 +344,7 @@ final class Flags {
                         "autopilot-grace-period",
                         DURATION,
                         "10s",
-                        "How long an empty member must ask before its old self is removed."),
+                        "How long a member without data must ask to rejoin before its old id is removed."),
                 honoured(
                         "autopilot-secret-file",
                         TEXT,

@@ -73,9 +73,15 @@ final class BackupMetrics {
                 "akkad_backup_last_verification_timestamp_seconds",
                 "When a snapshot last passed a verification.",
                 verified.getEpochSecond());
-        page.gauge("akkad_backup_damaged_objects", "Findings of this program's last verification.", damage);
+        page.gauge(
+                "akkad_backup_damaged_objects",
+                "Damaged objects that this process found in its last verification.",
+                damage);
         page.gauge("akkad_backup_revision", "The newest revision that can be restored.", revision);
-        page.gauge("akkad_backup_generation", "Rises after a gap, or a restore of the cluster.", generation);
+        page.gauge(
+                "akkad_backup_generation",
+                "The current generation; it rises after a gap, or a restore of the cluster.",
+                generation);
         page.gauge(
                 "akkad_backup_generation_start_timestamp_seconds", "When the generation began.", generationStart.getEpochSecond());
         page.gauge("akkad_backup_size_bytes", "Size of all objects at the last listing.", catalog.bytes(catalog.all()));
