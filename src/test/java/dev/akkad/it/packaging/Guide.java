@@ -7,7 +7,8 @@ import java.util.stream.Collectors;
 
 /**
  * The executable parts of a page: blocks marked {@code sh}, each with the block marked {@code text} that follows it,
- * and comments {@code <!-- run: COMMAND -->}, which do what the page asks of its reader in prose.
+ * and comments {@code <!-- run: COMMAND -->}, which do what the page asks of its reader in prose. A block with
+ * {@code title="FILE"} after its language is saved as that file.
  *
  * <p>In a text block, {@code ...} matches any lines and {@code <name>} any text within a line. Runs of blanks or dashes
  * count as one.
@@ -20,7 +21,7 @@ final class Guide {
      */
     record Step(int line, String script, List<String> expected) {}
 
-    private static final Pattern CODE_BLOCK = Pattern.compile("```(\\w*)");
+    private static final Pattern CODE_BLOCK = Pattern.compile("```(\\w*)(?: title=\"(\\S+)\")?");
     private static final Pattern HIDDEN = Pattern.compile("<!-- run: (.*) -->");
 
     private Guide() {}
@@ -38,7 +39,11 @@ final class Guide {
             }
             int end = i + 1 + page.subList(i + 1, page.size()).indexOf("```");
             List<String> block = page.subList(i + 1, end);
-            if (opening.group(1).equals("sh")) {
+            if (opening.group(2) != null) {
+                String save = "cat >%s <<'END OF FILE'\n%s\nEND OF FILE\n"
+                        .formatted(opening.group(2), String.join("\n", block));
+                steps.add(new Step(i + 1, save, List.of()));
+            } else if (opening.group(1).equals("sh")) {
                 steps.add(new Step(i + 1, String.join("\n", block) + "\n", List.of()));
             } else if (opening.group(1).equals("text")) {
                 Step last = steps.remove(steps.size() - 1);

@@ -22,6 +22,12 @@ final class GuideTest {
     }
 
     @Test
+    void aBlockWithATitleIsSavedAsThatFile() {
+        assertThat(Guide.parse(List.of("```python title=\"a.py\"", "print(1)", "```")))
+                .containsExactly(new Guide.Step(1, "cat >a.py <<'END OF FILE'\nprint(1)\nEND OF FILE\n", List.of()));
+    }
+
+    @Test
     void otherBlocksAreNotRun() {
         assertThat(Guide.parse(List.of("```console", "$ rm -r /", "```"))).isEmpty();
     }

@@ -1,0 +1,70 @@
+package dev.akkad.it.packaging;
+
+import dev.akkad.Group;
+import dev.akkad.Judges;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.Program;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the pages that contain programs in Go, Java and Python: see {@link Guide}. */
+@Timeout(value = 900, unit = TimeUnit.SECONDS)
+@SharesTheMachine
+@Group.Clients
+final class ClientExamplesIT {
+    /** Stands in for the reader, who installs the libraries. Go's settings reuse what building etcd has cached. */
+    private static final String LIBRARIES = """
+            go() { cp "$modules"/go.{mod,sum} . && CGO_ENABLED=0 GOFLAGS=-trimpath GOWORK=off command go "$@"; }
+            java() { "$jdk/bin/java" -XX:TieredStopAtLevel=1 -cp "$jars" "$@"; }
+            python3() { "$python" "$@"; }
+            """;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"docs/CONNECTING.md", "docs/LOCKS.md"})
+    void theExamplesWork(String page) throws IOException {
+        String places = "modules='%s/src/test/go' jdk='%s' jars='%s' python='%s'\n"
+                .formatted(Program.CHECKOUT, System.getProperty("java.home"), jars(), Judges.python());
+        Files.writeString(directory.resolve("libraries.sh"), places + LIBRARIES);
+        List<String> lines = new ArrayList<>(Files.readAllLines(Program.CHECKOUT.resolve(page)));
+        lines.set(0, "<!-- run: . ./libraries.sh -->"); // in place of the title, so that line numbers hold
+        if (Judges.isEtcd35()) { // which is the judge on a machine without Go
+            blankSectionsAboutGo(lines);
+        }
+
+        GuideRun.run(page, lines, directory);
+    }
+
+    /** Without Logback, which would log to the standard output. */
+    private static String jars() {
+        return Stream.of(System.getProperty("java.class.path").split(":", -1))
+                .filter(entry -> entry.endsWith(".jar") && !entry.contains("logback"))
+                .filter(entry -> !Path.of(entry).startsWith(Program.CHECKOUT.resolve("target")))
+                .collect(Collectors.joining(":"));
+    }
+
+    private static void blankSectionsAboutGo(List<String> lines) {
+        boolean isAboutGo = false;
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).startsWith("##")) {
+                isAboutGo = lines.get(i).matches(".*\\bGo\\b.*");
+            }
+            if (isAboutGo) {
+                lines.set(i, "");
+            }
+        }
+    }
+}
