@@ -19,12 +19,21 @@ final class ManualTest {
 
     @Test
     void linksAndAnchorsResolve() {
-        Stream<String> broken = Stream.concat(Manual.pages().stream(), Stream.of(Path.of("CHANGELOG.md")))
+        Stream<Path> others = Stream.of("CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md").map(Path::of);
+        Stream<String> broken = Stream.concat(Manual.pages().stream(), others)
                 .flatMap(page -> Manual.links(page).stream()
                         .filter(link -> !link.startsWith("https://") && !resolves(page, link))
                         .map(link -> page + ": " + link));
 
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void theIndexListsEveryPage() {
+        Path index = Path.of("docs/README.md");
+
+        assertThat(Stream.concat(Stream.of(index), Manual.links(index).stream().map(index::resolveSibling)))
+                .containsAll(Manual.files("docs", ".md"));
     }
 
     /** A page that the index omits would not be walked either. */
