@@ -35,6 +35,15 @@ public final class Manual {
         return found(LINK, prose(page));
     }
 
+    /** The files and directories that the pages under {@code directory} link to. */
+    public static List<Path> linkedFiles(Path directory) {
+        return files(directory.toString(), ".md").stream()
+                .flatMap(page -> links(page).stream()
+                        .filter(link -> !link.startsWith("https://"))
+                        .map(link -> page.resolveSibling(link.replaceFirst("#.*", ""))))
+                .toList();
+    }
+
     static String prose(Path page) {
         return CODE_BLOCK.matcher(read(page)).replaceAll("");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Judges;
+import dev.akkad.Manual;
 import dev.akkad.Ports;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Curl;
@@ -129,6 +130,16 @@ final class DeployIT {
             assertThat(files).anyMatch(line -> line.startsWith(parts[0]) && line.endsWith(" ./" + parts[1]));
         }
         assertThat(control.ok()).contains("java17-runtime-headless", " Version: " + Build.VERSION + "\n");
+    }
+
+    @Test
+    void whateverTheManualLinksToIsShipped() {
+        Shell.run(LIMIT, Map.of(), List.of("dpkg-deb", "--extract", PACKAGE.toString(), root.toString()))
+                .ok();
+
+        assertThat(Manual.linkedFiles(inRoot("usr/share/doc/akkad")))
+                .isNotEmpty()
+                .allMatch(Files::exists);
     }
 
     @Test
