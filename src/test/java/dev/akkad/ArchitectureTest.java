@@ -197,6 +197,8 @@ final class ArchitectureTest {
             .that(resideInAnyPackage(layersUpTo(LAST_INJECTED_LAYER)).and(notIn(ADAPTERS)))
             .and()
             .haveNameNotMatching(DISK_THREADS)
+            .and()
+            .doNotHaveSimpleName("DaemonThreads") // a call of it is forbidden instead
             .should()
             .accessTargetWhere(ForbiddenCalls.FORBIDDEN)
             .because("the simulation replays these layers from a seed");

@@ -4,6 +4,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import dev.akkad.base.DaemonThreads;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -67,6 +68,7 @@ final class ForbiddenCalls {
 
     private static boolean isThread(CodeUnitAccessTarget call, String owner) {
         return call.getName().equals(CONSTRUCTOR) && call.getOwner().isAssignableTo(Thread.class)
+                || owner.equals(DaemonThreads.class.getName())
                 || owner.equals(Executors.class.getName())
                 || owner.equals(ThreadLocalRandom.class.getName());
     }

@@ -3,6 +3,7 @@ package dev.akkad.ctl;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
@@ -34,7 +35,7 @@ final class TrainingServer implements AutoCloseable {
 
     static TrainingServer start(ServerSocketFactory sockets) throws IOException {
         TrainingServer server = new TrainingServer(sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress()));
-        daemon(server::accept);
+        DaemonThreads.start("training", server::accept);
         return server;
     }
 
@@ -42,17 +43,11 @@ final class TrainingServer implements AutoCloseable {
         return socket.getLocalPort();
     }
 
-    private static void daemon(Runnable task) {
-        Thread thread = new Thread(task, "training");
-        thread.setDaemon(true);
-        thread.start();
-    }
-
     private void accept() {
         try {
             while (true) {
                 Socket client = socket.accept();
-                daemon(() -> serve(client));
+                DaemonThreads.start("training", () -> serve(client));
             }
         } catch (IOException e) {
             // The socket was closed: training is over.

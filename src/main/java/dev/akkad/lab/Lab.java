@@ -1,5 +1,6 @@
 package dev.akkad.lab;
 
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.member.Clock;
 import dev.akkad.member.FaultApi;
 import dev.akkad.member.MemberInfo;
@@ -42,7 +43,7 @@ public final class Lab implements PortDecorator, Closeable {
     private final ActorKiller killer = new ActorKiller(ActorKiller.Plan.NONE);
     private final Map<DiskFile, DiskFault> disks = new EnumMap<>(DiskFile.class);
     private final AtomicLong aheadMillis = new AtomicLong();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(Lab::daemon);
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("akkad-lab"));
     private final List<LabServer> servers = new ArrayList<>();
     private volatile boolean leads;
     private volatile @Nullable MemberNode node;
@@ -195,12 +196,6 @@ public final class Lab implements PortDecorator, Closeable {
     private static void end(String reason) {
         LOG.error("{}: the process ends here, as requested through the lab or gofail", reason);
         Runtime.getRuntime().halt(CRASHED);
-    }
-
-    private static Thread daemon(Runnable work) {
-        Thread thread = new Thread(work, "akkad-lab");
-        thread.setDaemon(true);
-        return thread;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.akkad.lab;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.member.FaultApi.Answer;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -38,11 +39,7 @@ final class LabServer implements AutoCloseable {
     /** @param api null = serve only gofail's protocol */
     static LabServer start(InetSocketAddress address, Points points, @Nullable LabApi api) throws IOException {
         HttpServer server = HttpServer.create(address, 0);
-        ExecutorService threads = Executors.newFixedThreadPool(THREADS, work -> {
-            Thread thread = new Thread(work, "akkad-lab-http");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService threads = Executors.newFixedThreadPool(THREADS, DaemonThreads.factory("akkad-lab-http"));
         LabServer started = new LabServer(server, threads, points, api);
         server.setExecutor(threads);
         server.createContext("/", started::handle);

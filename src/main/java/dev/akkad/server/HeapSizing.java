@@ -3,6 +3,7 @@ package dev.akkad.server;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.VMOption;
+import dev.akkad.base.DaemonThreads;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -77,11 +78,7 @@ public final class HeapSizing {
 
     /** Runs until the process ends. It does nothing with another collector, or if the user has set G1's options. */
     public static void start() {
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(work -> {
-            Thread thread = new Thread(work, "akkad-heap");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("akkad-heap"));
         // Not at once: loading the management classes would delay the start.
         var unused = timer.schedule(() -> begin(timer), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -1,5 +1,6 @@
 package dev.akkad.server;
 
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.log.ExitLog;
 import java.util.List;
@@ -102,9 +103,7 @@ public final class Stopper {
     int stopAll() {
         // Called twice after a signal, by the hook and by awaitEnd. The second call waits for the first.
         if (stopping.compareAndSet(false, true)) {
-            Thread worker = new Thread(this::stopMembers, "akkad-stopping");
-            worker.setDaemon(true);
-            worker.start();
+            DaemonThreads.start("akkad-stopping", this::stopMembers);
         }
         try {
             return done.get(GRACE_MILLIS, TimeUnit.MILLISECONDS);

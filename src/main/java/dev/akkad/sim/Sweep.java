@@ -1,5 +1,6 @@
 package dev.akkad.sim;
 
+import dev.akkad.base.DaemonThreads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,10 +37,7 @@ public final class Sweep {
     public void run(int threads) throws InterruptedException {
         List<Thread> workers = new ArrayList<>();
         for (int i = 0; i < threads; i++) {
-            Thread worker = new Thread(this::work, "sweep-" + i);
-            worker.setDaemon(true);
-            workers.add(worker);
-            worker.start();
+            workers.add(DaemonThreads.start("sweep-" + i, this::work));
         }
         for (Thread worker : workers) {
             worker.join();

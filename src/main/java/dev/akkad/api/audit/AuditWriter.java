@@ -1,5 +1,6 @@
 package dev.akkad.api.audit;
 
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.input.FileText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +39,7 @@ final class AuditWriter {
     private static final int OVERHEAD_BYTES = 64;
 
     private final AuditStorage storage;
-    private final Thread thread = new Thread(this::run, "akkad-audit");
+    private final Thread thread = DaemonThreads.unstarted("akkad-audit", this::run);
 
     // Guarded by this.
     private List<Line> queued = new ArrayList<>();
@@ -62,7 +63,6 @@ final class AuditWriter {
 
     AuditWriter(AuditStorage storage) {
         this.storage = storage;
-        thread.setDaemon(true);
     }
 
     void start() {

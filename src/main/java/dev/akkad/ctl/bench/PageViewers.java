@@ -1,5 +1,6 @@
 package dev.akkad.ctl.bench;
 
+import dev.akkad.base.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,9 +29,7 @@ final class PageViewers implements AutoCloseable {
                 if (response.statusCode() != 200) {
                     throw new IOException("status " + response.statusCode());
                 }
-                Thread reader = new Thread(() -> drain(response.body()), "akkad-bench-viewer");
-                reader.setDaemon(true);
-                reader.start();
+                DaemonThreads.start("akkad-bench-viewer", () -> drain(response.body()));
             }
         } catch (IOException e) {
             close();

@@ -1,5 +1,6 @@
 package dev.akkad.ctl.client;
 
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.ctl.client.Rpcs.WatchCalls;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchProgressRequest;
@@ -29,11 +30,7 @@ public final class WatchStream implements AutoCloseable {
     private final Client client;
     private final Consumer<WatchResponse> events;
     private final Consumer<RpcException> failed;
-    private final ExecutorService worker = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "watch");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService worker = Executors.newSingleThreadExecutor(DaemonThreads.factory("watch"));
 
     private final List<WatchCreateRequest> watches = new ArrayList<>();
     private Client.@Nullable Stream stream;

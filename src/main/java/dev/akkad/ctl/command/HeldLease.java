@@ -1,5 +1,6 @@
 package dev.akkad.ctl.command;
 
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.ctl.client.Client;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
@@ -18,9 +19,7 @@ final class HeldLease implements AutoCloseable {
     HeldLease(Client client, long id, long ttlSeconds, long sentNanos) {
         this.ttlNanos = TimeUnit.SECONDS.toNanos(ttlSeconds);
         this.renewedNanos = sentNanos;
-        this.keeper = new Thread(() -> keep(client, id, ttlSeconds), "keep-alive");
-        keeper.setDaemon(true);
-        keeper.start();
+        this.keeper = DaemonThreads.start("keep-alive", () -> keep(client, id, ttlSeconds));
     }
 
     private void keep(Client client, long id, long ttlSeconds) {

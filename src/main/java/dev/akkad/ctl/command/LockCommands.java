@@ -1,6 +1,7 @@
 package dev.akkad.ctl.command;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
@@ -87,9 +88,7 @@ final class LockCommands {
         Map<String, String> variables = Map.of(
                 "ETCD_LOCK_KEY", Arguments.text(contender.key()), "ETCD_LOCK_REV", Long.toString(contender.revision()));
         Process process = Programs.start(session.io(), command, variables);
-        Thread guard = new Thread(() -> guard(session, contender, process), "lock");
-        guard.setDaemon(true);
-        guard.start();
+        Thread guard = DaemonThreads.start("lock", () -> guard(session, contender, process));
         int exit = Programs.await(session.io(), process);
         guard.interrupt();
         guard.join();

@@ -1,5 +1,6 @@
 package dev.akkad.ctl.command;
 
+import dev.akkad.base.DaemonThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.channels.SocketChannel;
@@ -18,7 +19,7 @@ public final class Preload {
 
     /** What every call needs: locale data, with which protobuf formats its version, and sockets. */
     public static void forCalls() {
-        inBackground(() -> {
+        DaemonThreads.start("preload", () -> {
             var unusedSymbols = DecimalFormatSymbols.getInstance(Locale.US);
             var unusedAddress = InetAddress.getLoopbackAddress();
             try {
@@ -31,7 +32,7 @@ public final class Preload {
 
     /** Each handshake offers a P-256 key, and for the first one Java 25 spends 60 ms on a table. */
     static void forTls() {
-        inBackground(() -> {
+        DaemonThreads.start("preload", () -> {
             try {
                 KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
                 generator.initialize(new ECGenParameterSpec("secp256r1"));
@@ -40,11 +41,5 @@ public final class Preload {
                 // Then the handshake offers no such key either.
             }
         });
-    }
-
-    private static void inBackground(Runnable task) {
-        Thread thread = new Thread(task, "preload");
-        thread.setDaemon(true);
-        thread.start();
     }
 }

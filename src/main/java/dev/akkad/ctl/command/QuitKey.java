@@ -2,6 +2,7 @@ package dev.akkad.ctl.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.akkad.base.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.CountDownLatch;
@@ -18,9 +19,7 @@ final class QuitKey implements AutoCloseable {
         if (!mode.isEmpty()) {
             Runtime.getRuntime().addShutdownHook(new Thread(this::close));
             stty("-icanon", "-echo");
-            Thread reader = new Thread(() -> read(io.in()), "keys");
-            reader.setDaemon(true);
-            reader.start();
+            DaemonThreads.start("keys", () -> read(io.in()));
         }
     }
 

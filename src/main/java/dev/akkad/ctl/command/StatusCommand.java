@@ -1,5 +1,6 @@
 package dev.akkad.ctl.command;
 
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Address;
@@ -83,9 +84,7 @@ final class StatusCommand {
         Client withLogin = session.at(address);
         Deadline deadline = session.deadline();
         FutureTask<VerdictResponse> answer = new FutureTask<>(() -> ask(withoutLogin, withLogin, deadline));
-        Thread thread = new Thread(answer, "akkadctl-status");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("akkadctl-status", answer);
         return answer;
     }
 

@@ -1,6 +1,7 @@
 package dev.akkad.ctl.command;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.ctl.cli.Command;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.cli.Flag;
@@ -168,9 +169,7 @@ final class WatchCommand {
         BlockingQueue<Object> received = new LinkedBlockingQueue<>(1);
         WatchStream stream = session.watchInto(received);
         List<Watch> watches = new ArrayList<>();
-        Thread reader = new Thread(() -> read(session, received), "stdin");
-        reader.setDaemon(true);
-        reader.start();
+        DaemonThreads.start("stdin", () -> read(session, received));
         try (stream) {
             while (true) {
                 Object next = received.take();

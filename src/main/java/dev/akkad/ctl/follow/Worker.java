@@ -1,5 +1,6 @@
 package dev.akkad.ctl.follow;
 
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
 import dev.akkad.ctl.client.RpcException;
@@ -19,8 +20,7 @@ final class Worker implements AutoCloseable {
     private volatile @Nullable Failure failure;
 
     Worker(Task task, Duration pause, Task.Step step) {
-        this.thread = new Thread(() -> repeat(task, pause, step), "follow " + task.name());
-        thread.setDaemon(true);
+        this.thread = DaemonThreads.unstarted("follow " + task.name(), () -> repeat(task, pause, step));
         thread.setUncaughtExceptionHandler(
                 (same, e) -> failure = new Failure(Failure.ERROR, task.name() + " failed: " + e));
         thread.start();

@@ -1,5 +1,6 @@
 package dev.akkad.member.system;
 
+import dev.akkad.base.DaemonThreads;
 import java.util.concurrent.Executor;
 
 /** Runs each task on a new thread; for rare work that blocks until an actor system has ended. */
@@ -12,8 +13,6 @@ public final class FreshThread implements Executor {
 
     @Override
     public void execute(Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start(name, work);
     }
 }

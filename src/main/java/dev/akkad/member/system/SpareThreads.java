@@ -1,5 +1,6 @@
 package dev.akkad.member.system;
 
+import dev.akkad.base.DaemonThreads;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -16,11 +17,7 @@ public final class SpareThreads {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 threadsMax, threadsMax, IDLE_SECONDS_MAX, TimeUnit.SECONDS, new LinkedBlockingQueue<>(waitingMax));
         pool.allowCoreThreadTimeOut(true);
-        pool.setThreadFactory(work -> {
-            Thread thread = new Thread(work, name);
-            thread.setDaemon(true);
-            return thread;
-        });
+        pool.setThreadFactory(DaemonThreads.factory(name));
         return pool;
     }
 }

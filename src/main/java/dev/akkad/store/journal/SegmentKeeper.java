@@ -1,5 +1,6 @@
 package dev.akkad.store.journal;
 
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDb;
 import dev.akkad.store.level.LevelSettings;
@@ -37,11 +38,7 @@ final class SegmentKeeper {
     private final LevelSettings settings;
     private final SpaceGuard space;
     private final JournalHistory history;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
-        Thread keeper = new Thread(task, "akkad-journal-keeper");
-        keeper.setDaemon(true);
-        return keeper;
-    });
+    private final ExecutorService thread = Executors.newSingleThreadExecutor(DaemonThreads.factory("akkad-journal-keeper"));
     /** Dropped and not yet removed, oldest first. Only the keeper's thread uses it. */
     private final Deque<Segment> dropped = new ArrayDeque<>();
 

@@ -1,6 +1,7 @@
 package dev.akkad.store.table;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.level.Directories;
 import java.io.Closeable;
@@ -30,11 +31,7 @@ public final class TablesBuilder implements Closeable {
     private final TableSettings settings;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(Tables.BUFFER_BYTES);
     private final Map<Long, Catalog.Listing> listings = new TreeMap<>();
-    private final ExecutorService syncer = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "akkad-table-sync");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService syncer = Executors.newSingleThreadExecutor(DaemonThreads.factory("akkad-table-sync"));
     private CompletableFuture<?> syncing = CompletableFuture.completedFuture(null);
     private @Nullable TableWriter writer;
     private @Nullable Revision last;

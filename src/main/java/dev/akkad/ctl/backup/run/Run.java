@@ -1,5 +1,6 @@
 package dev.akkad.ctl.backup.run;
 
+import dev.akkad.base.DaemonThreads;
 import dev.akkad.ctl.backup.Repository;
 import dev.akkad.ctl.cli.Failure;
 import dev.akkad.ctl.client.Deadline;
@@ -95,8 +96,7 @@ final class Run implements AutoCloseable {
     }
 
     Thread start(String name, Work work) {
-        Thread thread = new Thread(() -> perform(work), name);
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.unstarted(name, () -> perform(work));
         thread.setUncaughtExceptionHandler(
                 (failed, e) -> outcomes.add(Optional.of(new Failure(Failure.ERROR, name + " failed: " + e))));
         threads.add(thread);
