@@ -15,6 +15,7 @@ import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.system.Mailboxes;
 import dev.akkad.member.system.Secrets;
+import dev.akkad.member.system.SpareThreads;
 import dev.akkad.server.Certificates;
 import dev.akkad.server.MemberWiring;
 import dev.akkad.server.config.ServerSettings;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
@@ -53,6 +55,7 @@ final class Incarnation {
     private final Volume.Opened volume;
     private final Pause pause = new Pause();
     private final LocalNetwork.Link link;
+    private final ExecutorService codecThread;
     private @Nullable ActorSystem<GuardianCommand> system;
     private @Nullable Vertx vertx;
     private Runnable closeMetrics = () -> {};
@@ -63,6 +66,8 @@ final class Incarnation {
         this.threads = threads;
         this.volume = volume;
         this.link = network.connect(node().status().memberId(), node().meters().peers().drops, threads, pause);
+        this.codecThread = SpareThreads.inOrder(threads.factory("codec"));
+        volume.hosted().codecThread(codecThread);
     }
 
     /**
@@ -158,6 +163,7 @@ final class Incarnation {
     private void silence() {
         isKilled = true;
         link.close();
+        codecThread.shutdown();
         volume.hosted().stopServing();
         pause.end();
     }

@@ -7,8 +7,6 @@ import dev.akkad.machine.Principal;
 import dev.akkad.member.codec.PeerMessage.AmIKnown;
 import dev.akkad.member.codec.PeerMessage.KeepAliveRequest;
 import dev.akkad.member.codec.PeerMessage.KeepAliveResponse;
-import dev.akkad.member.codec.PeerMessage.LeaseOrderRequest;
-import dev.akkad.member.codec.PeerMessage.LeaseOrderResponse;
 import dev.akkad.member.codec.PeerMessage.RaftBatch;
 import dev.akkad.member.codec.PeerMessage.ReportRequest;
 import dev.akkad.member.codec.PeerMessage.ReportResponse;
@@ -20,34 +18,32 @@ import dev.akkad.member.codec.PeerMessage.TimeToLiveResponse;
 import dev.akkad.member.codec.PeerMessage.YouAreKnown;
 import dev.akkad.member.codec.PeerMessage.YouAreRemoved;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 
 /** The messages that members exchange to start, to idle and to serve, without Jackson. */
 final class DirectPeerMessages {
-    private static final Map<Class<?>, String> KINDS = Map.ofEntries(
-            Map.entry(RaftBatch.class, "raft"),
-            Map.entry(RoundTrip.class, "roundTrip"),
-            Map.entry(KeepAliveRequest.class, "keepAlive"),
-            Map.entry(KeepAliveResponse.class, "keptAlive"),
-            Map.entry(TimeToLiveRequest.class, "timeToLive"),
-            Map.entry(TimeToLiveResponse.class, "timeLeft"),
-            Map.entry(LeaseOrderRequest.class, "leaseOrder"),
-            Map.entry(LeaseOrderResponse.class, "leasesOrdered"),
-            Map.entry(SnapshotAck.class, "chunkAck"),
-            Map.entry(ReportRequest.class, "picture"),
-            Map.entry(AmIKnown.class, "amIKnown"),
-            Map.entry(YouAreKnown.class, "youAreKnown"),
-            Map.entry(YouAreRemoved.class, "removed"));
+    private static final Set<Class<?>> KINDS = Set.of(
+            RaftBatch.class,
+            RoundTrip.class,
+            KeepAliveRequest.class,
+            KeepAliveResponse.class,
+            TimeToLiveRequest.class,
+            TimeToLiveResponse.class,
+            SnapshotAck.class,
+            ReportRequest.class,
+            AmIKnown.class,
+            YouAreKnown.class,
+            YouAreRemoved.class);
 
     private DirectPeerMessages() {}
 
     static boolean writes(PeerMessage message) {
-        return KINDS.containsKey(message.getClass());
+        return KINDS.contains(message.getClass());
     }
 
     /** A lease may have a million keys. */
-    static boolean readsQuickly(String kind, int bytes) {
-        return KINDS.containsValue(kind) && (bytes <= SizeLimits.BATCH_BYTES || !kind.equals("timeLeft"));
+    static boolean isBulky(String kind, int bytes) {
+        return kind.equals("chunk") || (kind.equals("timeLeft") && bytes > SizeLimits.BATCH_BYTES);
     }
 
     static void write(CborWriter out, PeerMessage message) {
@@ -73,10 +69,6 @@ final class DirectPeerMessages {
         } else if (message instanceof TimeToLiveResponse m) {
             out.kind("timeLeft").number(m.correlation()).bool(m.leads()).number(m.ttlSeconds());
             out.number(m.grantedTtlSeconds()).list(m.keys(), CborWriter::bytes);
-        } else if (message instanceof LeaseOrderRequest m) {
-            out.kind("leaseOrder").number(m.correlation()).number(m.skip()).number(m.limit());
-        } else if (message instanceof LeaseOrderResponse m) {
-            out.kind("leasesOrdered").number(m.correlation()).bool(m.leads()).list(m.ids(), CborWriter::number);
         } else if (message instanceof SnapshotAck m) {
             out.kind("chunkAck").number(m.index()).number(m.nextOffset()).bool(m.rejected());
             out.number(m.transfer()).number(m.gapIn());
@@ -138,8 +130,6 @@ final class DirectPeerMessages {
             case "timeToLive" -> new TimeToLiveRequest(in.number(), in.number(), in.bool(), readCaller(in));
             case "timeLeft" ->
                 new TimeToLiveResponse(in.number(), in.bool(), in.number(), in.number(), in.list(CborReader::bytes));
-            case "leaseOrder" -> new LeaseOrderRequest(in.number(), in.number(), in.smallNumber());
-            case "leasesOrdered" -> new LeaseOrderResponse(in.number(), in.bool(), in.list(CborReader::number));
             case "chunk" -> readWithoutTokens(in);
             case "chunkAck" ->
                 new SnapshotAck(

@@ -1,6 +1,9 @@
 package dev.akkad.member.codec;
 
-/** A {@link MemberReport} without Jackson, which an idle member should not have to load. */
+/**
+ * A {@link MemberReport} without Jackson. Members exchange reports from their first second, and on a busy machine
+ * Jackson takes longer to load than a verdict waits for them.
+ */
 final class DirectReports {
     private DirectReports() {}
 

@@ -2,6 +2,7 @@ package dev.akkad.member.codec;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.CompositeBytes;
+import org.jspecify.annotations.Nullable;
 
 /** Encodes messages between members, the same way in production and in the simulation. Thread-safe. */
 public final class PeerCodec {
@@ -30,13 +31,17 @@ public final class PeerCodec {
                 : JacksonCodec.encode(PeerMessage.class, message);
     }
 
-    /**
-     * Whether {@code bytes} name a message that may need Jackson. The first such message takes half a second, so
-     * they must not be decoded on Raft's thread.
-     */
-    public static boolean isRare(Bytes bytes) {
+    /** Whether {@link #encode} uses Jackson, whose loading would hold up an actor for up to seconds. */
+    public static boolean needsJackson(PeerMessage message) {
+        return !DirectPeerMessages.writes(message);
+    }
+
+    /** Safe on Raft's thread. Null if the message is bulky, or if only Jackson can read or refuse it. */
+    public static @Nullable PeerMessage decodeQuickly(Bytes bytes) {
         String kind = CborReader.kindOf(bytes);
-        return kind != null && !DirectPeerMessages.readsQuickly(kind, bytes.length());
+        return kind == null || DirectPeerMessages.isBulky(kind, bytes.length())
+                ? null
+                : CborReader.read(bytes, DirectPeerMessages::read);
     }
 
     /** The message in {@code bytes}; anything but exactly one message is refused. */

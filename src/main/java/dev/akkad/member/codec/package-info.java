@@ -10,6 +10,7 @@
  *
  * <p>Jackson defines the format and carries the rare messages. The {@code Direct…} classes write and read the same
  * bytes for the journal and the frequent messages, so that a member starts, idles and serves without loading Jackson.
+ * The rare messages are encoded and decoded on a thread of their own, so that no actor waits while it loads.
  *
  * <p>Members of two releases run together during an upgrade. A new field goes last and is marked {@code LaterField}:
  * older members skip it, and it reads as 0, false or empty when they omit it. A record without fields cannot gain one.

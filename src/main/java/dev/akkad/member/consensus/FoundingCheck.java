@@ -12,11 +12,9 @@ import dev.akkad.member.Durations;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
-import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.RaftCommand;
-import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.RaftState;
@@ -111,7 +109,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
                     silent.stream().map(Long::toHexString).toList());
         }
         for (long peer : silent) {
-            peerState.transport().send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(new PeerMessage.AmIKnown()));
+            peerState.send(peer, new PeerMessage.AmIKnown());
         }
         return this;
     }

@@ -6,10 +6,8 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Principal;
 import dev.akkad.machine.Privilege;
-import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.GuardianCommand;
-import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
@@ -169,7 +167,7 @@ final class MemberChanges {
         if (refused.from() == env.settings().memberId()) {
             guardian.tell(new GuardianCommand.FromPeer(refused.from(), refusal));
         } else {
-            peerState.transport().send(refused.from(), PeerTransport.Lane.RAFT, PeerCodec.encode(refusal));
+            peerState.send(refused.from(), refusal);
         }
     }
 

@@ -10,13 +10,11 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.MemberChange;
 import dev.akkad.machine.Outcome;
-import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.ForwarderCommand;
 import dev.akkad.member.protocol.ForwarderCommand.Look;
 import dev.akkad.member.protocol.ForwarderCommand.Refused;
 import dev.akkad.member.protocol.RaftCommand;
-import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.ChangeRequests;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
@@ -139,7 +137,7 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
         if (leader == env.settings().memberId()) {
             raft.tell(new RaftCommand.AskChange(leader, asked));
         } else if (leader != 0) {
-            peerState.transport().send(leader, PeerTransport.Lane.RAFT, PeerCodec.encode(asked));
+            peerState.send(leader, asked);
         }
     }
 }

@@ -10,14 +10,12 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.member.auth.Identities;
-import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.PeerMeters;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.protocol.SnapshotReceiverCommand;
 import dev.akkad.member.protocol.SnapshotReceiverCommand.Chunk;
 import dev.akkad.member.protocol.SnapshotReceiverCommand.Discard;
-import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.state.PeerState;
@@ -283,7 +281,7 @@ public final class SnapshotReceiver extends AbstractBehavior<SnapshotReceiverCom
 
     private void answer(Key key, long nextOffset, boolean rejected, int gapIn) {
         PeerMessage ack = new PeerMessage.SnapshotAck(key.index(), nextOffset, rejected, key.id(), gapIn);
-        peerState.transport().send(key.from(), PeerTransport.Lane.RAFT, PeerCodec.encode(ack));
+        peerState.send(key.from(), ack);
     }
 
     /** @param pieces 0 = it failed */

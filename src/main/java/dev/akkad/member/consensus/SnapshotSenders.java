@@ -4,10 +4,8 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
 import dev.akkad.machine.Protocol;
-import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.RaftCommand;
-import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.raft.Input;
@@ -208,7 +206,7 @@ final class SnapshotSenders {
     /** On a follower: tells the leader that repeating {@code install} is of no use. */
     void refuse(Message.InstallSnapshot install) {
         PeerMessage missing = PeerMessage.SnapshotAck.missing(install.index());
-        shared.peerState().transport().send(install.from(), PeerTransport.Lane.RAFT, PeerCodec.encode(missing));
+        shared.peerState().send(install.from(), missing);
     }
 
     void delivered(RaftCommand.SnapshotDelivered delivered) {

@@ -15,8 +15,6 @@ import dev.akkad.machine.Response;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
-import dev.akkad.member.codec.PeerCodec;
-import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.codec.PeerMessage.HashAnswer;
 import dev.akkad.member.codec.PeerMessage.HashQuestion;
 import dev.akkad.member.codec.PeerMessage.HashState;
@@ -27,7 +25,6 @@ import dev.akkad.member.protocol.CheckCommand.CompareFirst;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.ReadWork;
-import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
@@ -156,7 +153,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         this.readBarrier = readBarrier;
         this.raiseCorrupt = raiseCorrupt;
         this.timers = timers;
-        this.responder = new HashResponder(shared, readers, context.getSelf(), this::send);
+        this.responder = new HashResponder(shared, readers, context.getSelf(), peerState::send);
         this.self = env.settings().memberId();
         MemberSettings.Maintenance upkeep = env.settings().upkeep();
         repeat(Timer.COMPARE, upkeep.compareEvery());
@@ -348,7 +345,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
             return this;
         }
         for (long peer : round.unanswered()) {
-            send(peer, round.question());
+            peerState.send(peer, round.question());
         }
         return this;
     }
@@ -562,9 +559,5 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     private Behavior<CheckCommand> onHashedForPeer(HashResponder.HashedForPeer hashed) {
         responder.hashed(hashed);
         return this;
-    }
-
-    private void send(long peer, PeerMessage message) {
-        peerState.transport().send(peer, PeerTransport.Lane.RAFT, PeerCodec.encode(message));
     }
 }

@@ -37,7 +37,7 @@ final class LeaseMessages {
                 && !response.keys().isEmpty()) {
             sendKeys(to, response);
         } else {
-            peers.transport().send(to, Lane.RAFT, PeerCodec.encode(message));
+            peers.send(to, message);
         }
     }
 

@@ -18,6 +18,7 @@ import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.system.Mailboxes;
 import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.journal.JournalLog;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -106,6 +107,14 @@ public final class HostedMember {
     /** Call before {@link #start}, with the id of the history that the store holds. */
     public void storedHistory(long id) {
         context.peerState().histories.stored(id);
+    }
+
+    /**
+     * Call before {@link #start}, with a thread that may wait for Jackson to load. The simulation needs none, because
+     * its clock stands still meanwhile.
+     */
+    public void codecThread(Executor thread) {
+        context.peerState().codecThread(thread);
     }
 
     public Inspection inspection() {

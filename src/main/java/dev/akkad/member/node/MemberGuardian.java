@@ -44,13 +44,11 @@ import dev.akkad.member.protocol.GuardianCommand.LeasesStarted;
 import dev.akkad.member.protocol.GuardianCommand.MembersChanged;
 import dev.akkad.member.protocol.GuardianCommand.OpenSnapshotStream;
 import dev.akkad.member.protocol.GuardianCommand.RaftStarted;
-import dev.akkad.member.protocol.GuardianCommand.Undecoded;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.LeaseCommand;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.protocol.ReclaimCommand;
 import dev.akkad.member.protocol.SnapshotReceiverCommand;
-import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MemberPorts;
@@ -122,7 +120,6 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final ActorRef<ReclaimCommand> reclaimer;
     private final ActorRef<CheckCommand> checks;
     private final ActorRef<ForwarderCommand> forwarder;
-    private final PeerRouter router;
     private final ReportExchange reports;
     private final Runnable noSpace;
     private final Runnable lowSpace;
@@ -210,8 +207,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 "peer-probe",
                 PeerProbe.create(env, raftState, machineState, peerState, reports, preferred),
                 DEFAULT);
-        this.router = new PeerRouter(member, raft, context.getSelf(), probe);
-        peerState.transport().receiver(router);
+        peerState.transport().receiver(new PeerRouter(member, raft, context.getSelf(), probe));
     }
 
     private void spawnWatchSessions(ActorContext<GuardianCommand> context) {
@@ -293,7 +289,6 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 })
                 .onMessage(Fatal.class, this::onFatal)
                 .onMessage(FromPeer.class, this::onFromPeer)
-                .onMessage(Undecoded.class, this::onUndecoded)
                 .onMessage(Leave.class, this::onLeave)
                 .onMessage(Defragment.class, this::onDefragment)
                 .onMessage(OpenSnapshotStream.class, this::onOpenSnapshotStream)
@@ -463,11 +458,6 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         return failure instanceof DamagedException ? env.settings().autopilot().onDamage(given) : given;
     }
 
-    private Behavior<GuardianCommand> onUndecoded(Undecoded rare) {
-        PeerMessage message = router.decodeRare(rare.from(), rare.payload());
-        return message == null ? this : onFromPeer(new FromPeer(rare.from(), message));
-    }
-
     private Behavior<GuardianCommand> onFromPeer(FromPeer peer) {
         if (peer.message() instanceof PeerMessage.SnapshotChunk chunk) {
             snapshots.tell(new SnapshotReceiverCommand.Chunk(peer.from(), chunk));
@@ -521,7 +511,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         PeerMessage answer = machine.removedMembers().contains(asker) // its member record is gone
                 ? new PeerMessage.YouAreRemoved()
                 : new PeerMessage.YouAreKnown(machine.isPublished(asker));
-        peerState.transport().send(asker, PeerTransport.Lane.RAFT, PeerCodec.encode(answer));
+        peerState.send(asker, answer);
         if (answer instanceof PeerMessage.YouAreKnown known && known.started()) {
             // The asker may be a second process, while its peer URL leads to the first.
             peerState.transport().reply(asker, PeerCodec.encode(answer));

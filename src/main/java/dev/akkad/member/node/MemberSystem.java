@@ -27,6 +27,7 @@ import dev.akkad.member.system.FreshThread;
 import dev.akkad.member.system.Mailboxes;
 import dev.akkad.member.system.RequestIds;
 import dev.akkad.member.system.Secrets;
+import dev.akkad.member.system.SpareThreads;
 import dev.akkad.member.system.SystemClock;
 import dev.akkad.member.system.SystemConfig;
 import dev.akkad.member.system.Termination;
@@ -43,6 +44,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
@@ -66,6 +68,7 @@ public final class MemberSystem {
     private final BiConsumer<ExitReason, String> fatal;
     private final PeerPort peerPort;
     private final Remoting remoting;
+    private final ExecutorService codecThread = SpareThreads.inOrder("akkad-codec");
     private final ActorSystem<GuardianCommand> system;
     private final Supervision supervision;
     private final Map<Long, List<String>> storedUrls;
@@ -117,6 +120,7 @@ public final class MemberSystem {
                     random.nextLong());
             this.system =
                     ActorSystem.create(HostedMember.root(), RemoteConfig.SYSTEM, SystemConfig.local(peerPort.thread()));
+            hosted.codecThread(codecThread);
             hosted.start(
                     system,
                     portDecorator.journal(disk.journal()),
@@ -308,6 +312,7 @@ public final class MemberSystem {
     }
 
     private void release() {
+        codecThread.shutdown();
         peerPort.close();
         try {
             disk.close();

@@ -7,9 +7,7 @@ import dev.akkad.machine.Protocol;
 import dev.akkad.member.Durations;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.autopilot.PreferredLeader;
-import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
-import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.Connections;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
@@ -153,12 +151,7 @@ final class PeerProbe {
     }
 
     private void ping(long peer, long sentNanos) {
-        peerState
-                .transport()
-                .send(
-                        peer,
-                        PeerTransport.Lane.RAFT,
-                        PeerCodec.encode(roundTrip(env, raftState, peerState, sentNanos, false)));
+        peerState.send(peer, roundTrip(env, raftState, peerState, sentNanos, false));
     }
 
     private Behavior<Command> onEchoed(Echoed echo) {

@@ -21,18 +21,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decodes peer messages on the transport's thread and passes each to its actor. Undecodable payloads and Raft messages
- * with the wrong sender or receiver are dropped; Raft retries.
+ * Decodes peer messages and passes each to its actor: frequent ones on the transport's thread, the others on
+ * {@link PeerState#codecThread()}. Undecodable payloads and Raft messages with the wrong sender or receiver are
+ * dropped; Raft retries.
  */
 final class PeerRouter implements PeerTransport.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(PeerRouter.class);
-
-    private static final Bytes YOU_ARE_REMOVED = PeerCodec.encode(new PeerMessage.YouAreRemoved());
 
     /** The snapshot that each peer last reported to be restored from. */
     private final Map<Long, Long> sources = new ConcurrentHashMap<>();
@@ -68,14 +66,16 @@ final class PeerRouter implements PeerTransport.Receiver {
 
     @Override
     public void receive(long from, Bytes payload) {
-        if (PeerCodec.isRare(payload)) {
-            guardian.tell(new GuardianCommand.Undecoded(from, payload));
-            return;
+        PeerMessage message = PeerCodec.decodeQuickly(payload);
+        if (message != null) {
+            route(from, message);
+        } else {
+            peerState.codecThread().execute(() -> decodeAndRoute(from, payload));
         }
-        PeerMessage message = decode(from, payload);
-        if (message == null) {
-            return;
-        }
+    }
+
+    private void route(long from, PeerMessage message) {
+        peerState.connections.met(from, env.clock());
         if (message instanceof PeerMessage.RaftBatch batch) {
             List<Message> genuine = new ArrayList<>(batch.messages().size());
             for (Message each : batch.messages()) {
@@ -98,17 +98,9 @@ final class PeerRouter implements PeerTransport.Receiver {
         }
     }
 
-    /** Decodes a message that {@link #receive} has left to the guardian; null if it is dropped. */
-    @Nullable
-    PeerMessage decodeRare(long from, Bytes payload) {
-        PeerMessage message = decode(from, payload);
-        return message != null && histories.admits(from, message) ? message : null;
-    }
-
-    private @Nullable PeerMessage decode(long from, Bytes payload) {
-        PeerMessage message;
+    private void decodeAndRoute(long from, Bytes payload) {
         try {
-            message = PeerCodec.decode(payload);
+            route(from, PeerCodec.decode(payload));
         } catch (CodecException e) {
             env.meters().peers().receiveFailures.of(Long.toHexString(from)).increment();
             env.dropped(Reason.MALFORMED, from);
@@ -117,17 +109,14 @@ final class PeerRouter implements PeerTransport.Receiver {
                     payload.length(),
                     Long.toHexString(from),
                     e.getMessage());
-            return null;
         }
-        peerState.connections.met(from, env.clock());
-        return message;
     }
 
     /** A member that was removed while it was down learns this from any peer that it contacts. */
     @Override
     public void turnedAway(long from) {
         echo(from, 0); // first, so that a member of another history does not believe it
-        peerState.transport().send(from, PeerTransport.Lane.RAFT, YOU_ARE_REMOVED);
+        peerState.send(from, new PeerMessage.YouAreRemoved());
     }
 
     @Override
@@ -150,8 +139,7 @@ final class PeerRouter implements PeerTransport.Receiver {
     }
 
     private void echo(long to, long sentNanos) {
-        Bytes echo = PeerCodec.encode(PeerProbe.roundTrip(env, raftState, peerState, sentNanos, true));
-        peerState.transport().send(to, PeerTransport.Lane.RAFT, echo);
+        peerState.send(to, PeerProbe.roundTrip(env, raftState, peerState, sentNanos, true));
     }
 
     private void onAnnouncement(long from, PeerMessage.RoundTrip trip) {
@@ -194,12 +182,7 @@ final class PeerRouter implements PeerTransport.Receiver {
         if (source != null && messages.stream().anyMatch(Message.Heartbeat.class::isInstance)) {
             mismatchedLeaders.add(from);
         }
-        peerState
-                .transport()
-                .send(
-                        from,
-                        PeerTransport.Lane.RAFT,
-                        PeerCodec.encode(PeerProbe.roundTrip(env, raftState, peerState, 0, false)));
+        peerState.send(from, PeerProbe.roundTrip(env, raftState, peerState, 0, false));
         return false;
     }
 }

@@ -1,20 +1,19 @@
 package dev.akkad.member.port;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.akkad.member.join.JoinAnswer;
 import dev.akkad.member.join.JoinRequest;
 import dev.akkad.member.join.JoinTransport;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.remote.ClusterInfo;
 import io.netty.handler.codec.http.DefaultHttpRequest;
-import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -22,6 +21,8 @@ import java.util.function.LongSupplier;
 
 /** The client of {@link PeerPages}. */
 final class HttpProbe implements Probe {
+
+    private static final Executor ON_LOOP = Runnable::run;
 
     private final PortContext port;
     private final LongSupplier ownUptimeNanos;
@@ -33,14 +34,15 @@ final class HttpProbe implements Probe {
 
     @Override
     public Optional<Responder> responder(List<String> peerUrls) {
-        return limited(ask(peerUrls, get(PeerPages.VERSION), this::responderOf)).join();
+        return limited(ask(peerUrls, get(PeerPages.VERSION), (headers, body) -> responderOf(headers), ON_LOOP))
+                .join();
     }
 
     /** The own uptime is read after the responder's, so a process is never older than itself. */
-    private Responder responderOf(FullHttpResponse response) {
+    private Responder responderOf(HttpHeaders headers) {
         return new Responder(
-                new Greeting(id(response, PeerPages.CLUSTER_ID), id(response, PeerPages.MEMBER_ID)),
-                Long.parseLong(response.headers().get(PeerPages.UPTIME)) > ownUptimeNanos.getAsLong());
+                new Greeting(id(headers, PeerPages.CLUSTER_ID), id(headers, PeerPages.MEMBER_ID)),
+                Long.parseLong(headers.get(PeerPages.UPTIME)) > ownUptimeNanos.getAsLong());
     }
 
     @Override
@@ -54,9 +56,10 @@ final class HttpProbe implements Probe {
         return ask(
                 peerUrls,
                 get(PeerPages.MEMBERS),
-                response -> new ClusterInfo.Answer(
-                        id(response, PeerPages.CLUSTER_ID),
-                        MembersJson.decode(response.content().toString(UTF_8))));
+                (headers, body) -> new ClusterInfo.Answer(
+                        id(headers, PeerPages.CLUSTER_ID),
+                        MembersJson.decode(body)),
+                port.handshakes());
     }
 
     /** Encodes off the loop, because the first request loads Jackson. */
@@ -70,7 +73,8 @@ final class HttpProbe implements Probe {
                         return limited(ask(
                                 request.to(),
                                 head,
-                                response -> JoinJson.answer(response.content().toString(UTF_8))));
+                                (headers, body) -> JoinJson.answer(body),
+                                ON_LOOP));
                     });
         } catch (RejectedExecutionException e) {
             answer = CompletableFuture.completedFuture(Optional.empty());
@@ -82,10 +86,11 @@ final class HttpProbe implements Probe {
         return new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
     }
 
-    private <T> CompletableFuture<T> ask(List<String> peerUrls, HttpRequest head, PageQuery.Parser<T> parser) {
+    private <T> CompletableFuture<T> ask(
+            List<String> peerUrls, HttpRequest head, PageQuery.Parser<T> parser, Executor parsing) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         for (String url : port.settings().urlsToDial(peerUrls)) {
-            PeerPort.unlessClosed(port.loop(), new PageQuery<>(port, url, head, parser, answer)::ask);
+            PeerPort.unlessClosed(port.loop(), new PageQuery<>(port, url, head, parser, parsing, answer)::ask);
         }
         return answer;
     }
@@ -95,7 +100,7 @@ final class HttpProbe implements Probe {
                 .handle((value, late) -> Optional.ofNullable(value));
     }
 
-    private static long id(FullHttpResponse response, String header) {
-        return Long.parseUnsignedLong(response.headers().get(header), 16);
+    private static long id(HttpHeaders headers, String header) {
+        return Long.parseUnsignedLong(headers.get(header), 16);
     }
 }

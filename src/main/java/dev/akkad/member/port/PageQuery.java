@@ -12,14 +12,17 @@ import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.IOException;
 import java.net.SocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -29,7 +32,7 @@ import javax.net.ssl.SSLException;
 final class PageQuery<T> {
     /** An exception counts as no answer. */
     interface Parser<T> {
-        T parse(FullHttpResponse response) throws IOException;
+        T parse(HttpHeaders headers, String body) throws IOException;
     }
 
     private static final long REPEAT_MILLIS = 300;
@@ -41,15 +44,24 @@ final class PageQuery<T> {
     private final String url;
     private final HttpRequest head;
     private final Parser<T> parser;
+    private final Executor parsing;
     private final CompletableFuture<T> answer;
     private int attempts;
 
-    PageQuery(PortContext port, String url, HttpRequest head, Parser<T> parser, CompletableFuture<T> answer) {
+    /** @param parsing runs the parser, which must not load Jackson on the loop */
+    PageQuery(
+            PortContext port,
+            String url,
+            HttpRequest head,
+            Parser<T> parser,
+            Executor parsing,
+            CompletableFuture<T> answer) {
         this.port = port;
         this.lookups = new Lookups(port);
         this.url = url;
         this.head = head;
         this.parser = parser;
+        this.parsing = parsing;
         this.answer = answer;
     }
 
@@ -110,12 +122,22 @@ final class PageQuery<T> {
         var unused = channel.writeAndFlush(request);
     }
 
+    private void parse(Channel channel, HttpHeaders headers, String body) {
+        try {
+            answer.complete(parser.parse(headers, body));
+        } catch (IOException | RuntimeException e) {
+            PeerPort.unlessClosed(port.loop(), () -> port.fail(channel, e));
+        }
+    }
+
     private final class Reader extends SimpleChannelInboundHandler<FullHttpResponse> {
         @Override
-        protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) throws IOException {
+        protected void channelRead0(ChannelHandlerContext context, FullHttpResponse response) {
             if (response.status().equals(HttpResponseStatus.OK)
                     && PeerPages.SERVER.equals(response.headers().get("Server"))) {
-                answer.complete(parser.parse(response));
+                HttpHeaders headers = response.headers();
+                String body = response.content().toString(StandardCharsets.UTF_8);
+                parsing.execute(() -> parse(context.channel(), headers, body));
             }
             var unused = context.close();
         }

@@ -1,7 +1,6 @@
 package dev.akkad.member.protocol;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.codec.PeerMessage;
@@ -42,9 +41,6 @@ public sealed interface GuardianCommand {
     record Fatal(ExitReason ending, String reason, @Nullable Throwable cause) implements GuardianCommand {}
 
     record FromPeer(long from, PeerMessage message) implements GuardianCommand {}
-
-    /** A rare peer message, whose decoding could hold up the transport's thread. */
-    record Undecoded(long from, Bytes payload) implements GuardianCommand {}
 
     /** Passed on as {@link RaftCommand.Campaign}. */
     enum Campaign implements GuardianCommand {

@@ -1,7 +1,10 @@
 package dev.akkad.member.state;
 
 import dev.akkad.member.codec.Candidacy;
+import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.remote.PeerTransport;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,7 @@ public final class PeerState {
     private volatile BooleanSupplier holdsPayloads = () -> false;
     private volatile long source;
     private volatile @Nullable PeerTransport transport;
+    private volatile Executor codecThread = Runnable::run;
 
     /** @param fitIndex this member's applied index, or 0 while it is unfit to lead */
     public PeerState(int leaderPriority, LongSupplier fitIndex) {
@@ -67,5 +71,27 @@ public final class PeerState {
 
     public void transport(PeerTransport started) {
         transport = started;
+    }
+
+    /** Encodes and decodes, in order, the messages that are bulky or need Jackson. */
+    public Executor codecThread() {
+        return codecThread;
+    }
+
+    public void codecThread(Executor thread) {
+        codecThread = thread;
+    }
+
+    /** Sends a small message without waiting for Jackson to load, so frequent messages may overtake a rare one. */
+    public void send(long to, PeerMessage message) {
+        if (PeerCodec.needsJackson(message)) {
+            codecThread.execute(() -> encodeAndSend(to, message));
+        } else {
+            encodeAndSend(to, message);
+        }
+    }
+
+    private void encodeAndSend(long to, PeerMessage message) {
+        transport().send(to, PeerTransport.Lane.RAFT, PeerCodec.encode(message));
     }
 }

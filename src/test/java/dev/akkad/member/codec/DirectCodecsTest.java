@@ -32,7 +32,8 @@ class DirectCodecsTest {
                 Bytes expected = JacksonCodec.encode(PeerMessage.class, message);
 
                 assertThat(PeerCodec.encode(message)).as("seed %d", seed).isEqualTo(expected);
-                assertThat(PeerCodec.isRare(expected)).isNotEqualTo(DirectPeerMessages.writes(message));
+                boolean isQuick = isReadDirectly(message) && !(message instanceof PeerMessage.SnapshotChunk);
+                assertThat(PeerCodec.decodeQuickly(expected)).isEqualTo(isQuick ? message : null);
                 assertThat(byJackson(expected)).as("seed %d", seed).isEqualTo(message);
                 assertThat(directly(expected)).as("seed %d", seed).isEqualTo(isReadDirectly(message) ? message : null);
             }

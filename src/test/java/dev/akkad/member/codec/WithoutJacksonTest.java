@@ -25,7 +25,8 @@ class WithoutJacksonTest {
             PeerMessage left = new PeerMessage.TimeToLiveResponse(1, true, 3, 4, List.of(Bytes.utf8("k")));
             return PeerCodec.decode(PeerCodec.encode(asked)).equals(asked)
                     && PeerCodec.decode(PeerCodec.encode(left)).equals(left)
-                    && !PeerCodec.isRare(PeerCodec.encode(beat))
+                    && beat.equals(PeerCodec.decodeQuickly(PeerCodec.encode(beat)))
+                    && PeerCodec.decodeQuickly(Bytes.utf8("damaged")) == null
                     && PeerCodec.decode(PeerCodec.encode(beat)).equals(beat)
                     && EventCodec.decode(EventCodec.encode(events)).equals(events);
         }

@@ -1,0 +1,72 @@
+package dev.akkad.member.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.EtcdError;
+import dev.akkad.member.MemberContexts;
+import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.meter.Drops;
+import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.RaftCommand;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The codec thread stands still here, as it does while Jackson loads. */
+final class PeerRouterTest {
+    private static final PeerMessage RARE = new PeerMessage.ChangeRefused(1, EtcdError.STOPPED, 3);
+    private static final PeerMessage FREQUENT = new PeerMessage.KeepAliveResponse(1, 5);
+
+    private final List<PeerMessage> sent = new ArrayList<>();
+    private final List<Runnable> codecTasks = new ArrayList<>();
+    private final MemberContext member = MemberContexts.of(1, sent);
+    private final TestInbox<GuardianCommand> guardian = TestInbox.create();
+    private final PeerRouter router = new PeerRouter(
+            member,
+            TestInbox.<RaftCommand>create().getRef(),
+            guardian.getRef(),
+            TestInbox.<PeerProbe.Command>create().getRef());
+
+    @BeforeEach
+    void holdTheCodecThread() {
+        member.peerState().codecThread(codecTasks::add);
+    }
+
+    @Test
+    void aFrequentMessageIsSentWhileARareOneWaits() {
+        member.peerState().send(2, RARE);
+        member.peerState().send(2, FREQUENT);
+        assertThat(sent).containsExactly(FREQUENT);
+
+        codecTasks.forEach(Runnable::run);
+        assertThat(sent).containsExactly(FREQUENT, RARE);
+    }
+
+    @Test
+    void aFrequentMessageIsReceivedWhileARareOneWaits() {
+        router.receive(2, PeerCodec.encode(RARE));
+        router.receive(2, PeerCodec.encode(FREQUENT));
+        assertThat(guardian.getAllReceived()).containsExactly(new GuardianCommand.FromPeer(2, FREQUENT));
+
+        codecTasks.forEach(Runnable::run);
+        assertThat(guardian.getAllReceived()).containsExactly(new GuardianCommand.FromPeer(2, RARE));
+    }
+
+    @Test
+    void aDamagedFrequentMessageIsRefusedOnTheCodecThread() {
+        Drops drops = member.env().meters().peers().drops;
+        byte[] whole = PeerCodec.encode(FREQUENT).toByteArray();
+
+        router.receive(2, Bytes.wrap(Arrays.copyOf(whole, whole.length - 1)));
+        assertThat(drops.count(Drops.Reason.MALFORMED)).isZero();
+
+        codecTasks.forEach(Runnable::run);
+        assertThat(drops.count(Drops.Reason.MALFORMED)).isOne();
+        assertThat(guardian.hasMessages()).isFalse();
+    }
+}
