@@ -63,12 +63,9 @@ final class EmbeddedFaultsIT {
             killed.kill();
             assertThat(firstByte(killed.clientEndpoint())).isEmpty();
             try (Jetcd client = Jetcd.of(etcd.leader())) {
-                for (int i = 0;
-                        etcd.log().stream()
-                                        .filter(line -> line.contains("saved snapshot"))
-                                        .count()
-                                < 6;
-                        i++) {
+                // On a busy machine the start alone saves several snapshots.
+                long before = savedSnapshots(etcd);
+                for (int i = 0; savedSnapshots(etcd) < before + 6; i++) {
                     assertThat(i).isLessThan(100_000);
                     client.put("k", "before");
                 }
@@ -82,6 +79,10 @@ final class EmbeddedFaultsIT {
             }
             assertThat(etcd.log()).anyMatch(line -> line.contains(killed.name() + " info applied snapshot"));
         }
+    }
+
+    private static long savedSnapshots(AkkadCluster etcd) {
+        return etcd.log().stream().filter(line -> line.contains("saved snapshot")).count();
     }
 
     /** What a port answers to an HTTP request; nothing if it resets the connection. */
