@@ -10,8 +10,6 @@ import static dev.akkad.ctl.bench.compare.Row.Group.STORAGE;
 import dev.akkad.ctl.bench.compare.load.GoLoad;
 import dev.akkad.ctl.bench.compare.probe.Disk;
 import dev.akkad.ctl.bench.compare.process.Cleanup;
-import dev.akkad.ctl.bench.compare.report.Chart;
-import dev.akkad.ctl.bench.compare.report.Line;
 import dev.akkad.ctl.bench.compare.report.Output;
 import dev.akkad.ctl.bench.compare.rows.LargeRows;
 import dev.akkad.ctl.bench.compare.rows.RestoreRow;
@@ -22,9 +20,7 @@ import dev.akkad.ctl.bench.compare.trial.Trial;
 import dev.akkad.ctl.cli.Invocation;
 import dev.akkad.ctl.cli.Values;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.LongStream;
 
 /** One run of {@code bench compare}: checks what the rows need, runs them, and prints their table and chart. */
@@ -42,7 +38,7 @@ final class Comparison {
         boolean goDefaults = flags.text("load").equals("go") && !flags.isGiven("rows");
         this.rows = Rows.parse(goDefaults ? GoLoad.DEFAULT_ROWS : flags.text("rows"));
         this.options = new Options(rows.names(), flags);
-        this.output = new Output(call.out(), call.err());
+        this.output = new Output(call.out(), call.err(), options.path("chart"));
         this.locations = new Locations(flags, output::progress);
     }
 
@@ -68,17 +64,8 @@ final class Comparison {
             try {
                 whole.nested(rows.filter(row -> row.body().equals(body)).toString(), body);
             } finally {
-                print();
+                output.flush();
             }
-        }
-    }
-
-    private void print() throws IOException {
-        output.table().flush();
-        List<Line> lines = output.table().printed();
-        Path chart = options.path("chart");
-        if (chart != null && !lines.isEmpty()) {
-            Files.writeString(chart, Chart.svg(lines));
         }
     }
 

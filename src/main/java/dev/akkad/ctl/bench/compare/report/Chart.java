@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 
 /** Draws a table as an SVG. It paints its own background, because an image cannot know the colour of its page. */
-public final class Chart {
+final class Chart {
     private static final int MARGIN = 20;
     private static final int CHARACTER_WIDTH = 8;
     private static final int LABEL_WIDTH_MIN = 240;
@@ -48,7 +48,7 @@ public final class Chart {
         width = barsLeft + BAR_WIDTH_MAX + VALUE_WIDTH + MARGIN;
     }
 
-    public static String svg(List<Line> lines) {
+    static String svg(List<Line> lines) {
         int longest = lines.stream().mapToInt(line -> label(line).length()).max().orElse(0);
         return new Chart(Math.max(LABEL_WIDTH_MIN, longest * CHARACTER_WIDTH)).draw(lines);
     }

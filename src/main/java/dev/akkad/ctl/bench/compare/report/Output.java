@@ -2,21 +2,27 @@ package dev.akkad.ctl.bench.compare.report;
 
 import dev.akkad.ctl.bench.Report;
 import dev.akkad.ctl.bench.ReportText;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
-/** Where all rows report: each round goes to the progress lines at once, and into the table. */
+/** Where all rows report: each round goes to the progress lines at once, and into the table and the chart. */
 public final class Output {
     private final Table table;
     private final PrintWriter err;
+    private final @Nullable Path chart;
     private final long beginNanos = System.nanoTime();
     private boolean failed;
 
-    public Output(PrintWriter out, PrintWriter err) {
+    public Output(PrintWriter out, PrintWriter err, @Nullable Path chart) {
         this.table = new Table(out);
         this.err = err;
+        this.chart = chart;
     }
 
     public Table table() {
@@ -29,6 +35,25 @@ public final class Output {
         StringJoiner values = new StringJoiner("; ").setEmptyValue("done");
         figures.forEach(figure -> values.add(figure.name() + " " + Figure.text(figure.value())));
         progress(title + (step.isEmpty() ? "" : ", " + step) + ", " + column + ": " + values);
+        drawChart();
+    }
+
+    /** Ends a row. */
+    public void flush() {
+        table.flush();
+        drawChart();
+    }
+
+    /** After every round, so that an interrupted comparison leaves a chart of what it has measured. */
+    private void drawChart() {
+        if (chart == null || table.lines().isEmpty()) {
+            return;
+        }
+        try {
+            Files.writeString(chart, Chart.svg(table.lines()));
+        } catch (IOException e) {
+            fail("cannot write the chart: " + e.getMessage());
+        }
     }
 
     public void progress(String text) {

@@ -48,17 +48,24 @@ public final class Table {
 
     /** Prints the pending figures, which must have had all their rounds. */
     public void flush() {
-        pendingByTitle.forEach((title, samples) -> {
-            Map<String, Figure> distinct = new LinkedHashMap<>();
-            samples.forEach(sample -> distinct.putIfAbsent(sample.figure().name(), sample.figure()));
-            distinct.values().forEach(figure -> print(line(title, figure, samples)));
-        });
+        pending().forEach(this::print);
         pendingByTitle.clear();
         out.flush();
     }
 
-    public List<Line> printed() {
-        return List.copyOf(printed);
+    /** All figures so far, printed or not. */
+    List<Line> lines() {
+        return Stream.concat(printed.stream(), pending().stream()).toList();
+    }
+
+    private List<Line> pending() {
+        List<Line> lines = new ArrayList<>();
+        pendingByTitle.forEach((title, samples) -> {
+            Map<String, Figure> distinct = new LinkedHashMap<>();
+            samples.forEach(sample -> distinct.putIfAbsent(sample.figure().name(), sample.figure()));
+            distinct.values().forEach(figure -> lines.add(line(title, figure, samples)));
+        });
+        return lines;
     }
 
     private static Line line(String title, Figure figure, List<Sample> samples) {

@@ -103,7 +103,7 @@ public final class LargeRows {
     private void row(String row, Trial.Step step) throws IOException, InterruptedException {
         if (options.wants(row)) {
             trial.attempt(row, step);
-            output.table().flush();
+            output.flush();
         }
     }
 

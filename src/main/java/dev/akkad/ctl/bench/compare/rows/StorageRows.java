@@ -85,7 +85,7 @@ public final class StorageRows {
             Cluster cluster = inner.start(server.withQuota(quota), members);
             measure.on(cluster, inner.load(cluster, valueLength));
         });
-        trial.output().table().flush();
+        trial.output().flush();
     }
 
     /** The fixed rate follows on the same cluster, which saves it a start and a warm-up. */

@@ -2,13 +2,17 @@ package dev.akkad.ctl.bench.compare.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.PrintWriter;
 import java.io.StringReader;
+import java.io.StringWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathExpressionException;
 import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
@@ -48,6 +52,21 @@ class ChartTest {
         assertThat(select(svg, "//*[@class='first']/@width")).containsExactly("0", "300");
         assertThat(select(svg, "//*[@class='second']/@width")).containsExactly("0");
         assertThat(svg).contains("not measured").doesNotContain("NaN", "is better");
+    }
+
+    @Test
+    void theFileShowsTheMediansAfterEveryRound(@TempDir Path directory) {
+        Path chart = directory.resolve("chart.svg");
+        PrintWriter text = new PrintWriter(new StringWriter());
+        Output output = new Output(text, text, chart);
+
+        output.flush();
+        assertThat(chart).doesNotExist();
+        output.add("start", "round 1", "akkad", List.of(Figure.cost("ready, s", 1)));
+        assertThat(chart).content().contains(">1 s<");
+        output.add("start", "round 2", "akkad", List.of(Figure.cost("ready, s", 3)));
+        output.flush();
+        assertThat(chart).content().containsOnlyOnce(">2 s<");
     }
 
     @Test
