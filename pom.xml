@@ -683,7 +683,7 @@
             <exclude>dev/akkad/embed/**</exclude>
             <exclude>dev/akkad/engine/**</exclude>
             <!-- Steps of the build. -->
-            <exclude>dev/akkad/build/**</exclude>
+            <exclude>dev/akkad/startup/jars/**</exclude>
             <exclude>dev/akkad/sim/patch/**</exclude>
           </excludes>
           <archive>
@@ -706,11 +706,13 @@
               <classifier>ctl</classifier>
               <includes>
                 <include>dev/akkad/base/*</include>
-                <include>dev/akkad/ctl/*</include>
-                <include>dev/akkad/ctl/cli/*</include>
-                <include>dev/akkad/ctl/client/*</include>
-                <include>dev/akkad/ctl/command/*</include>
-                <include>dev/akkad/ctl/print/*</include>
+                <include>dev/akkad/cli/*</include>
+                <include>dev/akkad/cli/parser/*</include>
+                <include>dev/akkad/cli/command/**</include>
+                <include>dev/akkad/cli/print/*</include>
+                <include>dev/akkad/cli/session/*</include>
+                <include>dev/akkad/client/*</include>
+                <include>dev/akkad/startup/akkadctl/*</include>
                 <include>dev/akkad/input/*</include>
                 <include>dev/akkad/tls/*</include>
                 <include>dev/akkad/wire/pb/**</include>
@@ -922,7 +924,7 @@
                 <apply executable="${java.home}/bin/java" parallel="true" failonerror="true">
                   <arg line="-XX:TieredStopAtLevel=1 -cp" />
                   <arg pathref="maven.compile.classpath" />
-                  <arg value="dev.akkad.build.JarRewriter" />
+                  <arg value="dev.akkad.startup.jars.JarRewriter" />
                   <fileset dir="${project.build.directory}" includes="akkad.jar lib/akka-*.jar lib/scala-*.jar" />
                 </apply>
               </target>

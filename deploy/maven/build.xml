@@ -35,7 +35,7 @@
     <!-- Stored: the outer jar then compresses across classes, which gives a smaller download. -->
     <zip destfile="${inside}/akkad.jar" compress="false" modificationtime="${moment}">
       <zipfileset src="${project.build.directory}/akkad.jar"
-          excludes="dev/akkad/ctl/backup/** dev/akkad/ctl/bench/** dev/akkad/ctl/daemon/** dev/akkad/ctl/follow/**
+          excludes="dev/akkad/backup/** dev/akkad/bench/** dev/akkad/cli/daemon/** dev/akkad/follow/**
             dev/akkad/wire/pb/backuppb/** dev/akkad/page/*.css dev/akkad/page/*.js dev/akkad/page/*.ts
             dev/akkad/page/lib/** dev/akkad/page/stories/** dev/akkad/server/tracing/**" />
     </zip>

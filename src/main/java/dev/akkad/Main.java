@@ -2,22 +2,22 @@ package dev.akkad;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.akkad.ctl.BenchProgram;
-import dev.akkad.ctl.DiscoveryClient;
-import dev.akkad.ctl.GuideProgram;
-import dev.akkad.ctl.LabProgram;
-import dev.akkad.ctl.SimProgram;
-import dev.akkad.ctl.SnapshotProgram;
+import dev.akkad.cli.BenchProgram;
+import dev.akkad.cli.DiscoveryClient;
+import dev.akkad.cli.HelpProgram;
+import dev.akkad.cli.LabProgram;
+import dev.akkad.cli.SimProgram;
+import dev.akkad.cli.SnapshotProgram;
 import dev.akkad.input.NameCache;
 import dev.akkad.input.Typed;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.Hangup;
 import dev.akkad.server.HeapSizing;
 import dev.akkad.server.Launcher;
-import dev.akkad.server.Preload;
 import dev.akkad.server.Stopper;
-import dev.akkad.server.TrainingRun;
 import dev.akkad.server.log.LogProvider;
+import dev.akkad.startup.member.Preload;
+import dev.akkad.startup.member.TrainingRun;
 import dev.akkad.tls.TlsContext;
 import java.io.PrintWriter;
 import java.util.List;
@@ -43,10 +43,10 @@ public final class Main {
             System.exit(lab(all.subList(1, all.size())));
         }
         if (isGuide(program, all)) {
-            System.exit(GuideProgram.run(all));
+            System.exit(HelpProgram.run(all));
         }
         if (program.equals("local") && all.stream().anyMatch(List.of("-h", "-help", "--help")::contains)) {
-            System.exit(GuideProgram.run(List.of("help", "local")));
+            System.exit(HelpProgram.run(List.of("help", "local")));
         }
         Stopper stopper = Stopper.install();
         Preload.start();
@@ -70,7 +70,7 @@ public final class Main {
 
     private static boolean isGuide(String program, List<String> all) {
         boolean isHelp = program.equals("help") && all.size() > 1;
-        return isHelp || program.equals("completion") || GuideProgram.isMistyped(program);
+        return isHelp || program.equals("completion") || HelpProgram.isMistyped(program);
     }
 
     private static int snapshot(List<String> arguments) {

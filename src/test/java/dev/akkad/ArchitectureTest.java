@@ -65,11 +65,11 @@ final class ArchitectureTest {
                 .map(include -> FileSystems.getDefault().getPathMatcher("glob:" + include.group(1)))
                 .toList();
 
-        assertThat(classes.get("dev.akkad.ctl.Training").getTransitiveDependenciesFromSelf().stream()
+        assertThat(classes.get("dev.akkad.startup.akkadctl.Training").getTransitiveDependenciesFromSelf().stream()
                         .map(use -> Path.of(use.getTargetClass().getName().replace('.', '/')))
                         .filter(file -> file.startsWith("dev/akkad"))
                         .distinct())
-                .contains(Path.of("dev/akkad/ctl/client/Connection"))
+                .contains(Path.of("dev/akkad/client/Connection"))
                 .allMatch(file -> packed.stream().anyMatch(include -> include.matches(file)));
     }
 
@@ -133,9 +133,9 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule CLIENTS_KNOW_A_MEMBER_BY_ITS_WIRE = noClasses()
-            .that(resideInAnyPackage(trees("ctl.bench", "ctl.cli", "ctl.client", "ctl.command", "ctl.print")))
+            .that(resideInAnyPackage(trees("bench", "client", "cli.parser", "cli.print", "cli.session", "cli.command")))
             .should()
-            .dependOnClassesThat(resideInAnyPackage(trees("store", "member", "api", "server", "sim", "lab")))
+            .dependOnClassesThat(resideInAnyPackage(trees("store", "member", "api", "server", "sim", "lab", "startup.config")))
             .because("they work on etcd as well, and load nothing that they do not need");
 
     @ArchTest

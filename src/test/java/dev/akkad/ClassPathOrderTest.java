@@ -3,7 +3,7 @@ package dev.akkad;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.remote.artery.EnvelopeBuffer;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,12 +2,12 @@ package dev.akkad.engine;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.embed.AkkadException;
-import dev.akkad.machine.AuthRequest;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.MemberChange;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.AuthRequest;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Reply;

@@ -5,7 +5,7 @@ import dev.akkad.member.node.HostedMember;
 import dev.akkad.server.MemberWiring;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.store.DataDir;
-import dev.akkad.store.Identity;
+import dev.akkad.store.directory.Identity;
 import dev.akkad.store.level.LevelDriver;
 import java.io.IOException;
 import java.util.Optional;

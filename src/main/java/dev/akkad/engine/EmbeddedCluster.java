@@ -3,7 +3,7 @@ package dev.akkad.engine;
 import dev.akkad.embed.AkkadException;
 import dev.akkad.embed.internal.Engine;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.StartupException;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;

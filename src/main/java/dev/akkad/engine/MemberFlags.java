@@ -2,7 +2,7 @@ package dev.akkad.engine;
 
 import dev.akkad.embed.internal.Engine;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.StartupException;
 import dev.akkad.tls.TlsFiles;
 import java.net.URI;
 import java.nio.file.Path;

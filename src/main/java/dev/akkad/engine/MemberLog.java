@@ -3,7 +3,7 @@ package dev.akkad.engine;
 import dev.akkad.input.FileText;
 import dev.akkad.server.config.LogSettings;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.StartupException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

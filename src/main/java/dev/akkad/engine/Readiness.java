@@ -1,7 +1,7 @@
 package dev.akkad.engine;
 
 import dev.akkad.embed.AkkadException;
-import dev.akkad.machine.Outcome;
+import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Startup;

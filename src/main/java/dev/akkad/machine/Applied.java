@@ -1,5 +1,7 @@
 package dev.akkad.machine;
 
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.Event;
 import java.util.List;
 

@@ -1,5 +1,10 @@
 package dev.akkad.machine;
 
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Principal;
+import dev.akkad.machine.request.Request;
+
 /** Rejects requests that their principal is not permitted to make. */
 final class AuthLayer implements Applier {
     private final AuthApplier auth;

@@ -1,6 +1,10 @@
 package dev.akkad.machine;
 
-import dev.akkad.machine.Request.AlarmType;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Request.AlarmType;
+import dev.akkad.machine.request.RequestRules;
 
 /** Rejects all changes of data while a CORRUPT alarm is active. */
 final class CorruptLayer implements Applier {

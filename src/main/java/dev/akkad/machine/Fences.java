@@ -1,8 +1,8 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Request.AlarmType;
-import dev.akkad.machine.Response.AlarmMember;
+import dev.akkad.machine.request.Request.AlarmType;
+import dev.akkad.machine.request.Response.AlarmMember;
 import java.util.List;
 
 /**

@@ -2,7 +2,16 @@ package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
-import dev.akkad.machine.MachineStore.Bucket;
+import dev.akkad.machine.request.Downgrade;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberJson;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.request.NewerProtocolException;
+import dev.akkad.machine.request.Protocol;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.storage.MachineStore;
+import dev.akkad.machine.storage.MachineStore.Bucket;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,6 +1,9 @@
 package dev.akkad.machine;
 
-import dev.akkad.machine.Request.AlarmType;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Request.AlarmType;
 
 /** Rejects requests that could grow the store while any member has a NOSPACE alarm. */
 final class NoSpaceLayer implements Applier {

@@ -1,5 +1,7 @@
 package dev.akkad.machine;
 
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.StandbyRequest;
 import java.util.List;
 
 /** What a request may add to the store at most, as etcd estimates it. */

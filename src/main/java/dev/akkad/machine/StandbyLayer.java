@@ -2,6 +2,15 @@ package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Dispatch;
+import dev.akkad.machine.request.AuthRequest;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.RequestRules;
+import dev.akkad.machine.request.Response;
+import dev.akkad.machine.request.StandbyRequest;
+import dev.akkad.machine.request.StandbyState;
+import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.Keyspace;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package dev.akkad.machine;
 
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberRecord;
 import java.util.List;
 
 /**

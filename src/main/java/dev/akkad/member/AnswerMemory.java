@@ -1,9 +1,9 @@
 package dev.akkad.member;
 
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.ReadBudget;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.kv.ReadBudget;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 

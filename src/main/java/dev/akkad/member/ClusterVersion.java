@@ -1,8 +1,8 @@
 package dev.akkad.member;
 
-import dev.akkad.machine.Downgrade;
-import dev.akkad.machine.Protocol;
-import dev.akkad.machine.Request.SetClusterVersion;
+import dev.akkad.machine.request.Downgrade;
+import dev.akkad.machine.request.Protocol;
+import dev.akkad.machine.request.Request.SetClusterVersion;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

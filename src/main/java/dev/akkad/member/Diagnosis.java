@@ -1,7 +1,7 @@
 package dev.akkad.member;
 
-import dev.akkad.machine.Outcome;
-import dev.akkad.member.verdict.Situation;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.member.verdict.ClusterView;
 import java.util.function.Supplier;
 
 /** What a member can say about itself. Nothing here needs a leader, or checks permissions. Thread-safe. */
@@ -12,7 +12,7 @@ public interface Diagnosis {
     void verify(String name, String password, Reply<Outcome> reply);
 
     /** Asks the peers for new reports. The function judges only by those that have arrived since. */
-    Supplier<Situation> survey();
+    Supplier<ClusterView> survey();
 
     AutopilotStatus autopilot();
 }

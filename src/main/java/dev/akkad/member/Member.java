@@ -1,10 +1,10 @@
 package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.MemberChange;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Privilege;
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Privilege;
+import dev.akkad.machine.request.Request;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.meter.MemberMeters;
 import java.util.List;

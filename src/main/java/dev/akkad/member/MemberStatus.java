@@ -1,8 +1,8 @@
 package dev.akkad.member;
 
-import dev.akkad.machine.Downgrade;
-import dev.akkad.machine.Response;
-import dev.akkad.machine.StandbyState;
+import dev.akkad.machine.request.Downgrade;
+import dev.akkad.machine.request.Response;
+import dev.akkad.machine.request.StandbyState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.akkad.member;
 
-import dev.akkad.machine.AuthRequest;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.StandbyState;
+import dev.akkad.machine.request.AuthRequest;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.StandbyState;
 import dev.akkad.raft.ConfigChange;
 import java.time.Duration;
 import org.slf4j.Logger;

@@ -1,7 +1,7 @@
 package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 
 /** Receives a {@link SnapshotStream}, on the thread that reads the store; must not block. */
 public interface SnapshotStreamListener {

@@ -11,7 +11,7 @@ public interface WatchListener {
     void onResponse(WatchResponse response);
 
     /** The session cannot continue (no leader for too long on a stream that requires one, member stopping). */
-    void onError(dev.akkad.machine.EtcdError error);
+    void onError(dev.akkad.machine.request.EtcdError error);
 
     /** Whether events may wait 100 ms for later ones, which costs the member far less. */
     default boolean wantsBatches() {

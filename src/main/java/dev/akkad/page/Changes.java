@@ -1,11 +1,11 @@
 package dev.akkad.page;
 
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.Finding;
-import dev.akkad.member.verdict.Sighting;
-import dev.akkad.member.verdict.Situation;
+import dev.akkad.member.verdict.MemberView;
 import dev.akkad.page.EventLog.Kind;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Turns the differences between two samples into events. */
 final class Changes {
     /** @param findings empty while the member starts */
-    record State(Situation situation, List<MemberInfo> members, List<Finding> findings) {}
+    record State(ClusterView view, List<MemberInfo> members, List<Finding> findings) {}
 
     private final State before;
     private final State after;
@@ -31,7 +31,7 @@ final class Changes {
     static void between(State before, State after, BiConsumer<Kind, String> events) {
         Changes changes = new Changes(before, after, events);
         changes.membership();
-        pairs(before.situation().peers(), after.situation().peers(), Sighting::id, changes::peer);
+        pairs(before.view().peers(), after.view().peers(), MemberView::id, changes::peer);
         changes.alarms();
         changes.compaction();
         changes.findings();
@@ -58,7 +58,7 @@ final class Changes {
                 (member.name().isEmpty() ? "Member " + id : member.name() + " (" + id + ")") + " " + change);
     }
 
-    private void peer(Sighting old, Sighting now) {
+    private void peer(MemberView old, MemberView now) {
         if (old.isHeard() != now.isHeard()) {
             events.accept(Kind.MEMBER, now.name() + (now.isHeard() ? " is reachable" : " is unreachable"));
         }
@@ -73,21 +73,21 @@ final class Changes {
     }
 
     private void alarms() {
-        List<Response.AlarmMember> old = before.situation().alarms();
-        List<Response.AlarmMember> now = after.situation().alarms();
+        List<Response.AlarmMember> old = before.view().alarms();
+        List<Response.AlarmMember> now = after.view().alarms();
         missing(old, now, alarm -> alarm).forEach(alarm -> alarm(alarm, "disarmed"));
         missing(now, old, alarm -> alarm).forEach(alarm -> alarm(alarm, "raised"));
     }
 
     private void alarm(Response.AlarmMember alarm, String change) {
         String subject =
-                alarm.memberId() == 0 ? "the cluster" : after.situation().name(alarm.memberId());
+                alarm.memberId() == 0 ? "the cluster" : after.view().name(alarm.memberId());
         events.accept(Kind.ALARM, alarm.type() + " alarm " + change + " for " + subject);
     }
 
     private void compaction() {
-        long revision = after.situation().compactRevision();
-        if (revision > before.situation().compactRevision()) {
+        long revision = after.view().compactRevision();
+        if (revision > before.view().compactRevision()) {
             events.accept(Kind.COMPACTION, String.format(Locale.ROOT, "History compacted to revision %,d", revision));
         }
     }

@@ -2,9 +2,9 @@ package dev.akkad.page;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.Finding;
-import dev.akkad.member.verdict.Sighting;
-import dev.akkad.member.verdict.Situation;
+import dev.akkad.member.verdict.MemberView;
 import dev.akkad.member.verdict.Verdicts;
 import java.util.EnumMap;
 import java.util.List;
@@ -17,11 +17,11 @@ final class FindingLog {
     private List<Finding> findings = List.of();
 
     /** Returns all that hold, the worst first. */
-    List<Finding> judge(Situation situation) {
-        findings = Verdicts.of(situation);
+    List<Finding> judge(ClusterView view) {
+        findings = Verdicts.of(view);
         since.keySet().retainAll(findings.stream().map(Finding::kind).toList());
         findings.forEach(
-                finding -> since.putIfAbsent(finding.kind(), finding.since() == 0 ? situation.now() : finding.since()));
+                finding -> since.putIfAbsent(finding.kind(), finding.since() == 0 ? view.now() : finding.since()));
         return findings;
     }
 
@@ -36,7 +36,7 @@ final class FindingLog {
                     .put("headline", finding.headline())
                     .put("since", since.get(finding.kind()));
             finding.because().forEach(to.putArray("because")::add);
-            finding.members().stream().map(Sighting::name).forEach(to.putArray("members")::add);
+            finding.members().stream().map(MemberView::name).forEach(to.putArray("members")::add);
             ArrayNode steps = to.putArray("advice");
             for (Finding.Advice advice : withCredentials(finding.advice(), endpoint.contains("s://"), hasUsers)) {
                 ArrayNode commands =

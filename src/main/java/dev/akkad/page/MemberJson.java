@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.codec.MemberReport;
-import dev.akkad.member.verdict.Sighting;
-import dev.akkad.member.verdict.Situation;
+import dev.akkad.member.verdict.ClusterView;
+import dev.akkad.member.verdict.MemberView;
 import java.util.Comparator;
 import java.util.List;
 
@@ -22,36 +22,36 @@ final class MemberJson {
         }
     }
 
-    static void writeMembers(Situation situation, ObjectNode line) {
+    static void writeMembers(ClusterView view, ObjectNode line) {
         ArrayNode members = line.putArray("members");
-        situation
+        view
                 .all()
-                .sorted(Comparator.comparing(Sighting::name))
-                .forEach(member -> writeMember(situation, member, members.addObject()));
+                .sorted(Comparator.comparing(MemberView::name))
+                .forEach(member -> writeMember(view, member, members.addObject()));
     }
 
-    private static void writeMember(Situation situation, Sighting member, ObjectNode to) {
+    private static void writeMember(ClusterView view, MemberView member, ObjectNode to) {
         to.put("id", Long.toHexString(member.id()))
                 .put("name", member.name())
                 .put("voter", member.isVoter())
                 .put("heard", member.isHeard())
                 .put("fresh", member.isFresh())
                 .put("behind", member.behind());
-        if (member.id() != situation.self().id()) {
+        if (member.id() != view.self().id()) {
             to.put("heardAt", member.heardAt())
                     .put("older", member.isOlder())
                     .put("roundTripMicros", member.roundTripMicros());
         }
         MemberReport report = member.report();
         if (report != null) {
-            writeReport(situation, report, to.putObject("report").put("age", member.reportAgeMillis()));
+            writeReport(view, report, to.putObject("report").put("age", member.reportAgeMillis()));
         }
     }
 
-    private static void writeReport(Situation situation, MemberReport report, ObjectNode to) {
+    private static void writeReport(ClusterView view, MemberReport report, ObjectNode to) {
         to.put("role", report.replica() && !report.starting() ? "replica" : report.role())
                 .put("term", report.term())
-                .put("leader", report.leader() == 0 ? "" : situation.name(report.leader()))
+                .put("leader", report.leader() == 0 ? "" : view.name(report.leader()))
                 .put("commit", report.committed())
                 .put("last", report.lastIndex())
                 .put("size", report.sizeBytes())
@@ -60,7 +60,7 @@ final class MemberJson {
                 .put("mailbox", report.mailbox())
                 .put("page", report.pageUrl());
         report.lastTerms().forEach(to.putArray("terms")::add);
-        report.heard().stream().map(situation::name).forEach(to.putArray("hears")::add);
+        report.heard().stream().map(view::name).forEach(to.putArray("hears")::add);
         if (!report.version().isEmpty()) {
             to.put("version", report.version())
                     .put("priority", report.priority())

@@ -2,7 +2,7 @@ package dev.akkad.page;
 
 import dev.akkad.api.audit.AuditLog;
 import dev.akkad.api.call.Remote;
-import dev.akkad.machine.Outcome;
+import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.Reply;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.mvcc.KeyRange;

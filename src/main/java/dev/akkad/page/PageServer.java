@@ -2,7 +2,7 @@ package dev.akkad.page;
 
 import dev.akkad.api.ClientPort;
 import dev.akkad.api.call.Oversight;
-import dev.akkad.machine.Privilege;
+import dev.akkad.machine.request.Privilege;
 import dev.akkad.member.FaultApi;
 import dev.akkad.member.Startup;
 import dev.akkad.member.node.Inspection;

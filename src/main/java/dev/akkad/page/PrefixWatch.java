@@ -2,7 +2,7 @@ package dev.akkad.page;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.Member;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;

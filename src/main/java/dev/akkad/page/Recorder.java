@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.member.Build;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.node.Inspection;
+import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.Finding;
-import dev.akkad.member.verdict.Situation;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -54,7 +54,7 @@ final class Recorder {
         events.noteAutopilot();
         events.note(EventLog.Kind.MEMBER, member.settings().name() + " started, version " + Build.VERSION);
         events.listen();
-        this.state = new Changes.State(member.situation(), List.of(), List.of());
+        this.state = new Changes.State(member.view(), List.of(), List.of());
     }
 
     /** False until the first sample of a member whose state is whole. */
@@ -64,29 +64,29 @@ final class Recorder {
 
     void sample() {
         events.noteAutopilot();
-        Situation situation = member.situation();
-        if (situation.own().starting()) {
+        ClusterView view = member.view();
+        if (view.own().starting()) {
             return;
         }
-        List<Finding> found = findings.judge(situation);
+        List<Finding> found = findings.judge(view);
         Finding.Kind worst = found.get(0).kind();
         isStarting &= samples.size() < STARTING_SAMPLES_MAX && USUAL_AT_START.contains(worst);
-        noteChanges(situation, isStarting ? List.of() : found);
+        noteChanges(view, isStarting ? List.of() : found);
         if (samples.size() == SAMPLES_MAX) {
             samples.remove();
         }
-        samples.add(Sample.of(situation, isStarting ? "starting" : Json.text(worst.severity)));
+        samples.add(Sample.of(view, isStarting ? "starting" : Json.text(worst.severity)));
         news = events.after(lastEvent).stream().limit(EVENTS_IN_A_LINE_MAX).toList();
         lastEvent = news.isEmpty() ? lastEvent : news.get(news.size() - 1).number();
     }
 
-    private void noteChanges(Situation situation, List<Finding> found) {
+    private void noteChanges(ClusterView view, List<Finding> found) {
         List<MemberInfo> members = member.member().members();
         // The members, alarms and compaction that a start loads did not happen now.
-        Changes.State before = hasSample() ? state : new Changes.State(situation, members, List.of());
-        state = new Changes.State(situation, members, found);
+        Changes.State before = hasSample() ? state : new Changes.State(view, members, List.of());
+        state = new Changes.State(view, members, found);
         linesWithUrls = members.equals(before.members()) ? Math.max(0, linesWithUrls - 1) : Exchange.LINES_MISSED_MAX;
-        Changes.between(before, state, (kind, text) -> events.note(situation.now(), kind, text));
+        Changes.between(before, state, (kind, text) -> events.note(view.now(), kind, text));
     }
 
     /** The last 15 minutes, and the present. */
@@ -110,13 +110,13 @@ final class Recorder {
     }
 
     private ObjectNode present(Collection<Sample> some, List<EventLog.Event> happened) {
-        Situation situation = state.situation();
+        ClusterView view = state.view();
         ObjectNode line = Json.object()
-                .put("at", situation.now())
-                .put("self", situation.self().name())
+                .put("at", view.now())
+                .put("self", view.self().name())
                 .put("cluster", Long.toHexString(member.settings().clusterId()));
-        findings.write(line, situation.self().endpoint(), member.member().isAuthEnabled());
-        MemberJson.writeMembers(situation, line);
+        findings.write(line, view.self().endpoint(), member.member().isAuthEnabled());
+        MemberJson.writeMembers(view, line);
         ArrayNode rows = line.putArray("samples");
         some.forEach(each -> each.write(rows.addArray()));
         ArrayNode noted = line.putArray("events");

@@ -3,8 +3,8 @@ package dev.akkad.page;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.member.codec.MemberReport;
-import dev.akkad.member.verdict.Sighting;
-import dev.akkad.member.verdict.Situation;
+import dev.akkad.member.verdict.ClusterView;
+import dev.akkad.member.verdict.MemberView;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ record Sample(
             @Nullable Long syncMicros,
             @Nullable Long medianMicros,
             @Nullable Long p99Micros) {
-        static Load of(Sighting member) {
+        static Load of(MemberView member) {
             MemberReport report = Objects.requireNonNull(member.report());
             return new Load(
                     member.name(),
@@ -47,17 +47,17 @@ record Sample(
         }
     }
 
-    static Sample of(Situation situation, String health) {
-        MemberReport own = situation.own();
+    static Sample of(ClusterView view, String health) {
+        MemberReport own = view.own();
         return new Sample(
-                situation.now(),
-                own.leader() == 0 ? "" : situation.name(own.leader()),
+                view.now(),
+                own.leader() == 0 ? "" : view.name(own.leader()),
                 own.term(),
                 own.revision(),
                 health,
                 own.sizeBytes(),
                 MemberJson.liveBytes(own),
-                situation.all().filter(Sighting::isCurrent).map(Load::of).toList());
+                view.all().filter(MemberView::isCurrent).map(Load::of).toList());
     }
 
     void write(ArrayNode row) {

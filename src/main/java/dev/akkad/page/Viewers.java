@@ -1,6 +1,6 @@
 package dev.akkad.page;
 
-import dev.akkad.machine.Privilege;
+import dev.akkad.machine.request.Privilege;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.node.Inspection;
 import java.util.LinkedHashMap;

@@ -8,8 +8,8 @@ import java.util.Deque;
  *
  * <p>The commit index is not written with each commit, which would cost a second sync. So any entry of the journal may
  * have been applied, and only a leader can tell whether the last ones were committed. A member that stops, or has no
- * leader, therefore writes a barrier at its commit index. It applies nothing beyond a barrier until the event that lifts
- * it is durable, and after a restart it needs no leader to know that it has everything.
+ * leader, therefore writes a barrier at its commit index. It applies nothing beyond a barrier until the event that
+ * lifts it is durable, and after a restart it needs no leader to know that it has everything.
  */
 final class ApplyBarrier {
     static final long NONE = Long.MAX_VALUE;

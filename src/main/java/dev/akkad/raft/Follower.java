@@ -25,7 +25,7 @@ final class Follower extends Role {
     static final int LOADING_ELECTIONS = 2;
 
     private long leader;
-    private final Replica replica;
+    private final LogReceiver replica;
     private final ForwardedReads reads;
     private final int waitTicks;
     private int elapsedTicks;
@@ -36,7 +36,7 @@ final class Follower extends Role {
     Follower(Core core, long leader) {
         super(core);
         this.leader = leader;
-        this.replica = new Replica(core);
+        this.replica = new LogReceiver(core);
         this.reads = new ForwardedReads(READ_ELECTIONS * core.settings.electionTicks());
         this.waitTicks = core.drawElectionWaitTicks();
     }

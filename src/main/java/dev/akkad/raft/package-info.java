@@ -39,7 +39,7 @@
  *
  * <ul>
  *   <li>Terms: {@code MessageHandler.receive}. Votes: {@code Voting.refusal}. Log matching:
- *       {@code Replica.onAppendRequest}.
+ *       {@code LogReceiver.onAppendRequest}.
  *   <li>Commit: {@code Leader.commitNext}. ReadIndex: {@code Leader.advanceReads}. Stepping down:
  *       {@code Leader.onTick}.
  *   <li>Membership: one change at a time, in force once committed ({@code Leader.commitChange}), then confirmed by a

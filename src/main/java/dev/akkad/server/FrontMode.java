@@ -1,7 +1,7 @@
 package dev.akkad.server;
 
-import dev.akkad.machine.Response;
-import dev.akkad.machine.StandbyState.Mode;
+import dev.akkad.machine.request.Response;
+import dev.akkad.machine.request.StandbyState.Mode;
 import dev.akkad.mvcc.Keyspace;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package dev.akkad.server;
 
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.port.Probe;
 import dev.akkad.member.remote.ClusterInfo;
-import dev.akkad.store.Identity;
+import dev.akkad.store.directory.Identity;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

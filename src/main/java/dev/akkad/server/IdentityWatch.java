@@ -2,9 +2,9 @@ package dev.akkad.server;
 
 import dev.akkad.member.node.MemberSystem;
 import dev.akkad.member.system.FreshThread;
-import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.store.Identity;
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.store.directory.Identity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.akkad.server;
 
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.port.Inquiry;
 import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.RemoteSettings;
-import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.InitialCluster;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.server.config.StartupException;
-import dev.akkad.store.Identity;
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.server.flags.StartupException;
+import dev.akkad.store.directory.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.node.PortDecorator;
 import dev.akkad.server.config.LabFlags;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.StartupException;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,14 +1,14 @@
 package dev.akkad.server;
 
 import dev.akkad.input.FileText;
-import dev.akkad.server.config.CommandLine;
 import dev.akkad.server.config.DiscoveryService;
-import dev.akkad.server.config.ExitCode;
-import dev.akkad.server.config.Help;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.SettingsReader;
-import dev.akkad.server.config.StartupException;
 import dev.akkad.server.config.Version;
+import dev.akkad.server.flags.CommandLine;
+import dev.akkad.server.flags.ExitCode;
+import dev.akkad.server.flags.Help;
+import dev.akkad.server.flags.StartupException;
 import dev.akkad.server.log.ExitLog;
 import dev.akkad.server.log.JsonLine;
 import dev.akkad.server.log.Logging;

@@ -6,7 +6,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import dev.akkad.input.FileText;
 import dev.akkad.server.config.LimitsFile;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.StartupException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

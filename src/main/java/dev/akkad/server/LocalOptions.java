@@ -2,10 +2,10 @@ package dev.akkad.server;
 
 import dev.akkad.input.GoParse;
 import dev.akkad.input.TypedPaths;
-import dev.akkad.server.config.CommandLine;
 import dev.akkad.server.config.OversightFlags;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.CommandLine;
+import dev.akkad.server.flags.StartupException;
 import dev.akkad.server.log.AuditFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param training whether to serve a few requests and end, for the class-data archive
  * @param others flags passed on to every member
  */
-record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, boolean training, List<String> others) {
+public record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, boolean training, List<String> others) {
     static final int MEMBERS_MAX = 7;
 
     private static final String DATA_DIR_DEFAULT = "akkad.local";
@@ -36,12 +36,12 @@ record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, 
     /** Two higher is where kubeadm puts etcd's metrics. */
     private static final int PAGE_ABOVE_CLIENTS = 3;
 
-    static final int PORTS_APART = 10;
+    public static final int PORTS_APART = 10;
     private static final int BASE_PORT_MAX = 65_535 - PORTS_APART * MEMBERS_MAX;
     private static final List<String> OWN_FLAGS = List.of("members", "base-port", "data-dir");
 
     /** @throws StartupException when they cannot be parsed */
-    static LocalOptions parse(List<String> arguments) {
+    public static LocalOptions parse(List<String> arguments) {
         int members = 3;
         int basePort = 0;
         Path dataDir = Path.of(DATA_DIR_DEFAULT);
@@ -84,7 +84,7 @@ record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, 
     }
 
     /** The settings of every member, their data under {@code directory}. */
-    List<ServerSettings> settings(Path directory) {
+    public List<ServerSettings> settings(Path directory) {
         List<ServerSettings> all = new ArrayList<>();
         for (int i = 0; i < members; i++) {
             List<String> arguments = new ArrayList<>(List.of(

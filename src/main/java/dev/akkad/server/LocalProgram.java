@@ -1,9 +1,9 @@
 package dev.akkad.server;
 
-import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.LogSettings;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.ExitCode;
+import dev.akkad.server.flags.StartupException;
 import dev.akkad.server.log.Logging;
 import dev.akkad.store.level.Directories;
 import java.io.IOException;

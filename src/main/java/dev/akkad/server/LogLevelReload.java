@@ -1,10 +1,10 @@
 package dev.akkad.server;
 
 import dev.akkad.input.TypedPaths;
-import dev.akkad.server.config.CommandLine;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.config.SettingsReader;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.CommandLine;
+import dev.akkad.server.flags.StartupException;
 import dev.akkad.server.log.Logging;
 import java.nio.file.Files;
 import java.util.List;

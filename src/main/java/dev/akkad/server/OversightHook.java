@@ -12,7 +12,7 @@ import dev.akkad.member.meter.Guard;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.server.config.OversightFlags;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.StartupException;
 import dev.akkad.server.log.AuditFile;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.akkad.server;
 
 import dev.akkad.server.config.ClientSettings;
-import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.server.flags.StartupException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -23,7 +23,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /** Detects occupied ports before anything is started or written. */
-final class Ports {
+public final class Ports {
     private static final int ABOVE_EPHEMERAL = 61_000;
     /** So that processes that look at the same time find different ports. */
     private static final int SPREAD = 4000;
@@ -72,7 +72,7 @@ final class Ports {
     }
 
     /** The same from the port {@code lowest} on. */
-    static int freeRun(int count, int lowest) {
+    public static int freeRun(int count, int lowest) {
         int first = lowest;
         for (int port = lowest; port <= PORT_MAX; port++) {
             if (!isFree(port)) {

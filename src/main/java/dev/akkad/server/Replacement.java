@@ -1,11 +1,11 @@
 package dev.akkad.server;
 
 import dev.akkad.base.Shell;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.port.Probe;
 import dev.akkad.member.remote.ClusterInfo;
-import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.store.DataDir;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,18 +1,18 @@
 package dev.akkad.server;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.codec.EventCodec;
 import dev.akkad.mvcc.HistoryCheck;
 import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
-import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.ReadProgress;
 import dev.akkad.store.RestoreArea;
 import dev.akkad.store.SnapshotFile;
 import dev.akkad.store.level.DamagedException;
+import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.akkad.server;
 
 import dev.akkad.input.Typed;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.server.config.ClusterIds;
-import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.InitialCluster;
 import dev.akkad.server.config.PeerSettings;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.store.Identity;
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.store.directory.Identity;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.akkad.server;
 
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.remote.ClusterNode;
-import dev.akkad.server.config.EtcdUrl;
+import dev.akkad.server.flags.EtcdUrl;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

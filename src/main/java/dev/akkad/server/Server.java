@@ -1,14 +1,14 @@
 package dev.akkad.server;
 
-import dev.akkad.server.config.EtcdUrl;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.server.config.StartupException;
 import dev.akkad.server.config.Version;
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.server.flags.StartupException;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.EtcdDirectory;
 import dev.akkad.store.ReadProgress;
-import dev.akkad.store.RebuildFiles;
 import dev.akkad.store.RestoreArea;
+import dev.akkad.store.directory.RebuildFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

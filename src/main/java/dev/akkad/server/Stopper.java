@@ -1,7 +1,7 @@
 package dev.akkad.server;
 
 import dev.akkad.base.DaemonThreads;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import dev.akkad.server.log.ExitLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,10 @@
 package dev.akkad.sim;
 
-import static dev.akkad.sim.Findings.Kind.LIVENESS;
-import static dev.akkad.sim.Findings.Kind.SAFETY;
+import static dev.akkad.sim.report.Findings.Kind.LIVENESS;
+import static dev.akkad.sim.report.Findings.Kind.SAFETY;
 
-import dev.akkad.base.Keys;
+import dev.akkad.base.EnumNames;
+import dev.akkad.sim.report.Findings;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -170,10 +171,10 @@ public enum Defect {
 
     /** The name on the command line, and of the patch. */
     public String key() {
-        return Keys.of(this);
+        return EnumNames.of(this);
     }
 
     static Defect named(String key) {
-        return Keys.named(Defect.class, key, "a mutant");
+        return EnumNames.named(Defect.class, key, "a mutant");
     }
 }

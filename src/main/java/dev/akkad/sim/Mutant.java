@@ -1,5 +1,10 @@
 package dev.akkad.sim;
 
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.report.Findings;
+import dev.akkad.sim.report.Report;
+import dev.akkad.sim.report.Tally;
+import dev.akkad.sim.report.Trace;
 import java.util.Arrays;
 import java.util.List;
 

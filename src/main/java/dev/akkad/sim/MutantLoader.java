@@ -1,5 +1,6 @@
 package dev.akkad.sim;
 
+import dev.akkad.sim.report.Trace;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

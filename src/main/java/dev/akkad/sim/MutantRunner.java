@@ -1,5 +1,6 @@
 package dev.akkad.sim;
 
+import dev.akkad.sim.report.Trace;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -7,7 +8,7 @@ import java.util.SortedMap;
 /** The call from the shipped classes into those of {@link MutantLoader}. It names only types that both share. */
 public interface MutantRunner {
     /**
-     * A {@link Report} without its options.
+     * A {@code Report} without its options.
      *
      * @param findings the name of each one's kind, and its text
      */

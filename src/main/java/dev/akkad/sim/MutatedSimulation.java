@@ -1,5 +1,8 @@
 package dev.akkad.sim;
 
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.report.Report;
+import dev.akkad.sim.report.Trace;
 import java.util.List;
 import java.util.Map;
 

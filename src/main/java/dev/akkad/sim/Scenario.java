@@ -1,7 +1,11 @@
 package dev.akkad.sim;
 
-import dev.akkad.base.Keys;
+import dev.akkad.base.EnumNames;
 import dev.akkad.sim.loop.Chance;
+import dev.akkad.sim.options.DataLoss;
+import dev.akkad.sim.options.Fault;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.script.CatchUps;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
@@ -404,12 +408,12 @@ public enum Scenario {
 
     /** The name on the command line. */
     public String key() {
-        return Keys.of(this);
+        return EnumNames.of(this);
     }
 
     /** Parses a {@link #key()}. */
     public static Scenario named(String key) {
-        return Keys.named(Scenario.class, key, "a scenario");
+        return EnumNames.named(Scenario.class, key, "a scenario");
     }
 
     /** The scenario that detects a defect. */

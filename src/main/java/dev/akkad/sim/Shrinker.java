@@ -1,5 +1,10 @@
 package dev.akkad.sim;
 
+import dev.akkad.sim.options.Fault;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.options.Setting;
+import dev.akkad.sim.report.Findings;
+import dev.akkad.sim.report.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,6 +1,15 @@
 package dev.akkad.sim;
 
+import dev.akkad.sim.autopilot.AutopilotRun;
+import dev.akkad.sim.judge.Judge;
+import dev.akkad.sim.judge.Recovery;
 import dev.akkad.sim.loop.Chance;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.options.Setting;
+import dev.akkad.sim.report.Findings;
+import dev.akkad.sim.report.Report;
+import dev.akkad.sim.report.Trace;
+import dev.akkad.sim.world.World;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,10 @@
 package dev.akkad.sim;
 
 import dev.akkad.base.DaemonThreads;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.report.Report;
+import dev.akkad.sim.report.Tally;
+import dev.akkad.sim.report.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -7,7 +7,7 @@
  *                                                         ├─ Network, ClientNetwork
  *                                                         ├─ SimClient, SimWatcher, LeaseHolder, Compactor
  *                                                         ├─ Nemesis        faults
- *                                                         └─ ConsensusWatch, RevisionHistory, Answers ─► Findings
+ *                                                         └─ RaftInvariants, RevisionHistory, Answers ─► Findings
  * </pre>
  *
  * <p>A run has three phases: faults under load, {@code Recovery} (liveness), and {@code Judge} (the history). The
@@ -17,8 +17,9 @@
  *
  * <p>A seed must always give the same run. Draw only from {@code Options.stream}, and never depend on the iteration
  * order of a hash set of actor references: their UIDs come from {@code ThreadLocalRandom}, which depends on the
- * thread's id even when seeded. The names of random streams and the order of {@link dev.akkad.sim.Fault} and {@link
- * dev.akkad.sim.Setting} are part of what a seed means, so add new constants at the end, within {@code DRAWN_APART}.
+ * thread's id even when seeded. The names of random streams and the order of {@link dev.akkad.sim.options.Fault} and
+ * {@link dev.akkad.sim.options.Setting} are part of what a seed means, so add new constants at the end, within
+ * {@code DRAWN_APART}.
  */
 @NullMarked
 package dev.akkad.sim;

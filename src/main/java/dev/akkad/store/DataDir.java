@@ -2,13 +2,25 @@ package dev.akkad.store;
 
 import static dev.akkad.base.Checks.require;
 
+import dev.akkad.store.directory.DataDirLayout;
+import dev.akkad.store.directory.DirectoryLock;
+import dev.akkad.store.directory.Identity;
+import dev.akkad.store.directory.IdentityFile;
+import dev.akkad.store.directory.JournalHome;
+import dev.akkad.store.directory.Ownership;
+import dev.akkad.store.directory.RebuildFiles;
+import dev.akkad.store.format1.FormatUpgrade;
 import dev.akkad.store.journal.JournalHistory;
 import dev.akkad.store.journal.JournalMark;
 import dev.akkad.store.journal.JournalVerification;
+import dev.akkad.store.journal.LevelJournal;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.state.IncomingStore;
+import dev.akkad.store.state.TableStore;
 import dev.akkad.store.table.TableSettings;
 import dev.akkad.store.table.Tables;
 import java.io.Closeable;
@@ -181,22 +193,22 @@ public final class DataDir implements Closeable {
         Directories.sync(layout.member());
         identity = IdentityFile.read(layout);
         if (identity != null && identity.isFormat1()) {
-            identity = new Migration(layout, settings.store(), settings.marks(), settings.usableBytes())
+            identity = new FormatUpgrade(layout, settings.store(), settings.marks(), settings.usableBytes())
                     .run(identity, walDir);
         }
         journalLock = JournalHome.prepare(layout, walDir);
         if (identity == null) {
             layout.deletePartialFiles();
-            Migration.deleteFormat1Stores(layout);
+            FormatUpgrade.deleteFormat1Stores(layout);
             discard(index -> true);
             space.start();
             return;
         }
         long current = identity.store();
         tables = Tables.open(layout.existingStore(current), settings.store());
-        Migration.deleteFormat1Journal(layout);
+        FormatUpgrade.deleteFormat1Journal(layout);
         verifiedJournal = JournalVerification.of(layout.journal(), layout.journalMark());
-        Migration.deleteFormat1Stores(layout);
+        FormatUpgrade.deleteFormat1Stores(layout);
         JournalHome.deleteMoved(layout);
         layout.deletePartialFiles();
         discard(index -> index <= current); // only the journal knows whether a newer one must still be adopted

@@ -1,6 +1,9 @@
 package dev.akkad.store;
 
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.store.directory.DataDirLayout;
+import dev.akkad.store.directory.DirectoryLock;
+import dev.akkad.store.directory.Identity;
 import dev.akkad.store.level.Directories;
 import java.io.IOException;
 import java.nio.file.Files;

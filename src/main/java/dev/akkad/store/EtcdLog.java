@@ -4,7 +4,8 @@ import static dev.akkad.base.Checks.require;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.ProtoReader;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.store.directory.Identity;
 import dev.akkad.store.level.Directories;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,18 @@
 package dev.akkad.store;
 
-import dev.akkad.machine.MachineStore;
+import dev.akkad.machine.storage.MachineStore;
+import dev.akkad.store.directory.DataDirLayout;
+import dev.akkad.store.directory.DirectoryLock;
+import dev.akkad.store.directory.IdentityFile;
+import dev.akkad.store.directory.JournalHome;
+import dev.akkad.store.format1.Format1View;
 import dev.akkad.store.journal.HistoryReplay;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.journal.JournalVerification;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.records.StoreEtcdFile;
+import dev.akkad.store.records.StoreView;
+import dev.akkad.store.state.TableView;
 import dev.akkad.store.table.Salvage;
 import dev.akkad.store.table.TableSettings;
 import dev.akkad.store.table.Tables;

@@ -1,9 +1,17 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.store.directory.DataDirLayout;
+import dev.akkad.store.directory.DataDirLockedException;
+import dev.akkad.store.directory.DirectoryLock;
+import dev.akkad.store.directory.Identity;
+import dev.akkad.store.directory.Ownership;
 import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.journal.LevelJournal;
 import dev.akkad.store.level.Directories;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.state.StoreBuilder;
 import dev.akkad.store.table.TableSettings;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,10 +1,13 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.MachineStore;
+import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltFile;
+import dev.akkad.store.records.Buckets;
+import dev.akkad.store.records.StoreFormat;
+import dev.akkad.store.records.StoreView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -47,7 +50,7 @@ final class ScannedStore implements MachineStore {
         ScannedStore store = new ScannedStore(view.meta(), visitor -> scan(view, visitor));
         for (view.rewind(); view.next(); ) {
             byte[] key = view.key();
-            if (!StoreFormat.isRevisionKey(key) && !Arrays.equals(key, StoreFormat.META_KEY)) {
+            if (!StoreFormat.isRevisionKey(key) && !StoreFormat.isMetaKey(key)) {
                 store.buckets.load(Bytes.wrap(key), Bytes.wrap(view.value()));
             }
         }

@@ -3,10 +3,10 @@ package dev.akkad.store;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.Fences;
-import dev.akkad.machine.MachineStore.Bucket;
-import dev.akkad.machine.MemberRecord;
-import dev.akkad.machine.Protocol;
-import dev.akkad.machine.StandbyState;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.request.Protocol;
+import dev.akkad.machine.request.StandbyState;
+import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
@@ -14,6 +14,9 @@ import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltDamagedException;
 import dev.akkad.store.bolt.BoltFile;
 import dev.akkad.store.level.DamagedException;
+import dev.akkad.store.records.SnapshotFormat;
+import dev.akkad.store.records.StoreFormat;
+import dev.akkad.store.state.StoreBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,7 +85,7 @@ final class SnapshotImport {
             byte[] key = Bytes.utf8(Long.toHexString(member.id())).unsafeArray();
             addToBucket(Bucket.MEMBERS, key, member.encode().unsafeArray());
         }
-        target.record(StoreFormat.META_KEY, StoreFormat.encode(new StoreFormat.Meta(index, term, liveBytes)));
+        target.record(StoreFormat.metaKey(), StoreFormat.encode(new StoreFormat.Meta(index, term, liveBytes)));
         target.finish();
         progress.at(ReadProgress.Phase.COPYING, database.bytes(), database.bytes());
     }

@@ -1,6 +1,6 @@
 package dev.akkad.wire;
 
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeResponse;

@@ -2,7 +2,7 @@ package dev.akkad.wire;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Dispatch;
-import dev.akkad.machine.AuthRequest;
+import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.wire.pb.authpb.UserAddOptions;
 import dev.akkad.wire.pb.etcdserverpb.AuthDisableRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthEnableRequest;

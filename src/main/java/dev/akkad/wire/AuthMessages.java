@@ -2,7 +2,7 @@ package dev.akkad.wire;
 
 import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.AuthRequest;
+import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleAddRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleDeleteRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGrantPermissionRequest;

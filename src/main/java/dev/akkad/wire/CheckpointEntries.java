@@ -1,8 +1,8 @@
 package dev.akkad.wire;
 
 import dev.akkad.lease.Checkpoint;
-import dev.akkad.machine.LastBackup;
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.LastBackup;
+import dev.akkad.machine.request.Request;
 import dev.akkad.wire.pb.etcdserverpb.InternalRaftRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseCheckpoint;
 import dev.akkad.wire.pb.etcdserverpb.LeaseCheckpointRequest;

@@ -1,6 +1,6 @@
 package dev.akkad.wire;
 
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import java.util.EnumMap;
 import java.util.Map;
 

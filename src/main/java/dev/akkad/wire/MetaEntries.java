@@ -1,6 +1,6 @@
 package dev.akkad.wire;
 
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.Request;
 import java.util.List;
 
 /**

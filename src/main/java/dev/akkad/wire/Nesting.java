@@ -3,7 +3,7 @@ package dev.akkad.wire;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.Request;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.akkad.wire;
 
 import dev.akkad.base.Dispatch;
-import dev.akkad.machine.AuthRequest;
-import dev.akkad.machine.Downgrade;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.StandbyRequest;
+import dev.akkad.machine.request.AuthRequest;
+import dev.akkad.machine.request.Downgrade;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
 import dev.akkad.wire.pb.etcdserverpb.AlarmType;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;

@@ -1,8 +1,8 @@
 package dev.akkad.wire;
 
 import com.google.protobuf.UnknownFieldSet;
-import dev.akkad.machine.NewerProtocolException;
-import dev.akkad.machine.Protocol;
+import dev.akkad.machine.request.NewerProtocolException;
+import dev.akkad.machine.request.Protocol;
 import dev.akkad.wire.pb.membershippb.ClusterVersionSetRequest;
 import java.util.List;
 

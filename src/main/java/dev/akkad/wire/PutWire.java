@@ -4,7 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.Request;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import java.io.IOException;
 

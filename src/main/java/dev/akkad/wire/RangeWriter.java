@@ -1,7 +1,7 @@
 package dev.akkad.wire;
 
 import com.google.protobuf.CodedOutputStream;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.StoredKeyValues;

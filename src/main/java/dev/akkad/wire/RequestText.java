@@ -1,8 +1,8 @@
 package dev.akkad.wire;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.StandbyRequest;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 import java.util.Locale;

@@ -3,7 +3,7 @@ package dev.akkad.wire;
 import com.google.protobuf.MessageLite;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Dispatch;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmResponse;

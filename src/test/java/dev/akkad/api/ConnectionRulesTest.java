@@ -8,7 +8,7 @@ import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import io.netty.buffer.ByteBufUtil;

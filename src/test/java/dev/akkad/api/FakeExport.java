@@ -1,7 +1,7 @@
 package dev.akkad.api;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
 import java.util.concurrent.CountDownLatch;

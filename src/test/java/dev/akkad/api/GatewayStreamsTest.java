@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.RawHttp;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchStream;
 import java.time.Duration;
 import java.util.Objects;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyValue;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -3,8 +3,8 @@ package dev.akkad.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.api.call.ApiSettings;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Response;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.store.CheckpointStore;
-import dev.akkad.store.CheckpointStoreContract;
-import dev.akkad.store.JournalLogContract;
 import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.journal.JournalLogContract;
 import dev.akkad.store.memory.Disk;
 import dev.akkad.store.memory.DiskListener;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.state.CheckpointStoreContract;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,10 +10,14 @@ import static dev.akkad.machine.MachineKit.txn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.MachineStore.Bucket;
-import dev.akkad.machine.Request.Alarm.Action;
-import dev.akkad.machine.Request.AlarmType;
-import dev.akkad.machine.Response.AlarmMember;
+import dev.akkad.machine.request.Downgrade;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Request.Alarm.Action;
+import dev.akkad.machine.request.Request.AlarmType;
+import dev.akkad.machine.request.Response;
+import dev.akkad.machine.request.Response.AlarmMember;
+import dev.akkad.machine.storage.MachineStore.Bucket;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

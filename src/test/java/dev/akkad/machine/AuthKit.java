@@ -3,6 +3,13 @@ package dev.akkad.machine;
 import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Leases;
+import dev.akkad.machine.kv.ReadBudget;
+import dev.akkad.machine.request.AuthRequest;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Principal;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

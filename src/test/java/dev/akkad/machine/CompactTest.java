@@ -6,7 +6,10 @@ import static dev.akkad.machine.MachineKit.get;
 import static dev.akkad.machine.MachineKit.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.MachineStore.Bucket;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
+import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
 import org.junit.jupiter.api.BeforeEach;

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.lease.Checkpoint;
 import dev.akkad.lease.Lease;
-import dev.akkad.machine.MachineStore.Bucket;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.storage.MachineStore.Bucket;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,6 +3,7 @@ package dev.akkad.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.request.Request;
 import dev.akkad.mvcc.KeyRange;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,6 +3,8 @@ package dev.akkad.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
 import java.util.ArrayList;

@@ -6,8 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.ProtoWriter;
-import dev.akkad.machine.MachineStore.Bucket;
-import dev.akkad.machine.MemberChange.Kind;
+import dev.akkad.machine.request.Downgrade;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberChange.Kind;
+import dev.akkad.machine.request.MemberJson;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.request.NewerProtocolException;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Protocol;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
+import dev.akkad.machine.storage.MachineStore.Bucket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

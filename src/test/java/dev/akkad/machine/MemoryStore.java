@@ -1,6 +1,7 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.mvcc.Revision;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -58,7 +59,7 @@ public final class MemoryStore implements MachineStore {
     }
 
     /** How many values were loaded since it was opened. */
-    int reads() {
+    public int reads() {
         return reads.get();
     }
 

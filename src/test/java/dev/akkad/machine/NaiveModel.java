@@ -1,8 +1,12 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Request.Compare;
-import dev.akkad.machine.Request.Op;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Request.Compare;
+import dev.akkad.machine.request.Request.Op;
+import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
 import java.util.ArrayList;

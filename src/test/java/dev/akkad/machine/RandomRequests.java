@@ -1,26 +1,28 @@
 package dev.akkad.machine;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Request.Compare;
-import dev.akkad.machine.Request.Op;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Request.Compare;
+import dev.akkad.machine.request.Request.Op;
+import dev.akkad.machine.request.RequestRules;
 import dev.akkad.mvcc.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
 /** Requests over few keys and few leases, so that they collide; all of them pass the static checks. */
-final class RandomRequests {
+public final class RandomRequests {
     private static final int KEYS = 8;
     private static final int LEASES = 4;
     private static final int MAX_OPS = 128;
 
     private final Random random;
 
-    RandomRequests(long seed) {
+    public RandomRequests(long seed) {
         this.random = new Random(seed);
     }
 
-    Request next(long revision) {
+    public Request next(long revision) {
         while (true) {
             Request request = candidate(revision);
             if (RequestRules.validate(request, MAX_OPS).isEmpty()) {

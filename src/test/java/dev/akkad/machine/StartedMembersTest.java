@@ -2,7 +2,9 @@ package dev.akkad.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.MemberChange.Kind;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberChange.Kind;
+import dev.akkad.machine.request.MemberRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,12 @@
 package dev.akkad.member;
 
-import static dev.akkad.machine.Protocol.FIRST;
-import static dev.akkad.machine.Protocol.SECOND;
+import static dev.akkad.machine.request.Protocol.FIRST;
+import static dev.akkad.machine.request.Protocol.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.Downgrade;
-import dev.akkad.machine.Protocol;
-import dev.akkad.machine.Request.SetClusterVersion;
+import dev.akkad.machine.request.Downgrade;
+import dev.akkad.machine.request.Protocol;
+import dev.akkad.machine.request.Request.SetClusterVersion;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

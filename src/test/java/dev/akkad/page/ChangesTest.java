@@ -2,11 +2,11 @@ package dev.akkad.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.LastBackup;
-import dev.akkad.machine.StandbyState;
+import dev.akkad.machine.request.LastBackup;
+import dev.akkad.machine.request.StandbyState;
+import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.Finding;
-import dev.akkad.member.verdict.Sighting;
-import dev.akkad.member.verdict.Situation;
+import dev.akkad.member.verdict.MemberView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -31,8 +31,8 @@ final class ChangesTest {
     }
 
     private static Changes.State state(Finding.Kind kind) {
-        Sighting self = new Sighting(1, "m1", "", true, true, 0, false, 0, null, 0, false, 0, false);
-        Situation situation = new Situation(
+        MemberView self = new MemberView(1, "m1", "", true, true, 0, false, 0, null, 0, false, 0, false);
+        ClusterView view = new ClusterView(
                 0,
                 1000,
                 self,
@@ -46,6 +46,6 @@ final class ChangesTest {
                 0,
                 new TreeMap<>());
         return new Changes.State(
-                situation, List.of(), List.of(new Finding(kind, "why", 0, List.of(), List.of(), List.of())));
+                view, List.of(), List.of(new Finding(kind, "why", 0, List.of(), List.of(), List.of())));
     }
 }

@@ -2,11 +2,11 @@ package dev.akkad.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.port.Probe;
 import dev.akkad.member.remote.ClusterInfo;
-import dev.akkad.store.Identity;
+import dev.akkad.store.directory.Identity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

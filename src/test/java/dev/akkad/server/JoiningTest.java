@@ -3,11 +3,11 @@ package dev.akkad.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.server.config.InitialCluster;
-import dev.akkad.server.config.StartupException;
-import dev.akkad.store.Identity;
+import dev.akkad.server.flags.StartupException;
+import dev.akkad.store.directory.Identity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.server.config.LabFlags;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.StartupException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.akkad.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.server.config.Help;
 import dev.akkad.server.config.Version;
+import dev.akkad.server.flags.Help;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -247,7 +247,7 @@ class LauncherScriptTest {
         assertThat(maven.toFile().setExecutable(true)).isTrue();
         Path akkadctl = Files.createSymbolicLink(bin.resolve("akkadctl"), copyOfCheckout(bin));
 
-        assertThat(run(akkadctl, 0, "version")).contains("/lib/netty-common-4.jar:", "dev.akkad.ctl.Akkadctl version");
+        assertThat(run(akkadctl, 0, "version")).contains("/lib/netty-common-4.jar:", "dev.akkad.cli.Akkadctl version");
     }
 
     @Test

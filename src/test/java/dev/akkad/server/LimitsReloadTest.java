@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.LoggedLines;
 import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.member.QueueLimits;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package dev.akkad.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.ServerSettings;
-import dev.akkad.server.config.StartupException;
+import dev.akkad.server.flags.ExitCode;
+import dev.akkad.server.flags.StartupException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.akkad.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.remote.ClusterInfo;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
 import dev.akkad.Quiet;
-import dev.akkad.machine.Outcome;
+import dev.akkad.machine.request.Outcome;
 import dev.akkad.sim.loop.Chance;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.options.Setting;
+import dev.akkad.sim.report.Trace;
+import dev.akkad.sim.script.Stage;
+import dev.akkad.sim.workload.Question;
+import dev.akkad.sim.world.SimMember;
+import dev.akkad.sim.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

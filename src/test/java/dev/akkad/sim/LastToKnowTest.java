@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
-import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.request.MemberChange;
 import dev.akkad.sim.loop.Chance;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.options.Setting;
+import dev.akkad.sim.report.Trace;
+import dev.akkad.sim.world.SimMember;
+import dev.akkad.sim.world.World;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;

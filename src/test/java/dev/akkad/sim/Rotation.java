@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /** Samples costly cases for the default tier, so that over several commits each gets its turn. */
-final class Rotation {
+public final class Rotation {
     private Rotation() {}
 
     /** Returns {@code inCheck} of the cases in {@link Tier#CHECK}, and prints them; all cases in every other tier. */
-    static <T> List<T> choose(int inCheck, List<T> all) {
+    public static <T> List<T> choose(int inCheck, List<T> all) {
         if (Tier.current() != Tier.CHECK) {
             return all;
         }

@@ -6,6 +6,8 @@ import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.Tier;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.options.Setting;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

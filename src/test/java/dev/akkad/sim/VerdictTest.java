@@ -5,17 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
-import dev.akkad.machine.LastBackup;
-import dev.akkad.machine.MemberChange;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.LastBackup;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.WatchStream;
+import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.Finding;
 import dev.akkad.member.verdict.Finding.Kind;
-import dev.akkad.member.verdict.Sighting;
-import dev.akkad.member.verdict.Situation;
+import dev.akkad.member.verdict.MemberView;
 import dev.akkad.member.verdict.Verdicts;
+import dev.akkad.sim.judge.Minority;
+import dev.akkad.sim.judge.Recovery;
 import dev.akkad.sim.loop.Chance;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.options.Setting;
+import dev.akkad.sim.report.Trace;
+import dev.akkad.sim.script.Stage;
+import dev.akkad.sim.workload.Question;
+import dev.akkad.sim.world.SimMember;
+import dev.akkad.sim.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +82,7 @@ final class VerdictTest {
     }
 
     private static List<Finding> verdict(World world, SimMember judge) {
-        List<Supplier<Situation>> survey = new ArrayList<>();
+        List<Supplier<ClusterView>> survey = new ArrayList<>();
         world.loop()
                 .submit(judge.host(), () -> survey.add(judge.node().diagnosis().survey()));
         pass(world, Duration.ofMillis(500));
@@ -104,7 +113,7 @@ final class VerdictTest {
                 .as("%s says %s", judge.name(), findings)
                 .filteredOn(finding -> finding.kind() == kind)
                 .flatExtracting(Finding::members)
-                .extracting(Sighting::name)
+                .extracting(MemberView::name)
                 .contains(faulty.name());
     }
 

@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.store.directory.DataDirLayout;
+import dev.akkad.store.directory.Identity;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.state.CheckpointStoreContract;
+import dev.akkad.store.state.TableStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -9,4 +9,4 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Retention(RetentionPolicy.RUNTIME)
 @ParameterizedTest
 @EnumSource(names = {"NATIVE", "JAVA"})
-@interface BothDrivers {}
+public @interface BothDrivers {}

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Slow;
+import dev.akkad.store.journal.Journals;
+import dev.akkad.store.journal.LevelJournal;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
 import java.io.IOException;

@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.MachineStore.Bucket;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltFile;
 import dev.akkad.store.level.DamagedException;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.state.TableStore;
 import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.io.OutputStream;

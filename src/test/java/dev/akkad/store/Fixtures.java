@@ -29,12 +29,12 @@ public final class Fixtures {
         return new LevelSettings(driver, 64 * 1024, true);
     }
 
-    static DataDir.Settings settings(LevelDriver driver) {
+    public static DataDir.Settings settings(LevelDriver driver) {
         return new DataDir.Settings(small(driver), SMALL_TABLES, new SpaceGuard.Marks(0, 0, 0), null, false);
     }
 
     /** What is dropped from a journal below {@code root} is gone. */
-    static JournalHistory noHistory(Path root) {
+    public static JournalHistory noHistory(Path root) {
         return new JournalHistory(root.resolve("history"), false);
     }
 
@@ -62,14 +62,14 @@ public final class Fixtures {
     }
 
     /** The store in {@code directory}, which is created if it is missing. */
-    static Tables tables(Path directory) throws IOException {
+    public static Tables tables(Path directory) throws IOException {
         if (Files.notExists(directory)) {
             Tables.create(directory);
         }
         return Tables.open(directory, SMALL_TABLES);
     }
 
-    static SpaceGuard endlessSpace(Path near) {
+    public static SpaceGuard endlessSpace(Path near) {
         return new SpaceGuard(() -> Long.MAX_VALUE / 2, new SpaceGuard.Marks(0, 0, 0), near.resolve("reserve"));
     }
 

@@ -9,6 +9,8 @@ import dev.akkad.it.faults.SmallVolume;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.NoSpaceException;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.state.TableStore;
 import dev.akkad.store.table.TableSettings;
 import dev.akkad.store.table.Tables;
 import java.io.IOException;

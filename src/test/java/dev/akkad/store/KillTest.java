@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
 import dev.akkad.Slow;
+import dev.akkad.store.journal.JournalLogContract;
+import dev.akkad.store.journal.LevelJournal;
 import dev.akkad.store.level.LevelDriver;
+import dev.akkad.store.state.TableStore;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,11 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.store.directory.Identity;
 import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.journal.LevelJournal;
 import dev.akkad.store.level.LevelDriver;
+import dev.akkad.store.state.TableStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

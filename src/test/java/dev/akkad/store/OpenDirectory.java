@@ -6,7 +6,10 @@ import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.store.directory.Identity;
 import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.journal.LevelJournal;
+import dev.akkad.store.state.TableStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +17,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A data directory with its journal and its store, whose contents follow from their numbers. */
-final class OpenDirectory implements AutoCloseable {
+public final class OpenDirectory implements AutoCloseable {
     final DataDir directory;
     final LevelJournal journal;
     final TableStore store;
@@ -26,7 +29,7 @@ final class OpenDirectory implements AutoCloseable {
         store = directory.openStore();
     }
 
-    static Bytes payload(long number, int length) {
+    public static Bytes payload(long number, int length) {
         byte[] bytes = new byte[length];
         new SplittableRandom(number).nextBytes(bytes);
         return Bytes.wrap(bytes);

@@ -11,6 +11,8 @@ import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.state.TableStore;
 import dev.akkad.store.table.TableSettings;
 import java.io.File;
 import java.io.IOException;

@@ -3,11 +3,12 @@ package dev.akkad.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.MachineStore.Bucket;
+import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionHead;
+import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.stream.LongStream;
  * @param valueBytes the size of a revision's value
  * @param leaseBytes the size of the bucket record that each batch replaces
  */
-record StoreScript(int valueBytes, int leaseBytes) {
+public record StoreScript(int valueBytes, int leaseBytes) {
     private static final int DELETED_AFTER = 4;
     private static final int LEASES = 3;
 
@@ -39,7 +40,7 @@ record StoreScript(int valueBytes, int leaseBytes) {
         store.applied(index, index);
     }
 
-    void write(CheckpointStore store, int batches) throws IOException {
+    public void write(CheckpointStore store, int batches) throws IOException {
         for (int i = 0; i < batches; i++) {
             stage(store);
             store.write(store.seal());
@@ -59,7 +60,7 @@ record StoreScript(int valueBytes, int leaseBytes) {
     }
 
     /** Asserts by scan, by get and by heads that the store is exactly at its applied index, which it returns. */
-    long check(CheckpointStore store) {
+    public long check(CheckpointStore store) {
         long index = store.appliedIndex();
         List<Row> expected = LongStream.rangeClosed(1, index)
                 .filter(main -> isKept(main) || main + DELETED_AFTER > index)

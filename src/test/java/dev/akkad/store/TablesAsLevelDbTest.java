@@ -7,6 +7,8 @@ import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.level.LevelDriver;
+import dev.akkad.store.records.StoreFormat;
+import dev.akkad.store.state.TableStore;
 import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.akkad.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

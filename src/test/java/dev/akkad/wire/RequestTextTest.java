@@ -3,7 +3,7 @@ package dev.akkad.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.Request;
 import dev.akkad.mvcc.KeyRange;
 import java.util.Collections;
 import java.util.List;

@@ -2,10 +2,10 @@ package dev.akkad.api.audit;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.machine.Applied;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.MemberChange;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
 import dev.akkad.member.Reply;
 import dev.akkad.member.system.FreshThread;
 import dev.akkad.mvcc.KeyRange;

@@ -1,8 +1,8 @@
 package dev.akkad.api.audit;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.RequestKeys;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.RequestKeys;
 import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 

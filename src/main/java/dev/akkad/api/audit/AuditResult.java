@@ -1,6 +1,6 @@
 package dev.akkad.api.audit;
 
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

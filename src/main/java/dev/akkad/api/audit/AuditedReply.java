@@ -1,10 +1,10 @@
 package dev.akkad.api.audit;
 
 import dev.akkad.machine.Applied;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.Reply;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.akkad.api.audit;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyRange;
 import java.util.ArrayList;
 import java.util.List;

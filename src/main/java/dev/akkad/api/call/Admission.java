@@ -1,6 +1,6 @@
 package dev.akkad.api.call;
 
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package dev.akkad.api.call;
 
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Reply;
 import dev.akkad.wire.GrpcErrors;

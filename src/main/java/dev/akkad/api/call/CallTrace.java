@@ -1,7 +1,7 @@
 package dev.akkad.api.call;
 
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
 import dev.akkad.member.WatchStream;
 
 /** The trace of one call, on its event loop. Its operations must end in the order in which they began. */

@@ -1,7 +1,7 @@
 package dev.akkad.api.call;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.Request;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;

@@ -1,9 +1,9 @@
 package dev.akkad.api.call;
 
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.RangeParts;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.RangeParts;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.mvcc.KeyValue;

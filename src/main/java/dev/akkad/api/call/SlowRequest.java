@@ -2,8 +2,8 @@ package dev.akkad.api.call;
 
 import com.google.protobuf.MessageLite;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.wire.Origin;

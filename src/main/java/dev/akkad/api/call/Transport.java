@@ -3,7 +3,7 @@ package dev.akkad.api.call;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.Origin;
 import io.netty.buffer.ByteBuf;

@@ -1,7 +1,7 @@
 package dev.akkad.api.http;
 
 import dev.akkad.api.call.RangeSender;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.wire.KeyValues;
 import dev.akkad.wire.Origin;

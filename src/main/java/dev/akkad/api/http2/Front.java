@@ -2,7 +2,7 @@ package dev.akkad.api.http2;
 
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.base.LogThrottle;
-import dev.akkad.machine.StandbyState.Mode;
+import dev.akkad.machine.request.StandbyState.Mode;
 import dev.akkad.member.port.Relay;
 import dev.akkad.member.port.Sockets;
 import io.netty.channel.Channel;

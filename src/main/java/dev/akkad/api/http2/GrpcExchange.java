@@ -8,7 +8,7 @@ import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.RangeSender;
 import dev.akkad.api.call.Remote;
 import dev.akkad.api.call.Transport;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.Origin;
 import io.netty.buffer.ByteBuf;

@@ -1,6 +1,6 @@
 package dev.akkad.api.limit;
 
-import dev.akkad.base.Keys;
+import dev.akkad.base.EnumNames;
 import dev.akkad.base.LogThrottle;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,7 +31,7 @@ public final class LimitMeter {
             LOG.atWarn()
                     .addKeyValue("client", client)
                     .addKeyValue("rule", rule.selector())
-                    .addKeyValue("action", Keys.of(action))
+                    .addKeyValue("action", EnumNames.of(action))
                     .log("a client is over its limit");
         }
     }

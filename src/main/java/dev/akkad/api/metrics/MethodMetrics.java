@@ -2,7 +2,7 @@ package dev.akkad.api.metrics;
 
 import static dev.akkad.api.metrics.MetricFamilies.SECONDS;
 
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.meter.Counts;
 import dev.akkad.member.meter.Distribution;
 import dev.akkad.member.meter.Distributions;

@@ -2,7 +2,7 @@ package dev.akkad.api.metrics;
 
 import dev.akkad.api.audit.AuditLog;
 import dev.akkad.api.limit.LimitMeter;
-import dev.akkad.base.Keys;
+import dev.akkad.base.EnumNames;
 import dev.akkad.member.Build;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
@@ -112,7 +112,7 @@ public final class Metrics {
                     families.counters("akkad_client_limited_total", "Calls and watches over a limit.");
             meter.counts()
                     .forEach((series, count) ->
-                            limited.add(count, "rule", series.rule(), "action", Keys.of(series.action())));
+                            limited.add(count, "rule", series.rule(), "action", EnumNames.of(series.action())));
             families.gauge(
                     "akkad_client_limits_loaded",
                     "Whether the limits in force are those of the --client-limits file.",

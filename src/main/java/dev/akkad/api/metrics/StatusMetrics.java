@@ -1,6 +1,6 @@
 package dev.akkad.api.metrics;
 
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.MemberStatus;
 
 /** The metrics that come from a member's status: its role, its log, its store and its alarms. */

@@ -2,9 +2,9 @@ package dev.akkad.api.service;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
-import dev.akkad.machine.Privilege;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Privilege;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.AutopilotStatus;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;

@@ -2,11 +2,11 @@ package dev.akkad.api.service;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
-import dev.akkad.machine.Downgrade;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.Privilege;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Downgrade;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Privilege;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.wire.pb.etcdserverpb.DowngradeRequest;
 import dev.akkad.wire.pb.etcdserverpb.DowngradeRequest.DowngradeAction;

@@ -1,9 +1,9 @@
 package dev.akkad.api.service;
 
 import dev.akkad.api.call.GrpcCall;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.wire.GrpcErrors;
 import java.util.function.Consumer;
 

@@ -2,10 +2,10 @@ package dev.akkad.api.service;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
-import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.Responses;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;

@@ -2,7 +2,7 @@ package dev.akkad.api.service;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.pb.v3lockpb.LockRequest;
 import dev.akkad.wire.pb.v3lockpb.LockResponse;

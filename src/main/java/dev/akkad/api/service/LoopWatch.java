@@ -1,7 +1,7 @@
 package dev.akkad.api.service;
 
 import dev.akkad.api.call.Loop;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.Member;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;

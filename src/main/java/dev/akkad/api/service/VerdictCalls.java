@@ -3,16 +3,16 @@ package dev.akkad.api.service;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.audit.AuditLog;
 import dev.akkad.api.call.GrpcCall;
-import dev.akkad.machine.LastBackup;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Privilege;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.LastBackup;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Privilege;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
 import dev.akkad.member.Startup;
 import dev.akkad.member.codec.MemberReport;
-import dev.akkad.member.verdict.Situation;
+import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.pb.verdictpb.BackupReport;
@@ -55,13 +55,13 @@ public final class VerdictCalls {
         }
     }
 
-    private static void poll(GrpcCall call, Supplier<Situation> survey, int polls) {
+    private static void poll(GrpcCall call, Supplier<ClusterView> survey, int polls) {
         if (call.isEnded()) {
             return;
         }
-        Situation situation = survey.get();
-        if (!situation.lacksReports() || polls == POLLS_MAX) {
-            call.complete(VerdictMessages.of(Origins.of(call).clusterId(), situation));
+        ClusterView view = survey.get();
+        if (!view.lacksReports() || polls == POLLS_MAX) {
+            call.complete(VerdictMessages.of(Origins.of(call).clusterId(), view));
             return;
         }
         if (polls % POLLS_PER_REQUEST == 0) {

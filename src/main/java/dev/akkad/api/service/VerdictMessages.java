@@ -2,9 +2,9 @@ package dev.akkad.api.service;
 
 import dev.akkad.member.Startup;
 import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.Finding;
-import dev.akkad.member.verdict.Sighting;
-import dev.akkad.member.verdict.Situation;
+import dev.akkad.member.verdict.MemberView;
 import dev.akkad.member.verdict.Verdicts;
 import dev.akkad.wire.pb.verdictpb.VerdictResponse;
 import java.util.List;
@@ -21,7 +21,7 @@ final class VerdictMessages {
                 .build();
     }
 
-    static VerdictResponse of(long clusterId, Situation seen) {
+    static VerdictResponse of(long clusterId, ClusterView seen) {
         VerdictResponse.Builder response = VerdictResponse.newBuilder()
                 .setCluster(Long.toHexString(clusterId))
                 .setJudge(seen.self().name())
@@ -40,7 +40,7 @@ final class VerdictMessages {
                 .setSeverity(text(finding.kind().severity))
                 .setTitle(finding.kind().title)
                 .setHeadline(finding.headline())
-                .addAllMembers(finding.members().stream().map(Sighting::name).toList())
+                .addAllMembers(finding.members().stream().map(MemberView::name).toList())
                 .addAllBecause(finding.because());
         for (Finding.Advice advice : finding.advice()) {
             VerdictResponse.Advice.Builder step = message.addAdviceBuilder().setText(advice.text());
@@ -57,7 +57,7 @@ final class VerdictMessages {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private static VerdictResponse.Row.Builder row(Sighting member) {
+    private static VerdictResponse.Row.Builder row(MemberView member) {
         VerdictResponse.Row.Builder row = VerdictResponse.Row.newBuilder()
                 .setId(Long.toHexString(member.id()))
                 .setName(member.name());

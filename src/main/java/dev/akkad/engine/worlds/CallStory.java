@@ -2,7 +2,7 @@ package dev.akkad.engine.worlds;
 
 import com.google.protobuf.Message;
 import dev.akkad.engine.worlds.Line.Kind;
-import dev.akkad.sim.Venue;
+import dev.akkad.sim.SimulatedCluster;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
@@ -24,7 +24,7 @@ final class CallStory {
     private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Story story;
-    private final Venue venue;
+    private final SimulatedCluster cluster;
     private final AnswerCheck answers;
     private final String process;
     private final String method;
@@ -45,13 +45,13 @@ final class CallStory {
     private long madeAt;
 
     /** On the calling thread. */
-    CallStory(Story story, Venue venue, AnswerCheck answers, String process, String method) {
+    CallStory(Story story, SimulatedCluster cluster, AnswerCheck answers, String process, String method) {
         this.story = story;
-        this.venue = venue;
+        this.cluster = cluster;
         this.answers = answers;
         this.process = process;
         this.method = method;
-        this.calledNanos = venue.loop().nowNanos();
+        this.calledNanos = cluster.loop().nowNanos();
         this.held = story.leasedKeys().heldBy(process);
         String caller = story.sites().current();
         // A reopened stream of renewals may be for another lease.
@@ -79,7 +79,7 @@ final class CallStory {
     }
 
     void arrives() {
-        arrivedAt = venue.lastRevision();
+        arrivedAt = cluster.lastRevision();
         if (request != null && isWrite()) {
             story.leasedKeys().arrived(request);
         }
@@ -104,7 +104,7 @@ final class CallStory {
             story.count(Story.LOST_LEASES);
         }
         if (madeAt > 0) {
-            venue.writeAnswered();
+            cluster.writeAnswered();
         }
         if (request != null && response != null) {
             story.leasedKeys().callEnded(process, request);
@@ -122,7 +122,7 @@ final class CallStory {
     }
 
     private Line answer(@Nullable Message response) {
-        long now = venue.loop().nowNanos();
+        long now = cluster.loop().nowNanos();
         if (response instanceof LeaseKeepAliveResponse alive) {
             String text = "renews " + Messages.lease(alive.getID()) + ": " + Messages.answered(response);
             return new Line(now, process, text, site, alive.getTTL() > 0 ? Kind.RENEWAL : Kind.LOST_LEASE);
@@ -170,8 +170,8 @@ final class CallStory {
 
     /** A call that was never answered stands at the time when it was made. */
     private Line ending(String how, Kind kind) {
-        givenUpAt = venue.lastRevision();
-        long now = venue.loop().nowNanos();
+        givenUpAt = cluster.lastRevision();
+        long now = cluster.loop().nowNanos();
         String text = Messages.asked(method, request) + ": " + how
                 + (!isHeard && isSlow() ? " at " + Line.time(now) : "")
                 + (trouble.isEmpty() ? "" : " (" + trouble + ")");
@@ -179,7 +179,7 @@ final class CallStory {
     }
 
     private boolean isSlow() {
-        return venue.loop().nowNanos() - calledNanos > SLOW_NANOS;
+        return cluster.loop().nowNanos() - calledNanos > SLOW_NANOS;
     }
 
     private boolean isRenewal() {
@@ -225,7 +225,7 @@ final class CallStory {
         // etcd itself refuses a put whose lease has ended.
         if (changes.stream().allMatch(change -> change.getLease() == 0)) {
             // A prompt write beside an unlock is most likely another thread's, under another lock.
-            boolean isLate = venue.madeAtNanos(revision) - calledNanos > SLOW_NANOS;
+            boolean isLate = cluster.madeAtNanos(revision) - calledNanos > SLOW_NANOS;
             for (LeasedKeys.Hold hold : held) {
                 long lostAt = hold.deletedAt();
                 if (lostAt > 0 && lostAt < revision && (isLate || hold.wentWithItsLease())) {

@@ -3,9 +3,9 @@ package dev.akkad.engine.worlds;
 import dev.akkad.embed.internal.Wire;
 import dev.akkad.engine.threads.Life;
 import dev.akkad.engine.threads.Scheduler;
-import dev.akkad.sim.Setting;
-import dev.akkad.sim.Venue;
+import dev.akkad.sim.SimulatedCluster;
 import dev.akkad.sim.loop.Chance;
+import dev.akkad.sim.options.Setting;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +19,7 @@ final class Calls {
 
     private static final long WATCH_DELAY_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
-    private final Venue venue;
+    private final SimulatedCluster cluster;
     private final Scheduler scheduler;
     private final Story story;
     private final WorldPorts ports;
@@ -27,14 +27,14 @@ final class Calls {
     private final SplittableRandom random;
     private final Set<Exchange> open = new LinkedHashSet<>();
 
-    Calls(Venue venue, Scheduler scheduler, Story story, AnswerCheck answers) {
-        this.venue = venue;
+    Calls(SimulatedCluster cluster, Scheduler scheduler, Story story, AnswerCheck answers) {
+        this.cluster = cluster;
         this.scheduler = scheduler;
         this.story = story;
         this.answers = answers;
-        this.ports = new WorldPorts(venue);
-        this.random = Chance.stream(venue.options().seed(), "calls");
-        venue.whenCrashed(() -> List.copyOf(open).forEach(Exchange::checkMember));
+        this.ports = new WorldPorts(cluster);
+        this.random = Chance.stream(cluster.options().seed(), "calls");
+        cluster.whenCrashed(() -> List.copyOf(open).forEach(Exchange::checkMember));
     }
 
     /** On a thread of {@code life}. */
@@ -65,19 +65,19 @@ final class Calls {
     /** Under faults, every second watch starts late. Or no write would fall between a list and its watch. */
     long startDelayNanos(String method) {
         boolean isLate = method.endsWith("/Watch")
-                && venue.isInFaultPhase()
-                && !WorldOptions.isCalm(venue.options())
+                && cluster.isInFaultPhase()
+                && !WorldOptions.isCalm(cluster.options())
                 && random.nextBoolean();
         return isLate ? random.nextLong(WATCH_DELAY_NANOS_MAX) : 0;
     }
 
     boolean loses() {
-        return venue.isInFaultPhase()
-                && random.nextInt(LOSS_SCALE) < venue.options().of(Setting.CLIENT_LOSS_PERMILLE);
+        return cluster.isInFaultPhase()
+                && random.nextInt(LOSS_SCALE) < cluster.options().of(Setting.CLIENT_LOSS_PERMILLE);
     }
 
-    Venue venue() {
-        return venue;
+    SimulatedCluster cluster() {
+        return cluster;
     }
 
     Scheduler scheduler() {

@@ -2,8 +2,8 @@ package dev.akkad.engine.worlds;
 
 import dev.akkad.embed.internal.WorldEngine;
 import dev.akkad.engine.rewrite.ClassFiles;
-import dev.akkad.sim.Options;
-import dev.akkad.sim.Trace;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.report.Trace;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;

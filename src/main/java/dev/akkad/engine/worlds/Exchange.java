@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import dev.akkad.api.call.Transport;
 import dev.akkad.embed.internal.Wire;
 import dev.akkad.engine.threads.Life;
-import dev.akkad.sim.Venue;
+import dev.akkad.sim.SimulatedCluster;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
@@ -26,7 +26,7 @@ final class Exchange implements Wire.Call {
     private static final GrpcError BROKEN = new GrpcError(GrpcCode.UNAVAILABLE, "connection reset");
 
     private final Calls calls;
-    private final Venue venue;
+    private final SimulatedCluster cluster;
     private final Life life;
     private final Wire.Head head;
     private final Wire.Listener listener;
@@ -38,7 +38,7 @@ final class Exchange implements Wire.Call {
     /** What has reached the process, for its listener. */
     private final Queue<Runnable> arrived = new ArrayDeque<>();
 
-    private Venue.@Nullable Door door;
+    private SimulatedCluster.@Nullable Endpoint endpoint;
     private final AnswerCheck.OfCall check;
 
     private boolean isBroken;
@@ -46,7 +46,7 @@ final class Exchange implements Wire.Call {
 
     Exchange(Calls calls, Life life, Wire.Head head, Wire.Listener listener, CallStory told) {
         this.calls = calls;
-        this.venue = calls.venue();
+        this.cluster = calls.cluster();
         this.life = life;
         this.head = head;
         this.listener = listener;
@@ -64,12 +64,12 @@ final class Exchange implements Wire.Call {
             end(GrpcErrors.DEADLINE_EXCEEDED);
         }
         life.after(head.timeoutNanos(), () -> end(GrpcErrors.DEADLINE_EXCEEDED));
-        toMember.add(() -> calls.ports().start(Objects.requireNonNull(door), head.method(), transport));
+        toMember.add(() -> calls.ports().start(Objects.requireNonNull(endpoint), head.method(), transport));
         long delay = calls.startDelayNanos(head.method());
         if (delay == 0) {
             dial();
         } else {
-            venue.loop().later(life.host(), delay, this::dial);
+            cluster.loop().later(life.host(), delay, this::dial);
         }
     }
 
@@ -77,27 +77,27 @@ final class Exchange implements Wire.Call {
         if (isOver) {
             return;
         }
-        Venue.Door found = venue.anyDoor(calls.random());
+        SimulatedCluster.Endpoint found = cluster.anyEndpoint(calls.random());
         if (found != null) {
-            door = found;
+            endpoint = found;
             told.reaches(found.name());
             toMember.forEach(each -> carry(found.host(), toMember));
         } else if (head.waitsForReady()) {
-            venue.loop().later(life.host(), REDIAL_NANOS, this::dial);
+            cluster.loop().later(life.host(), REDIAL_NANOS, this::dial);
         } else {
-            venue.loop().later(life.host(), venue.delayNanos(), () -> end(REFUSED));
+            cluster.loop().later(life.host(), cluster.delayNanos(), () -> end(REFUSED));
         }
     }
 
     private void carry(Host to, Queue<Runnable> direction) {
-        venue.loop().later(to, venue.delayNanos(), () -> direction.remove().run());
+        cluster.loop().later(to, cluster.delayNanos(), () -> direction.remove().run());
     }
 
     private void sendToMember(Runnable arrival) {
         if (!isBroken) {
             toMember.add(arrival);
-            if (door != null) {
-                carry(door.host(), toMember);
+            if (endpoint != null) {
+                carry(endpoint.host(), toMember);
             }
         }
     }
@@ -113,7 +113,7 @@ final class Exchange implements Wire.Call {
     public Runnable prepare(byte[] message) {
         told.asks(message);
         return () -> calls.scheduler().onLoop(() -> {
-            venue.loop().digest().add(message);
+            cluster.loop().digest().add(message);
             if (isOver || isBroken) {
                 return;
             }
@@ -163,13 +163,13 @@ final class Exchange implements Wire.Call {
     void endedByMember(GrpcError status) {
         sendToClient(() -> end(status));
         // Not from within the call that has just ended.
-        venue.loop().submit(Objects.requireNonNull(door).host(), transport::close);
+        cluster.loop().submit(Objects.requireNonNull(endpoint).host(), transport::close);
     }
 
     /** A member has crashed, perhaps ours. What it has sent still arrives. */
     void checkMember() {
-        if (door != null && !door.host().isAlive()) {
-            breakOff(door.name() + " died");
+        if (endpoint != null && !endpoint.host().isAlive()) {
+            breakOff(endpoint.name() + " died");
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.akkad.engine.worlds;
 
 import com.google.protobuf.Message;
-import dev.akkad.sim.Venue;
+import dev.akkad.sim.SimulatedCluster;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
@@ -73,15 +73,15 @@ final class LeasedKeys {
         }
     }
 
-    private final Venue venue;
+    private final SimulatedCluster cluster;
     private final AnswerCheck history;
     private final Map<KeyValue, Hold> all = new LinkedHashMap<>();
     private final Map<String, List<Hold>> held = new HashMap<>();
     /** The writes of all processes, by the last revision when they reached a member. */
     private final NavigableMap<Long, List<Message>> arrivals = new TreeMap<>();
 
-    LeasedKeys(Venue venue, AnswerCheck history) {
-        this.venue = venue;
+    LeasedKeys(SimulatedCluster cluster, AnswerCheck history) {
+        this.cluster = cluster;
         this.history = history;
     }
 
@@ -94,7 +94,7 @@ final class LeasedKeys {
     }
 
     void arrived(Message write) {
-        arrivals.computeIfAbsent(venue.lastRevision(), first -> new ArrayList<>())
+        arrivals.computeIfAbsent(cluster.lastRevision(), first -> new ArrayList<>())
                 .add(write);
     }
 
@@ -141,7 +141,7 @@ final class LeasedKeys {
     }
 
     private void release(String process, Predicate<Hold> which) {
-        of(process).stream().filter(which).forEach(hold -> hold.releasedAt = venue.lastRevision());
+        of(process).stream().filter(which).forEach(hold -> hold.releasedAt = cluster.lastRevision());
         of(process).removeIf(which);
     }
 
@@ -160,7 +160,7 @@ final class LeasedKeys {
                         Messages.lease(hold.entry.getLease()),
                         isRevoked ? "was revoked" : "EXPIRED");
         Line.Kind kind = isRevoked || hold.releasedAt < revision ? Line.Kind.ORDINARY : Line.Kind.LOST_LEASE;
-        return new Line(venue.madeAtNanos(revision), hold.process, text, hold.site, kind)
+        return new Line(cluster.madeAtNanos(revision), hold.process, text, hold.site, kind)
                 .about(revision, List.of(hold.entry));
     }
 }

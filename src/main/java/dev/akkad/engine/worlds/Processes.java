@@ -3,11 +3,11 @@ package dev.akkad.engine.worlds;
 import dev.akkad.engine.threads.Life;
 import dev.akkad.engine.threads.Scheduler;
 import dev.akkad.engine.threads.ShutdownHooks;
-import dev.akkad.sim.Fault;
-import dev.akkad.sim.Setting;
-import dev.akkad.sim.Venue;
+import dev.akkad.sim.SimulatedCluster;
 import dev.akkad.sim.loop.Chance;
 import dev.akkad.sim.loop.SimClock;
+import dev.akkad.sim.options.Fault;
+import dev.akkad.sim.options.Setting;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class Processes {
     private static final long DOWN_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
     private static final long JUMP_MILLIS_MAX = 5000;
 
-    private final Venue venue;
+    private final SimulatedCluster cluster;
     private final Scheduler scheduler;
     private final Calls calls;
     private final Story story;
@@ -43,20 +43,20 @@ final class Processes {
 
     private int down;
 
-    Processes(Venue venue, Scheduler scheduler, Calls calls, Story story, BiConsumer<Life, Throwable> failed) {
-        this.venue = venue;
+    Processes(SimulatedCluster cluster, Scheduler scheduler, Calls calls, Story story, BiConsumer<Life, Throwable> failed) {
+        this.cluster = cluster;
         this.scheduler = scheduler;
         this.calls = calls;
         this.story = story;
         this.failed = failed;
-        this.random = Chance.stream(venue.options().seed(), "processes");
+        this.random = Chance.stream(cluster.options().seed(), "processes");
         this.killPermille = FAULT_PERMILLE[random.nextInt(FAULT_PERMILLE.length)] / 2;
         this.pausePermille = FAULT_PERMILLE[random.nextInt(FAULT_PERMILLE.length)];
     }
 
     /** For the test method: the threads that it starts last as long as the world. */
     void startLasting(WorldSetup.Role role) {
-        Life life = new Life(scheduler, role.name, new SimClock(venue.loop(), 1), random.nextLong());
+        Life life = new Life(scheduler, role.name, new SimClock(cluster.loop(), 1), random.nextLong());
         life.makeLasting();
         unfinished++;
         run(life, role, () -> running.remove(life));
@@ -66,8 +66,8 @@ final class Processes {
         if (!role.isDaemon) {
             unfinished++;
         }
-        double drift = (random.nextDouble() * 2 - 1) * venue.options().of(Setting.DRIFT_PERMILLE) / 1000;
-        start(role, new SimClock(venue.loop(), 1 + drift));
+        double drift = (random.nextDouble() * 2 - 1) * cluster.options().of(Setting.DRIFT_PERMILLE) / 1000;
+        start(role, new SimClock(cluster.loop(), 1 + drift));
     }
 
     private void start(WorldSetup.Role role, SimClock clock) {
@@ -123,7 +123,7 @@ final class Processes {
     /** A fault may strike here, where the process has just begun to wait. */
     void afterTurn(Life life) {
         WorldSetup.Role role = running.get(life);
-        if (role == null || !venue.isInFaultPhase()) {
+        if (role == null || !cluster.isInFaultPhase()) {
             return;
         }
         if (role.mayDie && random.nextInt(1000) < killPermille) {
@@ -131,7 +131,7 @@ final class Processes {
             story.befalls(role.name, Line.Kind.KILL, "is killed");
             story.count("kills");
             down++;
-            venue.later(random.nextLong(DOWN_NANOS_MAX), () -> {
+            cluster.later(random.nextLong(DOWN_NANOS_MAX), () -> {
                 down--;
                 start(role, life.clock());
             });
@@ -144,7 +144,7 @@ final class Processes {
         // Short pauses are as likely as long ones.
         long millis = (long)
                 (PAUSE_MILLIS_MIN * StrictMath.pow((double) PAUSE_MILLIS_MAX / PAUSE_MILLIS_MIN, random.nextDouble()));
-        long jump = venue.options().perMinute(Fault.CLOCK_JUMP) > 0
+        long jump = cluster.options().perMinute(Fault.CLOCK_JUMP) > 0
                 ? random.nextLong(-JUMP_MILLIS_MAX, JUMP_MILLIS_MAX)
                 : 0;
         story.befalls(
@@ -154,7 +154,7 @@ final class Processes {
                         + (jump == 0 ? "" : ", and its wall clock jumps by " + jump + " ms"));
         story.count("pauses");
         life.clock().jump(jump);
-        venue.loop().pause(life.host());
-        venue.later(TimeUnit.MILLISECONDS.toNanos(millis), () -> venue.loop().resume(life.host()));
+        cluster.loop().pause(life.host());
+        cluster.later(TimeUnit.MILLISECONDS.toNanos(millis), () -> cluster.loop().resume(life.host()));
     }
 }

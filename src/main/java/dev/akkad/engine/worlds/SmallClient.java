@@ -8,7 +8,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.embed.internal.Wire;
 import dev.akkad.embed.sim.Etcd;
 import dev.akkad.lease.Lease;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.raft.Entry;
 import dev.akkad.wire.GrpcCode;

@@ -2,7 +2,7 @@ package dev.akkad.engine.worlds;
 
 import dev.akkad.embed.internal.Wire;
 import dev.akkad.embed.sim.Etcd;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.wire.GrpcErrors;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchRequest;

@@ -1,6 +1,6 @@
 package dev.akkad.engine.worlds;
 
-import dev.akkad.sim.Venue;
+import dev.akkad.sim.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +21,7 @@ final class Story {
     static final String LOST_LEASES = "lost leases";
     static final String CALLS = "calls";
 
-    private final Venue venue;
+    private final SimulatedCluster cluster;
     private final AnswerCheck answers;
     private final Sites sites;
     private final LeasedKeys leasedKeys;
@@ -35,17 +35,17 @@ final class Story {
     private final SortedMap<String, Long> counts = new TreeMap<>();
     private final Set<String> notices = new TreeSet<>();
 
-    Story(Venue venue, AnswerCheck answers, Sites sites) {
-        this.venue = venue;
+    Story(SimulatedCluster cluster, AnswerCheck answers, Sites sites) {
+        this.cluster = cluster;
         this.answers = answers;
         this.sites = sites;
-        this.leasedKeys = new LeasedKeys(venue, answers);
+        this.leasedKeys = new LeasedKeys(cluster, answers);
         this.watchGaps = new WatchGaps(answers);
     }
 
     /** A fault of a process. */
     void befalls(String process, Line.Kind kind, String text) {
-        add(new Line(venue.loop().nowNanos(), process, text, "", kind), Function.identity());
+        add(new Line(cluster.loop().nowNanos(), process, text, "", kind), Function.identity());
     }
 
     /** @param stack of the event loop. Without a line of the program, it only waits for a monitor of jetcd's. */
@@ -54,7 +54,7 @@ final class Story {
         if (!site.isEmpty()) {
             add(
                     new Line(
-                            venue.loop().nowNanos(),
+                            cluster.loop().nowNanos(),
                             process,
                             "BLOCKS jetcd's event loop",
                             site,
@@ -68,7 +68,7 @@ final class Story {
     /** @param hindsight not in the trace, which is written before it is known */
     void add(Line line, Function<Line, Line> hindsight) {
         lines.add(() -> hindsight.apply(line));
-        venue.tell("process", line.process(), line::text);
+        cluster.tell("process", line.process(), line::text);
     }
 
     /** Its next life, if any, knows nothing. */
@@ -116,7 +116,7 @@ final class Story {
     /** On the calling thread. */
     CallStory call(String process, String method) {
         count(CALLS);
-        return new CallStory(this, venue, answers, process, method);
+        return new CallStory(this, cluster, answers, process, method);
     }
 
     /** In the order of time. */

@@ -1,9 +1,9 @@
 package dev.akkad.engine.worlds;
 
-import dev.akkad.sim.Fault;
-import dev.akkad.sim.Options;
-import dev.akkad.sim.Setting;
 import dev.akkad.sim.loop.Chance;
+import dev.akkad.sim.options.Fault;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.options.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -12,7 +12,7 @@ import dev.akkad.api.call.MethodTable;
 import dev.akkad.api.call.Oversight;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.metrics.ServerVersion;
-import dev.akkad.sim.Venue;
+import dev.akkad.sim.SimulatedCluster;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
@@ -37,17 +37,17 @@ final class WorldPorts {
     private static final Pattern ADMINISTRATION = Pattern.compile(
             "etcdserverpb\\.(Auth/.*|Cluster/Member(?!List).*|Maintenance/(Alarm|MoveLeader|Downgrade|Snapshot))");
 
-    private final Venue venue;
+    private final SimulatedCluster cluster;
     private final ApiSettings settings;
     private final IdentityHashMap<Host, Loop> loops = new IdentityHashMap<>();
 
-    WorldPorts(Venue venue) {
-        this.venue = venue;
-        this.settings = ApiSettings.on(new ListenAddress("simulated", 0)).withElectionTimeout(venue.electionTimeout());
+    WorldPorts(SimulatedCluster cluster) {
+        this.cluster = cluster;
+        this.settings = ApiSettings.on(new ListenAddress("simulated", 0)).withElectionTimeout(cluster.electionTimeout());
     }
 
     /** On the member's host. */
-    void start(Venue.Door door, String name, WorldTransport transport) {
+    void start(SimulatedCluster.Endpoint endpoint, String name, WorldTransport transport) {
         GrpcMethod method = METHODS.find("/" + name);
         if (method == null || method.handler() == null) {
             int slash = name.indexOf('/');
@@ -57,7 +57,7 @@ final class WorldPorts {
                     GrpcCode.UNIMPLEMENTED,
                     name + " is not served in a simulated world, which administers its cluster itself"));
         } else {
-            new GrpcCall(loops.computeIfAbsent(door.host(), host -> open(door)), method, transport).start();
+            new GrpcCall(loops.computeIfAbsent(endpoint.host(), host -> open(endpoint)), method, transport).start();
         }
     }
 
@@ -65,9 +65,9 @@ final class WorldPorts {
         return settings.limits().messageBytesMax();
     }
 
-    private Loop open(Venue.Door door) {
+    private Loop open(SimulatedCluster.Endpoint endpoint) {
         Loop loop =
-                new Loop(new MemberLoop(door), door.member(), settings, METRICS, AnswerLoss.NONE, Oversight.topOnly());
+                new Loop(new MemberLoop(endpoint), endpoint.member(), settings, METRICS, AnswerLoss.NONE, Oversight.topOnly());
         guardLeader(loop);
         return loop;
     }
@@ -80,21 +80,21 @@ final class WorldPorts {
     }
 
     private final class MemberLoop implements EventLoop {
-        private final Venue.Door door;
+        private final SimulatedCluster.Endpoint endpoint;
         private final Set<Long> pending = new HashSet<>();
         /** The world's loop picks among ready tasks at random, and an event loop keeps their order. */
         private final Queue<Runnable> tasks = new ArrayDeque<>();
 
         private long timers;
 
-        private MemberLoop(Venue.Door door) {
-            this.door = door;
+        private MemberLoop(SimulatedCluster.Endpoint endpoint) {
+            this.endpoint = endpoint;
         }
 
         @Override
         public void execute(Runnable task) {
             tasks.add(task);
-            venue.loop().submit(door.host(), () -> tasks.remove().run());
+            cluster.loop().submit(endpoint.host(), () -> tasks.remove().run());
         }
 
         @Override
@@ -106,7 +106,7 @@ final class WorldPorts {
         public long after(long millis, Runnable task) {
             long timer = timers++;
             pending.add(timer);
-            venue.loop().later(door.host(), TimeUnit.MILLISECONDS.toNanos(millis), () -> {
+            cluster.loop().later(endpoint.host(), TimeUnit.MILLISECONDS.toNanos(millis), () -> {
                 if (pending.remove(timer)) {
                     task.run();
                 }
@@ -121,7 +121,7 @@ final class WorldPorts {
 
         @Override
         public long nanos() {
-            return door.clock().monotonicNanos();
+            return endpoint.clock().monotonicNanos();
         }
     }
 }

@@ -7,11 +7,11 @@ import dev.akkad.engine.rewrite.WorldLoader;
 import dev.akkad.engine.threads.Life;
 import dev.akkad.engine.threads.Scheduler;
 import dev.akkad.engine.threads.UnseenAssertions;
-import dev.akkad.sim.Findings;
-import dev.akkad.sim.Options;
-import dev.akkad.sim.Setting;
-import dev.akkad.sim.Trace;
-import dev.akkad.sim.Venue;
+import dev.akkad.sim.SimulatedCluster;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.options.Setting;
+import dev.akkad.sim.report.Findings;
+import dev.akkad.sim.report.Trace;
 import dev.akkad.wire.KeyValues;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.util.List;
@@ -46,7 +46,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
             Map<String, Boolean> happened,
             Set<String> notices) {}
 
-    private final Venue venue;
+    private final SimulatedCluster cluster;
     private final WorldLoader classes;
     private final Scheduler scheduler;
     private final Story story;
@@ -57,17 +57,17 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     private @Nullable Failure failure;
 
     WorldRun(Options options, Trace trace, ClassFiles files) {
-        this.venue = new Venue(options, trace);
+        this.cluster = new SimulatedCluster(options, trace);
         this.classes = new WorldLoader(files);
-        this.scheduler = new Scheduler(venue.loop(), classes, this);
-        AnswerCheck answers = new AnswerCheck(venue::lastRevision, this::changesAt, this::failAsOurs);
-        this.story = new Story(venue, answers, new Sites(classes));
-        this.calls = new Calls(venue, scheduler, story, answers);
-        this.processes = new Processes(venue, scheduler, calls, story, this::failed);
+        this.scheduler = new Scheduler(cluster.loop(), classes, this);
+        AnswerCheck answers = new AnswerCheck(cluster::lastRevision, this::changesAt, this::failAsOurs);
+        this.story = new Story(cluster, answers, new Sites(classes));
+        this.calls = new Calls(cluster, scheduler, story, answers);
+        this.processes = new Processes(cluster, scheduler, calls, story, this::failed);
     }
 
     private List<KeyValue> changesAt(long revision) {
-        return venue.changesAt(revision).stream().map(KeyValues::proto).toList();
+        return cluster.changesAt(revision).stream().map(KeyValues::proto).toList();
     }
 
     Outcome run(WorldEngine.Body test) {
@@ -76,7 +76,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         runWithFaults(startCluster());
         heal();
         awaitProcesses("not every process ends within two minutes after all faults");
-        long nanos = venue.loop().nowNanos();
+        long nanos = cluster.loop().nowNanos();
         awaitService();
         setup.endings().forEach(program -> runStep("atEnd", program));
         if (isSound()) {
@@ -90,12 +90,12 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         }
         List<Line> lines = story.lines();
         if (isSound()) {
-            venue.recover();
+            cluster.recover();
         }
         // What the cluster has done wrong may have caused what the program did.
-        venue.findings().stream().findFirst().ifPresent(this::found);
+        cluster.findings().stream().findFirst().ifPresent(this::found);
         return new Outcome(
-                failure, venue.loop().digest().value(), nanos, lines, counts, setup.happened(), story.notices());
+                failure, cluster.loop().digest().value(), nanos, lines, counts, setup.happened(), story.notices());
     }
 
     private void setUp(WorldEngine.Body test) throws Exception {
@@ -105,39 +105,39 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
 
     /** Returns the time at which the faults begin. */
     private long startCluster() {
-        if (setup.beginnings().isEmpty() && !WorldOptions.isClusterCalm(venue.options())) {
-            venue.start();
+        if (setup.beginnings().isEmpty() && !WorldOptions.isClusterCalm(cluster.options())) {
+            cluster.start();
         } else {
-            venue.startWithoutFaults();
+            cluster.startWithoutFaults();
             awaitService();
             setup.beginnings().forEach(program -> runStep("atStart", program));
-            venue.startFaults();
+            cluster.startFaults();
         }
-        return venue.loop().nowNanos();
+        return cluster.loop().nowNanos();
     }
 
     /** The processes start once there has been a leader, or a short program would see only the first election. */
     private void runWithFaults(long beginNanos) {
-        long end = beginNanos + TimeUnit.SECONDS.toNanos(venue.options().of(Setting.SECONDS));
-        venue.run(end, () -> failure != null || venue.leaders() > 0);
-        long leaders = venue.leaders();
+        long end = beginNanos + TimeUnit.SECONDS.toNanos(cluster.options().of(Setting.SECONDS));
+        cluster.run(end, () -> failure != null || cluster.leaders() > 0);
+        long leaders = cluster.leaders();
         if (isSound()) {
             setup.roles().forEach(processes::start);
             boolean mayEndEarly = !setup.hasOnlyDaemons();
-            venue.run(end, () -> failure != null || mayEndEarly && processes.areThrough());
+            cluster.run(end, () -> failure != null || mayEndEarly && processes.areThrough());
         }
-        story.counts().put(LEADER_CHANGES, venue.leaders() - leaders);
+        story.counts().put(LEADER_CHANGES, cluster.leaders() - leaders);
     }
 
     private void heal() {
-        venue.heal();
-        venue.run(venue.loop().nowNanos() + ENDING_NANOS, () -> failure != null || !processes.isAnyPausedOrDown());
+        cluster.heal();
+        cluster.run(cluster.loop().nowNanos() + ENDING_NANOS, () -> failure != null || !processes.isAnyPausedOrDown());
         awaitService();
         processes.announceHealed();
     }
 
     private void awaitService() {
-        venue.awaitService(() -> failure != null);
+        cluster.awaitService(() -> failure != null);
     }
 
     private void runStep(String name, Program program) {
@@ -148,11 +148,11 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     }
 
     private boolean isSound() {
-        return failure == null && venue.findings().isEmpty();
+        return failure == null && cluster.findings().isEmpty();
     }
 
     private void awaitProcesses(String otherwise) {
-        venue.run(venue.loop().nowNanos() + ENDING_NANOS, () -> failure != null || processes.areThrough());
+        cluster.run(cluster.loop().nowNanos() + ENDING_NANOS, () -> failure != null || processes.areThrough());
         scheduler.checkWakers();
         if (isSound() && !processes.areThrough()) {
             StringBuilder text = new StringBuilder(otherwise);
@@ -188,7 +188,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
 
     private void found(Findings.Finding finding) {
         failure = null;
-        if (venue.loop().isInLivelock()) {
+        if (cluster.loop().isInLivelock()) {
             fail(new Failure(
                     "livelock", "threads wake each other for ever, and no time passes: " + finding.text(), null));
         }
@@ -266,7 +266,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
 
     /** From any thread. */
     long steps() {
-        return venue.loop().steps();
+        return cluster.loop().steps();
     }
 
     /** Where the world stands, for one that no longer moves. From any thread. */
@@ -276,6 +276,6 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
 
     @Override
     public void close() {
-        venue.close();
+        cluster.close();
     }
 }

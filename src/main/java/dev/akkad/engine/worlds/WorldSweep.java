@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.embed.internal.WorldEngine;
 import dev.akkad.engine.rewrite.ClassFiles;
-import dev.akkad.sim.Options;
 import dev.akkad.sim.Shrinker;
-import dev.akkad.sim.Trace;
-import dev.akkad.sim.TraceFile;
 import dev.akkad.sim.loop.Digest;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.report.Trace;
+import dev.akkad.sim.report.TraceFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

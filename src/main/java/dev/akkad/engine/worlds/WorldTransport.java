@@ -5,7 +5,7 @@ import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.RangeSender;
 import dev.akkad.api.call.Transport;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Response;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.Origin;

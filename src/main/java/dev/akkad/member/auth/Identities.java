@@ -1,8 +1,8 @@
 package dev.akkad.member.auth;
 
 import dev.akkad.auth.Accounts;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.Principal;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Principal;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.request.MemberChange;
 import dev.akkad.member.MemberIds;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.GuardianCommand;

@@ -2,7 +2,7 @@ package dev.akkad.member.autopilot;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.protocol.CheckCommand;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.akkad.member.autopilot;
 
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.LeaderPriorities;
 import dev.akkad.member.state.MachineState;

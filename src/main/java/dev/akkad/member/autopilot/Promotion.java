@@ -1,8 +1,8 @@
 package dev.akkad.member.autopilot;
 
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.MemberChange;
-import dev.akkad.machine.Outcome;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.Outcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

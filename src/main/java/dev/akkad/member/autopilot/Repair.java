@@ -2,10 +2,10 @@ package dev.akkad.member.autopilot;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.MemberRecord;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.GuardianCommand;

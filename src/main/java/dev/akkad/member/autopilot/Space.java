@@ -1,12 +1,12 @@
 package dev.akkad.member.autopilot;
 
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.MemberRecord;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.state.MemberPorts;
-import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.records.CheckpointStore;
 
 /** Takes the steps of {@link SpacePlan}. Each kind has its own {@link Steps}, so that a slow one holds up no other. */
 final class Space implements Autopilot.Rule {

@@ -1,6 +1,6 @@
 package dev.akkad.member.autopilot;
 
-import dev.akkad.machine.Outcome;
+import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.Reply;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

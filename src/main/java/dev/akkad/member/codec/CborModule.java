@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import dev.akkad.machine.AuthChange;
-import dev.akkad.machine.Principal;
+import dev.akkad.machine.request.Principal;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;

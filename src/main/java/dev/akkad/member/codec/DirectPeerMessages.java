@@ -3,7 +3,7 @@ package dev.akkad.member.codec;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.AuthChange;
-import dev.akkad.machine.Principal;
+import dev.akkad.machine.request.Principal;
 import dev.akkad.member.codec.PeerMessage.AmIKnown;
 import dev.akkad.member.codec.PeerMessage.KeepAliveRequest;
 import dev.akkad.member.codec.PeerMessage.KeepAliveResponse;

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import dev.akkad.base.Bytes;
-import dev.akkad.member.config.ConfigFiles;
+import dev.akkad.startup.config.ConfigFiles;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import scala.Option;

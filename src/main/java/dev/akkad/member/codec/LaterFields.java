@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.LaterField;
-import dev.akkad.machine.Principal;
+import dev.akkad.machine.request.Principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.LaterField;
 import dev.akkad.machine.AuthChange;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.MemberChange;
-import dev.akkad.machine.Principal;
-import dev.akkad.machine.StateHash;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.Principal;
+import dev.akkad.machine.storage.StateHash;
 import dev.akkad.raft.Message;
 import java.util.List;
 
@@ -183,7 +183,7 @@ public sealed interface PeerMessage {
      * A ping, which is sent back at once with {@code echo} set.
      *
      * @param sentNanos the pinging member's monotonic time
-     * @param protocol the number of the sender's {@link dev.akkad.machine.Protocol}; 0 = the first
+     * @param protocol the number of the sender's {@link dev.akkad.machine.request.Protocol}; 0 = the first
      * @param source hash of the snapshot that the sender was restored from; 1 = none, 0 = unknown
      * @param wallMillis the sender's wall clock; 0 = not sent
      * @param entryBytesMax the largest entry that the sender takes; 0 = not sent

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Principal;
+import dev.akkad.machine.request.Principal;
 import dev.akkad.raft.Entry;
 import java.io.IOException;
 

@@ -14,7 +14,8 @@
  *
  * <p>Members of two releases run together during an upgrade. A new field goes last and is marked {@code LaterField}:
  * older members skip it, and it reads as 0, false or empty when they omit it. A record without fields cannot gain one.
- * A new message needs a new {@link dev.akkad.machine.Protocol}, and may be sent only to members that have reported it.
+ * A new message needs a new {@link dev.akkad.machine.request.Protocol}, and may be sent only to members that have
+ * reported it.
  */
 @NullMarked
 package dev.akkad.member.codec;

@@ -7,8 +7,9 @@ import dev.akkad.raft.Raft;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the journal gets an {@link Input.WriteBarrier}: at a stop, and after an election timeout without a leader.
- * In both cases the next start may find no majority. An ordinary election ends sooner, and costs no further sync.
+ * Decides when the journal gets an {@link Input.WriteBarrier}: at a stop, and after an election timeout without a
+ * leader. In both cases the next start may find no majority. An ordinary election ends sooner, and costs no further
+ * sync.
  */
 final class BarrierSchedule {
     private static final long HAS_LEADER = Long.MAX_VALUE;

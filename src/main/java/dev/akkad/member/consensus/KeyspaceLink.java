@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.snapshot.SnapshotAdoption;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Input;

@@ -1,9 +1,9 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.state.ConfirmedRound;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.LeaderProof;

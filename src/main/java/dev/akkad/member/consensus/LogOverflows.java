@@ -4,7 +4,7 @@ import akka.actor.typed.ActorRef;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
-import dev.akkad.store.LogOverflow;
+import dev.akkad.store.records.LogOverflow;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

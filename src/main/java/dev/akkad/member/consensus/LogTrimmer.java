@@ -3,6 +3,7 @@ package dev.akkad.member.consensus;
 import dev.akkad.member.Durations;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Milestones;
+import dev.akkad.member.snapshot.TransferTiming;
 import dev.akkad.raft.Raft;
 import java.util.function.LongPredicate;
 

@@ -14,8 +14,8 @@ import dev.akkad.member.consensus.OverflowReply.Found;
 import dev.akkad.member.consensus.OverflowReply.Plain;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.state.MachineState;
-import dev.akkad.store.CheckpointStore;
-import dev.akkad.store.LogOverflow;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.records.LogOverflow;
 import java.io.IOException;
 
 /**

@@ -1,6 +1,6 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.store.LogOverflow;
+import dev.akkad.store.records.LogOverflow;
 
 /** Messages from {@link OverflowKeeper}. */
 sealed interface OverflowReply {

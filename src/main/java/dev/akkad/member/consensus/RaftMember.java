@@ -14,13 +14,15 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Dispatch;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.journal.JournalCommand;
 import dev.akkad.member.journal.JournalReply;
 import dev.akkad.member.journal.RaftJournal;
+import dev.akkad.member.membership.MemberChanges;
+import dev.akkad.member.membership.Replicas;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.protocol.RaftCommand.Applied;
@@ -127,7 +129,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final ElectionLog elections;
     private final MemberChanges changes;
     private final LeaderPriorities priorities;
-    private final Transfers transfers = new Transfers();
+    private final LeaderTransfers transfers = new LeaderTransfers();
 
     private final LostProposals lost;
     private final LogLossDetector logLoss;

@@ -11,12 +11,8 @@
  *   <li>Other actors know of the core only what {@code RaftViewPublisher} publishes at the end of a turn.
  *   <li>The log is never compacted past the store's durable index ({@code LogTrimmer}), and its memory is bounded
  *       ({@code LogPressure}).
- *   <li>A follower behind the log, and every joining member, gets a snapshot. {@code SnapshotReceiver} syncs it to its
- *       own directory; only then is InstallSnapshot sent; only after the journal has recorded that is the store
- *       replaced ({@code SnapshotAdoption}). After a crash at any point, recovery finishes what the journal records and
- *       discards the rest.
- *   <li>A membership change goes from {@code MembershipChangeForwarder} to the leader, where {@code MemberChanges}
- *       validates it once.
+ *   <li>{@code SnapshotSenders} starts the transfers of {@code member.snapshot}, and keeps the entries that follow
+ *       them.
  *   <li>A member that has lost acknowledged data exits ({@code FoundingCheck}, {@code LogLossDetector}).
  * </ul>
  */

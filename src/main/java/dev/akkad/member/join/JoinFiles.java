@@ -1,6 +1,6 @@
 package dev.akkad.member.join;
 
-import dev.akkad.store.Identity;
+import dev.akkad.store.directory.Identity;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package dev.akkad.member.join;
 
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.MemberIds;
 import dev.akkad.member.join.JoinRequest.State;

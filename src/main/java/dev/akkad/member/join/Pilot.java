@@ -4,7 +4,7 @@ import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.Clock;
 import dev.akkad.member.join.JoinRequest.State;
 import dev.akkad.member.meter.AutopilotLog;
-import dev.akkad.store.Identity;
+import dev.akkad.store.directory.Identity;
 import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
 import java.time.Duration;

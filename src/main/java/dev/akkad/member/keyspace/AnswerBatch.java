@@ -1,8 +1,8 @@
 package dev.akkad.member.keyspace;
 
 import dev.akkad.machine.Applied;
-import dev.akkad.machine.ReadBudget;
-import dev.akkad.machine.Request;
+import dev.akkad.machine.kv.ReadBudget;
+import dev.akkad.machine.request.Request;
 import dev.akkad.member.state.InFlight;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,17 @@
 package dev.akkad.member.keyspace;
 
 import dev.akkad.machine.Applied;
-import dev.akkad.machine.AuthRequest;
 import dev.akkad.machine.LeaseChange;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
-import dev.akkad.machine.StandbyRequest;
+import dev.akkad.machine.request.AuthRequest;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
+import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.member.Clock;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.meter.KeyMeters;
 import dev.akkad.member.meter.LeaseMeters;
+import dev.akkad.member.read.SlowApply;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.mvcc.Event;

@@ -3,7 +3,7 @@ package dev.akkad.member.keyspace;
 import akka.actor.typed.ActorRef;
 import dev.akkad.machine.LeaseChange;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.StandbyState;
+import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.KeyspaceCommand;
@@ -19,7 +19,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes what {@link Applier} has applied visible: to readers, watchers, {@link LeaseManager} and the startup gate. Owns
+ * Makes what {@link Applier} has applied visible: to readers, watchers, {@code LeaseManager} and the startup gate. Owns
  * the {@link WatchHub}.
  */
 final class MachinePublisher {

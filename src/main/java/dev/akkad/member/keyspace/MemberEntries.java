@@ -1,6 +1,6 @@
 package dev.akkad.member.keyspace;
 
-import dev.akkad.machine.MemberChange;
+import dev.akkad.machine.request.MemberChange;
 import dev.akkad.raft.ConfigChange;
 
 /** Translates Raft's membership changes into the machine's. */

@@ -1,7 +1,7 @@
 package dev.akkad.member.keyspace;
 
-import dev.akkad.machine.Request;
-import dev.akkad.machine.StandbyRequest;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.member.Clock;
 import java.time.Duration;
 import java.util.function.Consumer;

@@ -3,7 +3,7 @@ package dev.akkad.member.keyspace;
 import akka.actor.typed.ActorRef;
 import dev.akkad.machine.Machine;
 import dev.akkad.member.protocol.RaftCommand;
-import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.records.CheckpointStore;
 
 /**
  * Starts the writes of {@link StoreWriter}, one at a time, and acknowledges applied batches to RaftMember. If the store

@@ -4,7 +4,7 @@ import dev.akkad.member.Clock;
 import dev.akkad.member.meter.Distribution;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.meter.Pauses;
-import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -2,11 +2,11 @@ package dev.akkad.member.node;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Applied;
-import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Principal;
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Principal;
+import dev.akkad.machine.request.Request;
 import dev.akkad.member.Reply;
 import dev.akkad.member.consensus.LogPressure;
 import dev.akkad.member.state.DeleteRoom;

@@ -1,9 +1,9 @@
 package dev.akkad.member.node;
 
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
 import dev.akkad.member.state.MachineState;

@@ -1,14 +1,14 @@
 package dev.akkad.member.node;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.MemberChange;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Principal;
-import dev.akkad.machine.Privilege;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Principal;
+import dev.akkad.machine.request.Privilege;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;

@@ -2,12 +2,12 @@ package dev.akkad.member.node;
 
 import dev.akkad.member.state.DeleteRoom;
 import dev.akkad.member.state.MemberPorts;
-import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.DataDir;
-import dev.akkad.store.LevelJournal;
-import dev.akkad.store.TableStore;
 import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.journal.LevelJournal;
 import dev.akkad.store.level.NoSpaceException;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.state.TableStore;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package dev.akkad.member.node;
 
 import dev.akkad.auth.Accounts;
-import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Principal;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Principal;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;

@@ -2,7 +2,7 @@ package dev.akkad.member.node;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.Drops.Reason;

@@ -1,9 +1,9 @@
 package dev.akkad.member.node;
 
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.MemberRecord;
-import dev.akkad.machine.Protocol;
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.request.Protocol;
+import dev.akkad.machine.request.Request;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.RaftState;

@@ -1,10 +1,10 @@
 package dev.akkad.member.node;
 
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.KeyBrowser;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Protocol;
+import dev.akkad.machine.browse.KeyBrowser;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.AutopilotStatus;
 import dev.akkad.member.Clock;
 import dev.akkad.member.Diagnosis;
@@ -14,7 +14,7 @@ import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.state.PeerReports;
-import dev.akkad.member.verdict.Situation;
+import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.StreamSummary;
 import dev.akkad.mvcc.KeyRange;
@@ -60,7 +60,7 @@ public final class Inspection implements Diagnosis {
     }
 
     @Override
-    public Supplier<Situation> survey() {
+    public Supplier<ClusterView> survey() {
         long asked = clock().monotonicMillis();
         node.exchange.askPeers();
         return () -> new Observer(member, node, asked).look();
@@ -80,7 +80,7 @@ public final class Inspection implements Diagnosis {
     }
 
     /** From the reports at hand; see {@link ReportExchange#askPeers}. */
-    public Situation situation() {
+    public ClusterView view() {
         return new Observer(member, node, clock().monotonicMillis() - PeerReports.CURRENT_MILLIS).look();
     }
 

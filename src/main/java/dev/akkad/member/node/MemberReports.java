@@ -1,7 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.Build;
 import dev.akkad.member.autopilot.Admissions;
 import dev.akkad.member.codec.MemberReport;
@@ -13,7 +13,7 @@ import dev.akkad.member.state.LogTail;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.RaftView;
-import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.records.CheckpointStore;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

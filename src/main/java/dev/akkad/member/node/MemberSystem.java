@@ -1,10 +1,10 @@
 package dev.akkad.member.node;
 
 import akka.actor.typed.ActorSystem;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.MachineStore;
-import dev.akkad.machine.MemberRecord;
-import dev.akkad.machine.MetaRecords;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.storage.MachineStore;
+import dev.akkad.machine.storage.MetaRecords;
 import dev.akkad.member.Clock;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
@@ -32,8 +32,8 @@ import dev.akkad.member.system.SystemClock;
 import dev.akkad.member.system.SystemConfig;
 import dev.akkad.member.system.Termination;
 import dev.akkad.store.DataDir;
-import dev.akkad.store.LevelJournal;
-import dev.akkad.store.TableStore;
+import dev.akkad.store.journal.LevelJournal;
+import dev.akkad.store.state.TableStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,21 +1,21 @@
 package dev.akkad.member.node;
 
-import dev.akkad.machine.LastBackup;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.request.LastBackup;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.state.PeerReports;
-import dev.akkad.member.verdict.Sighting;
-import dev.akkad.member.verdict.Situation;
+import dev.akkad.member.verdict.ClusterView;
+import dev.akkad.member.verdict.MemberView;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Puts the {@link Situation} of one moment together. */
+/** Puts the {@link ClusterView} of one moment together. */
 final class Observer {
     /** Every member lags a little. */
     private static final long LAG_MILLIS = 1000;
@@ -34,24 +34,24 @@ final class Observer {
         this.monotonic = member.env().clock().monotonicMillis();
     }
 
-    Situation look() {
+    ClusterView look() {
         MemberSettings settings = member.env().settings();
         MemberStatus status = node.status();
         MemberInfo self = new MemberInfo(
                 settings.memberId(), settings.name(), List.of(), settings.clientUrls(), status.learner());
         Machine machine = member.machineState().machine();
-        return new Situation(
+        return new ClusterView(
                 wall,
                 settings.timing().electionTimeout().toMillis(),
-                sighting(self, OptionalLong.of(monotonic), new PeerReports.Received(node.reports.own(), monotonic)),
+                memberView(self, OptionalLong.of(monotonic), new PeerReports.Received(node.reports.own(), monotonic)),
                 node.members().stream()
                         .filter(info -> info.id() != self.id())
                         .map(this::peer)
-                        .sorted(Comparator.comparing(Sighting::name))
+                        .sorted(Comparator.comparing(MemberView::name))
                         .toList(),
                 status.alarms(),
                 node.meters().raft().elections.recent(monotonic).stream()
-                        .map(each -> new Situation.Election(toWall(each.atMillis()), each.term(), each.cause()))
+                        .map(each -> new ClusterView.Election(toWall(each.atMillis()), each.term(), each.cause()))
                         .toList(),
                 status.mode(),
                 status.store().compactRevision(),
@@ -65,18 +65,18 @@ final class Observer {
         return wall - (monotonic - monotonicMillis);
     }
 
-    private Sighting peer(MemberInfo info) {
-        return sighting(info, member.peerState().connections.lastHeardMillis(info.id()), node.exchange.of(info.id()));
+    private MemberView peer(MemberInfo info) {
+        return memberView(info, member.peerState().connections.lastHeardMillis(info.id()), node.exchange.of(info.id()));
     }
 
-    private Sighting sighting(MemberInfo info, OptionalLong heard, PeerReports.@Nullable Received received) {
+    private MemberView memberView(MemberInfo info, OptionalLong heard, PeerReports.@Nullable Received received) {
         String id = Long.toHexString(info.id());
         boolean isHeard = heard.isPresent()
                 && node.reports.progress.listenedUntil(monotonic) - heard.getAsLong() <= MemberReport.HEARD_MILLIS;
         long age = received == null ? 0 : Math.max(0, monotonic - received.atMillis());
         PeerReports.Received current = isHeard && monotonic - age >= reportsSinceMillis ? received : null;
         Long roundTrip = node.meters().peers().lastRoundTrips.get(id);
-        return new Sighting(
+        return new MemberView(
                 info.id(),
                 info.name().isEmpty() ? id : info.name(),
                 info.clientUrls().stream().findFirst().orElse(""),

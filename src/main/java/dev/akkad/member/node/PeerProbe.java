@@ -3,7 +3,7 @@ package dev.akkad.member.node;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.akkad.machine.Protocol;
+import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.Durations;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.autopilot.PreferredLeader;

@@ -14,7 +14,7 @@ import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.raft.Message;
-import dev.akkad.store.Identity;
+import dev.akkad.store.directory.Identity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

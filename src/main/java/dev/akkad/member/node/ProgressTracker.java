@@ -3,7 +3,7 @@ package dev.akkad.member.node;
 import dev.akkad.member.state.LogTail;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.RaftView;
-import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.records.CheckpointStore;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;

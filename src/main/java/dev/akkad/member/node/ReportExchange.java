@@ -1,7 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Protocol;
+import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.codec.PeerCodec;

@@ -6,7 +6,7 @@ import dev.akkad.member.MemberSettings;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.RaftView;
-import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.records.CheckpointStore;
 import java.util.List;
 
 /** Collects a member's status from what its actors have published. */

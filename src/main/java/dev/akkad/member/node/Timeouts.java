@@ -2,7 +2,7 @@ package dev.akkad.member.node;
 
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PendingRequests;

@@ -3,7 +3,7 @@ package dev.akkad.member.port;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.base.EtcdVersion;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.join.JoinHandler;
 import dev.akkad.member.join.JoinRequest;
 import dev.akkad.member.remote.PeerUrls;

@@ -2,7 +2,7 @@ package dev.akkad.member.port;
 
 import akka.actor.typed.ActorSystem;
 import dev.akkad.base.SizeLimits;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.Clock;
 import dev.akkad.member.join.JoinAnswer;
 import dev.akkad.member.join.JoinHandler;

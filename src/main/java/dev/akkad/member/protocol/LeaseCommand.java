@@ -2,8 +2,8 @@ package dev.akkad.member.protocol;
 
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.LeaseChange;
-import dev.akkad.machine.Principal;
-import dev.akkad.machine.StandbyState;
+import dev.akkad.machine.request.Principal;
+import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.codec.PeerMessage;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.akkad.member.protocol;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.Outcome;
+import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.Reply;
 import dev.akkad.member.state.PendingRead;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.akkad.member.protocol;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,6 +1,6 @@
 package dev.akkad.member.remote;
 
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import java.util.List;
 
 /** The messages by which a joining member learns the cluster id and the membership, before it has an id of its own. */

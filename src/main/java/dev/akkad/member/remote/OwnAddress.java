@@ -1,6 +1,6 @@
 package dev.akkad.member.remote;
 
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.MemberInfo;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -29,24 +29,24 @@ public record PeerAddress(String host, int port) {
     }
 
     /** From {@code host:port}, the form in which frames carry their sender's address. */
-    static PeerAddress ofText(String hostAndPort) {
+    public static PeerAddress ofText(String hostAndPort) {
         int colon = hostAndPort.lastIndexOf(':');
         require(colon > 0, "address: %s (expected: host:port)", hostAndPort);
         return new PeerAddress(
                 hostAndPort.substring(0, colon), Integer.parseInt(hostAndPort, colon + 1, hostAndPort.length(), 10));
     }
 
-    static PeerAddress of(Address address) {
+    public static PeerAddress of(Address address) {
         return new PeerAddress(
                 PeerHost.ofAkka(address.host().get()), (Integer) address.port().get());
     }
 
-    Address toAkka() {
+    public Address toAkka() {
         return new Address("akka", RemoteConfig.SYSTEM, PeerHost.forAkka(host), port);
     }
 
     /** The path of a system actor at this address. It has no uid, so it reaches whichever incarnation is listening. */
-    String actor(String name) {
+    public String actor(String name) {
         return toAkka() + "/system/" + name;
     }
 

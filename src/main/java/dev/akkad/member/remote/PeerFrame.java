@@ -8,7 +8,7 @@ import dev.akkad.base.Bytes;
  * <p>On the sender {@code source} is the whole payload, so splitting copies nothing; on the receiver it is only this
  * piece.
  */
-record PeerFrame(Header header, Bytes source, int start, int length) {
+public record PeerFrame(Header header, Bytes source, int start, int length) {
     /**
      * @param clusterId frames of another cluster are dropped
      * @param from the sender's member id
@@ -18,9 +18,9 @@ record PeerFrame(Header header, Bytes source, int start, int length) {
      * @param totalBytes length of the whole payload
      * @param offset position of this piece in the payload
      */
-    record Header(long clusterId, long from, long to, Bytes fromAddress, long streamId, int totalBytes, int offset) {}
+    public record Header(long clusterId, long from, long to, Bytes fromAddress, long streamId, int totalBytes, int offset) {}
 
-    boolean isWhole() {
+    public boolean isWhole() {
         return header.offset() == 0 && length == header.totalBytes();
     }
 }

@@ -24,7 +24,7 @@ public final class RemoteConfig {
     public static final String SYSTEM = "akkad";
 
     /** For Artery, the Akka Cluster, and our actors that use them. */
-    static final String DISPATCHER = "akkad.remote-dispatcher";
+    public static final String DISPATCHER = "akkad.remote-dispatcher";
 
     private RemoteConfig() {}
 

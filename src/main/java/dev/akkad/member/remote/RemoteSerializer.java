@@ -4,7 +4,7 @@ import akka.actor.ExtendedActorSystem;
 import akka.serialization.ByteBufferSerializer;
 import akka.serialization.SerializerWithStringManifest;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import java.io.NotSerializableException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package dev.akkad.member.state;
 
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.MemberChange;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Principal;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Principal;
 import dev.akkad.member.Reply;
 import java.util.List;
 import java.util.Map;

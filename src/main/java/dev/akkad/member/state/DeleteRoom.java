@@ -1,10 +1,10 @@
 package dev.akkad.member.state;
 
-import dev.akkad.machine.KeyBrowser;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.Principal;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.StandbyRequest;
+import dev.akkad.machine.browse.KeyBrowser;
+import dev.akkad.machine.request.Principal;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.StandbyRequest;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package dev.akkad.member.state;
 
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.Outcome;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.QueueLimits;
 

@@ -2,10 +2,10 @@ package dev.akkad.member.state;
 
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.MemberChange;
-import dev.akkad.machine.Protocol;
-import dev.akkad.machine.StandbyState;
-import dev.akkad.store.CheckpointStore;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.Protocol;
+import dev.akkad.machine.request.StandbyState;
+import dev.akkad.store.records.CheckpointStore;
 import dev.akkad.wire.EntryCodec;
 import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;

@@ -1,7 +1,7 @@
 package dev.akkad.member.state;
 
-import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.memory.DataDirectory;
+import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
 import java.util.Set;
 

@@ -2,8 +2,8 @@ package dev.akkad.member.state;
 
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.MemberChange;
-import dev.akkad.store.CheckpointStore;
+import dev.akkad.machine.request.MemberChange;
+import dev.akkad.store.records.CheckpointStore;
 import dev.akkad.wire.EntryCodec;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

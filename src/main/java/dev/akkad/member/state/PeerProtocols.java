@@ -1,6 +1,6 @@
 package dev.akkad.member.state;
 
-import dev.akkad.machine.Protocol;
+import dev.akkad.machine.request.Protocol;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.akkad.member.state;
 
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.Request;
 import dev.akkad.member.auth.Credentials;
 import org.jspecify.annotations.Nullable;
 

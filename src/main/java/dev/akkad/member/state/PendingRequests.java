@@ -1,8 +1,8 @@
 package dev.akkad.member.state;
 
 import dev.akkad.machine.Applied;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.Outcome;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.QueueLimits;
 import dev.akkad.member.Reply;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.akkad.member.state;
 
-import dev.akkad.machine.EtcdError;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.Reply;
 import dev.akkad.member.Startup;
 import java.util.Collections;

@@ -4,7 +4,7 @@ import akka.actor.BootstrapSetup;
 import akka.actor.setup.ActorSystemSetup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.akkad.member.config.ConfigFiles;
+import dev.akkad.startup.config.ConfigFiles;
 import java.util.Map;
 import java.util.concurrent.Executor;
 

@@ -14,9 +14,9 @@ final class AutopilotRules {
     /** Longer than the default grace period and a comparison of hashes. */
     private static final long WAIT_MILLIS_MIN = 30_000;
 
-    private final Situation seen;
+    private final ClusterView seen;
 
-    AutopilotRules(Situation seen) {
+    AutopilotRules(ClusterView seen) {
         this.seen = seen;
     }
 
@@ -45,7 +45,7 @@ final class AutopilotRules {
     }
 
     private Optional<Finding> waiting() {
-        List<Sighting> members = seen.reporting(report -> report.autopilotWaitMillis() >= WAIT_MILLIS_MIN);
+        List<MemberView> members = seen.reporting(report -> report.autopilotWaitMillis() >= WAIT_MILLIS_MIN);
         return about(
                         members,
                         Kind.AUTOPILOT_WAITS,
@@ -57,7 +57,7 @@ final class AutopilotRules {
     }
 
     private Optional<Finding> filesAside() {
-        List<Sighting> members = seen.reporting(MemberReport::filesAside);
+        List<MemberView> members = seen.reporting(MemberReport::filesAside);
         return about(
                 members,
                 Kind.FILES_ASIDE,
@@ -91,7 +91,7 @@ final class AutopilotRules {
     }
 
     private static Optional<Finding> about(
-            List<Sighting> members, Kind kind, String headline, Function<Sighting, String> reason, Advice advice) {
+            List<MemberView> members, Kind kind, String headline, Function<MemberView, String> reason, Advice advice) {
         return members.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Finding.about(members, kind, headline, reason, advice));

@@ -1,6 +1,6 @@
 package dev.akkad.member.verdict;
 
-import dev.akkad.machine.LastBackup;
+import dev.akkad.machine.request.LastBackup;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.verdict.Finding.Advice;
 import dev.akkad.member.verdict.Finding.Kind;
@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 
 /** What goes wrong by time alone: certificates and backups. */
 final class ExpiryRules {
-    private final Situation seen;
+    private final ClusterView seen;
 
-    ExpiryRules(Situation seen) {
+    ExpiryRules(ClusterView seen) {
         this.seen = seen;
     }
 
@@ -23,7 +23,7 @@ final class ExpiryRules {
     }
 
     private Optional<Finding> certificates(boolean areExpired) {
-        List<Sighting> members =
+        List<MemberView> members =
                 seen.members(member -> !expiries(member, areExpired).isEmpty());
         if (members.isEmpty()) {
             return Optional.empty();
@@ -38,7 +38,7 @@ final class ExpiryRules {
     }
 
     /** A silent voter's last report counts too: the expiry may be the reason for its silence. */
-    private List<String> expiries(Sighting member, boolean areExpired) {
+    private List<String> expiries(MemberView member, boolean areExpired) {
         MemberReport report = member.report();
         if (report == null || !member.isHeard() && !member.isVoter()) {
             return List.of();

@@ -7,12 +7,12 @@ import java.util.function.Function;
 /**
  * One thing that holds, in words for somebody who has never seen etcd.
  *
- * @param since when it began; 0 = the situation does not tell
+ * @param since when it began; 0 = the view does not tell
  * @param members those that it concerns
  * @param because from what it follows
  */
 public record Finding(
-        Kind kind, String headline, long since, List<Sighting> members, List<String> because, List<Advice> advice) {
+        Kind kind, String headline, long since, List<MemberView> members, List<String> because, List<Advice> advice) {
     public enum Severity {
         GOOD,
         WARNING,
@@ -85,7 +85,7 @@ public record Finding(
 
     /** With one reason for each member. */
     static Finding about(
-            List<Sighting> members, Kind kind, String headline, Function<Sighting, String> reason, Advice... advice) {
+            List<MemberView> members, Kind kind, String headline, Function<MemberView, String> reason, Advice... advice) {
         return new Finding(
                 kind, headline, 0, members, members.stream().map(reason).toList(), List.of(advice));
     }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Safeguards that have failed while the member goes on. */
-record GuardRules(Situation seen) {
+record GuardRules(ClusterView seen) {
     List<Optional<Finding>> findings() {
         return List.of(
                 finding(
@@ -31,7 +31,7 @@ record GuardRules(Situation seen) {
     }
 
     private Optional<Finding> finding(Kind kind, long guards, String headline, String reason, String advice) {
-        List<Sighting> members = seen.reporting(report -> (report.failedGuards() & guards) != 0);
+        List<MemberView> members = seen.reporting(report -> (report.failedGuards() & guards) != 0);
         return members.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Finding.about(

@@ -12,10 +12,10 @@ import java.util.Optional;
 final class LeaderRules {
     private static final int RESTLESS_ELECTIONS = 3;
 
-    private final Situation seen;
+    private final ClusterView seen;
     private final String self;
 
-    LeaderRules(Situation seen) {
+    LeaderRules(ClusterView seen) {
         this.seen = seen;
         this.self = seen.self().name();
     }
@@ -43,7 +43,7 @@ final class LeaderRules {
                         .map(member -> seen.name(member.reported().leader()))
                         .findFirst();
         elsewhere.ifPresent(leader -> because.add("Others follow " + leader + "."));
-        for (Sighting member : seen.reporting(report -> !report.stalls().isEmpty())) {
+        for (MemberView member : seen.reporting(report -> !report.stalls().isEmpty())) {
             because.add(
                     member.name() + " in the last minute: " + member.reported().stalls() + ".");
         }
@@ -62,7 +62,7 @@ final class LeaderRules {
     }
 
     private Optional<Finding> notServing() {
-        List<Sighting> members =
+        List<MemberView> members =
                 seen.reporting(report -> report.starting() || isLeaderless(report) && !isLeaderless(seen.own()));
         if (members.isEmpty()) {
             return Optional.empty();
@@ -81,11 +81,11 @@ final class LeaderRules {
                 .map(this::restless);
     }
 
-    private Finding restless(Sighting witness) {
-        List<Situation.Election> own = seen.elections();
+    private Finding restless(MemberView witness) {
+        List<ClusterView.Election> own = seen.elections();
         List<String> because = new ArrayList<>();
         because.add("Planned transfers do not count.");
-        for (Situation.Election election : own.subList(Math.max(0, own.size() - RESTLESS_ELECTIONS), own.size())) {
+        for (ClusterView.Election election : own.subList(Math.max(0, own.size() - RESTLESS_ELECTIONS), own.size())) {
             String cause = election.cause().isEmpty() ? "" : "; on " + self + ": " + election.cause();
             because.add("Term %d began %s ago%s."
                     .formatted(election.term(), Words.span(seen.now() - election.at()), cause));

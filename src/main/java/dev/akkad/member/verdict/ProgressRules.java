@@ -35,7 +35,7 @@ final class ProgressRules {
             this.remedy = remedy;
         }
 
-        static Step of(Sighting member) {
+        static Step of(MemberView member) {
             MemberReport report = member.reported();
             if (report.stuck() && report.durable() < report.lastIndex()) {
                 return JOURNAL;
@@ -50,16 +50,16 @@ final class ProgressRules {
         }
     }
 
-    private final Situation seen;
-    private final List<Sighting> stuck;
+    private final ClusterView seen;
+    private final List<MemberView> stuck;
 
-    ProgressRules(Situation seen) {
+    ProgressRules(ClusterView seen) {
         this.seen = seen;
         this.stuck = seen.reporting(report -> report.stuck() || report.storeStuck());
     }
 
     List<Optional<Finding>> findings() {
-        Map<Boolean, List<Sighting>> byEffect = stuck.stream().collect(Collectors.partitioningBy(this::holdsUpWrites));
+        Map<Boolean, List<MemberView>> byEffect = stuck.stream().collect(Collectors.partitioningBy(this::holdsUpWrites));
         return List.of(
                 stuck(Kind.STUCK, byEffect.getOrDefault(true, List.of())),
                 stuck(Kind.MEMBER_STUCK, byEffect.getOrDefault(false, List.of())),
@@ -68,12 +68,12 @@ final class ProgressRules {
                 slowWatcher());
     }
 
-    private boolean holdsUpWrites(Sighting member) {
+    private boolean holdsUpWrites(MemberView member) {
         return member.reported().stuck()
                 && (member.id() == seen.self().id() || member.id() == seen.own().leader());
     }
 
-    private Optional<Finding> stuck(Kind kind, List<Sighting> members) {
+    private Optional<Finding> stuck(Kind kind, List<MemberView> members) {
         if (members.isEmpty()) {
             return Optional.empty();
         }
@@ -90,7 +90,7 @@ final class ProgressRules {
                         .toList()));
     }
 
-    private static String positions(Sighting member) {
+    private static String positions(MemberView member) {
         MemberReport report = member.reported();
         String lag =
                 member.behind() == 0 ? "" : " It is " + Words.count(member.behind(), "entry", "entries") + " behind.";
@@ -100,7 +100,7 @@ final class ProgressRules {
     }
 
     private Optional<Finding> behind() {
-        List<Sighting> members = seen.members(
+        List<MemberView> members = seen.members(
                 member -> (member.isLate() || member.behind() >= FAR_BEHIND_ENTRIES) && !stuck.contains(member));
         if (members.isEmpty()) {
             return Optional.empty();
@@ -114,21 +114,21 @@ final class ProgressRules {
     }
 
     private Optional<Finding> slowDisk() {
-        List<Sighting> slow = seen.reporting(report -> report.syncMicros() > SLOW_SYNC_MICROS);
+        List<MemberView> slow = seen.reporting(report -> report.syncMicros() > SLOW_SYNC_MICROS);
         if (slow.isEmpty()) {
             return Optional.empty();
         }
         List<Advice> advice =
                 new ArrayList<>(List.of(Advice.of("Give it a disk of its own, or find what else writes there.")));
-        List<Sighting> leader = slow.stream()
+        List<MemberView> leader = slow.stream()
                 .filter(member -> member.id() == seen.own().leader())
                 .toList();
-        List<Sighting> fast =
+        List<MemberView> fast =
                 seen.members(member -> member.isWorkingVoter() && member.isCurrent() && !slow.contains(member));
         if (!leader.isEmpty() && !fast.isEmpty()) {
             advice.add(Advice.of(
                     "Meanwhile, make " + fast.get(0).name() + " the leader:",
-                    Situation.commandAt(leader, "move-leader " + fast.get(0).hexId())));
+                    ClusterView.commandAt(leader, "move-leader " + fast.get(0).hexId())));
         }
         return Optional.of(Finding.about(
                 slow,
@@ -140,7 +140,7 @@ final class ProgressRules {
     }
 
     private Optional<Finding> slowWatcher() {
-        List<Sighting> members = seen.reporting(report -> report.slowWatchersMillis() >= SLOW_WATCHER_MILLIS);
+        List<MemberView> members = seen.reporting(report -> report.slowWatchersMillis() >= SLOW_WATCHER_MILLIS);
         if (members.isEmpty()) {
             return Optional.empty();
         }

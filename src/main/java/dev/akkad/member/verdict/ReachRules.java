@@ -18,11 +18,11 @@ final class ReachRules {
     private static final Advice LOST_FOR_GOOD =
             Advice.of("Only if their disks are lost for good, follow docs/operations/lost-majority.md.");
 
-    private final Situation seen;
+    private final ClusterView seen;
     private final String self;
-    private final List<Sighting> silentVoters;
+    private final List<MemberView> silentVoters;
 
-    ReachRules(Situation seen) {
+    ReachRules(ClusterView seen) {
         this.seen = seen;
         this.self = seen.self().name();
         this.silentVoters = seen.members(member -> member.isVoter() && !member.isHeard());
@@ -40,7 +40,7 @@ final class ReachRules {
     }
 
     private Finding noMajority() {
-        List<Sighting> heard = seen.peers().stream().filter(Sighting::isHeard).toList();
+        List<MemberView> heard = seen.peers().stream().filter(MemberView::isHeard).toList();
         LongSummaryStatistics times = lastAnswers(silentVoters);
         boolean isTogether =
                 times.getCount() > 1 && times.getMin() > 0 && times.getMax() - times.getMin() <= TOGETHER_MILLIS;
@@ -68,7 +68,7 @@ final class ReachRules {
     }
 
     private Optional<Finding> learnerGone() {
-        List<Sighting> silent = seen.members(member -> !member.isVoter() && !member.isHeard());
+        List<MemberView> silent = seen.members(member -> !member.isVoter() && !member.isHeard());
         return gone(
                 silent,
                 Kind.LEARNER_GONE,
@@ -77,12 +77,12 @@ final class ReachRules {
                 "member remove");
     }
 
-    private Optional<Finding> gone(List<Sighting> silent, Kind kind, String outlook, String condition, String verb) {
+    private Optional<Finding> gone(List<MemberView> silent, Kind kind, String outlook, String condition, String verb) {
         if (silent.isEmpty()) {
             return Optional.empty();
         }
         List<Advice> advice = new ArrayList<>(List.of(Advice.of(remedy(silent))));
-        List<Sighting> stopped =
+        List<MemberView> stopped =
                 silent.stream().filter(member -> reaching(member).isEmpty()).toList();
         if (!stopped.isEmpty() && !lacksMajority()) {
             advice.add(new Advice(condition, seen.commandForEach(stopped, verb)));
@@ -103,7 +103,7 @@ final class ReachRules {
         if (seen.votersHeard() < seen.quorum()) {
             return "Writes work as long as the leader hears a majority, which " + self + " does not.";
         }
-        long spare = seen.members(Sighting::isWorkingVoter).size() - seen.quorum();
+        long spare = seen.members(MemberView::isWorkingVoter).size() - seen.quorum();
         if (spare < 0) {
             return "Too few of the others are working.";
         }
@@ -113,7 +113,7 @@ final class ReachRules {
     }
 
     private Optional<Finding> linkDown() {
-        List<Sighting> cut = seen.peers().stream()
+        List<MemberView> cut = seen.peers().stream()
                 .filter(peer -> !unreachedBy(peer).isEmpty())
                 .toList();
         if (cut.isEmpty()) {
@@ -127,7 +127,7 @@ final class ReachRules {
                 Advice.of("Look at the network, firewalls and peer certificates between them.")));
     }
 
-    private List<Sighting> unreachedBy(Sighting peer) {
+    private List<MemberView> unreachedBy(MemberView peer) {
         if (!peer.reports(report -> !report.starting() && report.heard().size() < MemberReport.HEARD_MAX)) {
             return List.of();
         }
@@ -136,30 +136,30 @@ final class ReachRules {
                 && !peer.reported().heard().contains(other.id()));
     }
 
-    private static LongSummaryStatistics lastAnswers(List<Sighting> silent) {
-        return silent.stream().mapToLong(Sighting::heardAt).summaryStatistics();
+    private static LongSummaryStatistics lastAnswers(List<MemberView> silent) {
+        return silent.stream().mapToLong(MemberView::heardAt).summaryStatistics();
     }
 
-    private String lastHeard(Sighting peer) {
-        List<Sighting> others = reaching(peer);
+    private String lastHeard(MemberView peer) {
+        List<MemberView> others = reaching(peer);
         String own = peer.heardAt() == 0
                 ? peer.name() + " has not answered since " + self + " started."
                 : peer.name() + " last answered " + Words.span(seen.now() - peer.heardAt()) + " ago.";
         return others.isEmpty() ? own : own + " It still answers " + Words.names(others) + ".";
     }
 
-    private String remedy(List<Sighting> silent) {
+    private String remedy(List<MemberView> silent) {
         return areRunning(silent)
                 ? "Other members reach " + Words.names(silent) + ": fix the network from " + self + " to there."
                 : "Start " + Words.names(silent) + ", or fix the network in between.";
     }
 
-    private boolean areRunning(List<Sighting> silent) {
+    private boolean areRunning(List<MemberView> silent) {
         return silent.stream().noneMatch(peer -> reaching(peer).isEmpty());
     }
 
     /** The peers that have reached {@code silent} since this member lost it. */
-    private List<Sighting> reaching(Sighting silent) {
+    private List<MemberView> reaching(MemberView silent) {
         // A report counts a member as heard for a while after its last answer, and members ping at different times.
         long lostAt = silent.heardAt() + 2 * MemberReport.HEARD_MILLIS;
         return seen.peers().stream()

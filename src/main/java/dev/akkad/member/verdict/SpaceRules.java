@@ -1,8 +1,8 @@
 package dev.akkad.member.verdict;
 
 import dev.akkad.base.ByteCounts;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.StandbyState;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.verdict.Finding.Advice;
 import dev.akkad.member.verdict.Finding.Kind;
@@ -18,12 +18,12 @@ final class SpaceRules {
     /** If akkad can free less, something else has filled the disk. */
     private static final long WORTH_BYTES = 4 << 20;
 
-    private final Situation seen;
+    private final ClusterView seen;
     private final List<Long> alarmed;
-    private final List<Sighting> fullDisks;
-    private final List<Sighting> nearQuota;
+    private final List<MemberView> fullDisks;
+    private final List<MemberView> nearQuota;
 
-    SpaceRules(Situation seen) {
+    SpaceRules(ClusterView seen) {
         this.seen = seen;
         this.alarmed = seen.alarmed(Request.AlarmType.NOSPACE);
         this.fullDisks = seen.reporting(MemberReport::diskFull);
@@ -35,7 +35,7 @@ final class SpaceRules {
     }
 
     List<Optional<Finding>> findings() {
-        List<Sighting> members = seen.members(
+        List<MemberView> members = seen.members(
                 member -> alarmed.contains(member.id()) || fullDisks.contains(member) || nearQuota.contains(member));
         if (members.isEmpty() && alarmed.isEmpty()) {
             return List.of();
@@ -44,7 +44,7 @@ final class SpaceRules {
         if (!alarmed.isEmpty()) {
             because.add(Words.list(alarmed.stream().map(seen::name).sorted().toList()) + " raised the NOSPACE alarm.");
         }
-        members.stream().filter(Sighting::isCurrent).map(SpaceRules::usage).forEach(because::add);
+        members.stream().filter(MemberView::isCurrent).map(SpaceRules::usage).forEach(because::add);
         because.add(composition());
         Kind kind = alarmed.isEmpty() && !seen.own().diskFull() ? Kind.NEAR_QUOTA : Kind.NO_SPACE;
         return List.of(Optional.of(new Finding(kind, headline(), 0, members, because, advice())));
@@ -65,12 +65,12 @@ final class SpaceRules {
                 + refusal;
     }
 
-    private boolean affectsOnlyReplicas(List<Sighting> full) {
+    private boolean affectsOnlyReplicas(List<MemberView> full) {
         return alarmed.isEmpty()
                 && full.stream().allMatch(member -> member.reported().replica());
     }
 
-    private static String usage(Sighting member) {
+    private static String usage(MemberView member) {
         MemberReport report = member.reported();
         return member.name() + " stores " + ByteCounts.text(report.sizeBytes())
                 + (report.quotaBytes() > 0 ? "; its quota is " + ByteCounts.text(report.quotaBytes()) + "." : ".");
@@ -96,13 +96,13 @@ final class SpaceRules {
             advice.add(Advice.of("Replace the member whose data differ first: ending NOSPACE ends CORRUPT too."));
             return advice;
         }
-        List<Sighting> replicas =
+        List<MemberView> replicas =
                 nearQuota.stream().filter(member -> member.reported().replica()).toList();
         if (!replicas.isEmpty()) {
             advice.add(Advice.of("Give " + Words.names(replicas) + " the voters' --quota-backend-bytes."));
         }
         List<MemberReport> full = nearQuota.stream()
-                .map(Sighting::reported)
+                .map(MemberView::reported)
                 .filter(report -> !report.replica())
                 .toList();
         long live = seen.own().liveBytes();
@@ -151,9 +151,9 @@ final class SpaceRules {
             return List.of(Advice.of("A standby repeats the compactions of its source: compact there."));
         }
         // A learner or a stopped member would fail --cluster.
-        Finding.Command defragment = seen.all().allMatch(Sighting::isWorkingVoter)
+        Finding.Command defragment = seen.all().allMatch(MemberView::isWorkingVoter)
                 ? seen.command("defrag --cluster")
-                : Situation.commandAt(seen.members(Sighting::isWorkingVoter), "defrag");
+                : ClusterView.commandAt(seen.members(MemberView::isWorkingVoter), "defrag");
         if (!hasHistory() || !needsCompaction) {
             return List.of(Advice.of("Free the space of compacted revisions:", defragment));
         }

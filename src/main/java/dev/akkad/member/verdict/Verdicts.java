@@ -1,7 +1,7 @@
 package dev.akkad.member.verdict;
 
-import dev.akkad.machine.Request;
-import dev.akkad.machine.StandbyState;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.verdict.Finding.Advice;
 import dev.akkad.member.verdict.Finding.Kind;
@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Judges a situation. */
+/** Judges a view. */
 public final class Verdicts {
     private Verdicts() {}
 
     /** All that holds, the worst first, and at most one finding of a kind. A good finding is the only one. */
-    public static List<Finding> of(Situation seen) {
+    public static List<Finding> of(ClusterView seen) {
         List<Finding> found = Stream.of(
                         new ReachRules(seen).findings(),
                         new LeaderRules(seen).findings(),
@@ -45,12 +45,12 @@ public final class Verdicts {
                 List.of(Advice.of("If this lasts, ask the other members, and start those that are stopped.")));
     }
 
-    private static Optional<Finding> corrupt(Situation seen) {
+    private static Optional<Finding> corrupt(ClusterView seen) {
         List<Long> alarmed = seen.alarmed(Request.AlarmType.CORRUPT);
         if (alarmed.isEmpty()) {
             return Optional.empty();
         }
-        List<Sighting> members = seen.members(member -> alarmed.contains(member.id()));
+        List<MemberView> members = seen.members(member -> alarmed.contains(member.id()));
         String cause =
                 "The data of " + Words.list(alarmed.stream().map(seen::name).toList()) + " differ from the others'";
         List<Advice> advice = new ArrayList<>();
@@ -73,7 +73,7 @@ public final class Verdicts {
                 advice));
     }
 
-    private static Optional<Finding> cuttingOver(Situation seen) {
+    private static Optional<Finding> cuttingOver(ClusterView seen) {
         if (seen.mode() == StandbyState.Mode.SERVING || seen.mode() == StandbyState.Mode.STANDBY) {
             return Optional.empty();
         }
@@ -87,12 +87,12 @@ public final class Verdicts {
                         "If its command has exited, run that again, or with --abort in place of --cut-over."))));
     }
 
-    private static Optional<Finding> notJudged(Situation seen) {
-        List<Sighting> unknown = seen.members(member -> member.isHeard() && !member.reports(MemberReport::complete));
+    private static Optional<Finding> notJudged(ClusterView seen) {
+        List<MemberView> unknown = seen.members(member -> member.isHeard() && !member.reports(MemberReport::complete));
         if (unknown.isEmpty()) {
             return Optional.empty();
         }
-        Predicate<Sighting> isOlder = member -> member.isOlder() || member.isCurrent();
+        Predicate<MemberView> isOlder = member -> member.isOlder() || member.isCurrent();
         return Optional.of(Finding.about(
                 unknown,
                 Kind.NOT_JUDGED,
@@ -107,7 +107,7 @@ public final class Verdicts {
                                 : "If this lasts, read the log there.")));
     }
 
-    private static Finding good(Situation seen) {
+    private static Finding good(ClusterView seen) {
         long spare = seen.voters() - seen.quorum();
         String members = "%d of %d voting members; tolerates %s."
                 .formatted(

@@ -27,12 +27,12 @@ public final class Words {
         return seconds < 72 * 3600 ? seconds / 3600 + " h" : seconds / (24 * 3600) + " days";
     }
 
-    static String names(List<Sighting> members) {
-        return list(members.stream().map(Sighting::name).toList());
+    static String names(List<MemberView> members) {
+        return list(members.stream().map(MemberView::name).toList());
     }
 
     /** {@code m1 does}, {@code m1 and m2 do}. */
-    static String subject(List<Sighting> members, String one, String many) {
+    static String subject(List<MemberView> members, String one, String many) {
         return names(members) + " " + (members.size() == 1 ? one : many);
     }
 

@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchStream;
 import java.util.function.Consumer;
 

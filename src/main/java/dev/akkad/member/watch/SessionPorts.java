@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener.WatchResponse;
 
 /** The side effects of {@link SessionState}. None may call back into the state. One that throws is repeated. */

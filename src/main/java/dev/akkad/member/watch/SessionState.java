@@ -3,7 +3,7 @@ package dev.akkad.member.watch;
 import static dev.akkad.base.Dispatch.run;
 
 import dev.akkad.base.Dispatch;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.watch.SessionCommand.AddCredit;
 import dev.akkad.member.watch.SessionCommand.Cancel;

@@ -5,6 +5,8 @@ import dev.akkad.input.GoDuration;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.auth.Jwt;
+import dev.akkad.server.flags.FlagValues;
+import dev.akkad.server.flags.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.akkad.server.config;
 
+import dev.akkad.server.flags.EtcdUrl;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,9 @@ package dev.akkad.server.config;
 
 import dev.akkad.input.SrvRecords;
 import dev.akkad.member.MemberIds;
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.server.flags.FlagValues;
+import dev.akkad.server.flags.StartupException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

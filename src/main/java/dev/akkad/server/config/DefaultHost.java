@@ -1,5 +1,7 @@
 package dev.akkad.server.config;
 
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.server.flags.Flags;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;

@@ -1,5 +1,6 @@
 package dev.akkad.server.config;
 
+import dev.akkad.server.flags.StartupException;
 import java.util.function.UnaryOperator;
 
 /**

@@ -1,6 +1,9 @@
 package dev.akkad.server.config;
 
 import dev.akkad.base.Checks;
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.server.flags.FlagValues;
+import dev.akkad.server.flags.StartupException;
 import java.util.List;
 
 /**

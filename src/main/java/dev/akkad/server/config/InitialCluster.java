@@ -1,5 +1,6 @@
 package dev.akkad.server.config;
 
+import dev.akkad.server.flags.EtcdUrl;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,5 +1,8 @@
 package dev.akkad.server.config;
 
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.server.flags.FlagValues;
+import dev.akkad.server.flags.StartupException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

@@ -3,6 +3,8 @@ package dev.akkad.server.config;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
+import dev.akkad.server.flags.FlagValues;
+import dev.akkad.server.flags.StartupException;
 import java.util.List;
 
 /** Reads the limits of requests, the log and the store. */

@@ -5,6 +5,8 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import dev.akkad.base.TextFiles;
 import dev.akkad.input.Suggestions;
+import dev.akkad.server.flags.FlagValues;
+import dev.akkad.server.flags.YamlText;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.InetAddress;

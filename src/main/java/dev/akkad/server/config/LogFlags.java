@@ -1,5 +1,8 @@
 package dev.akkad.server.config;
 
+import dev.akkad.server.flags.FlagValues;
+import dev.akkad.server.flags.LogRotation;
+import dev.akkad.server.flags.StartupException;
 import java.util.List;
 import java.util.Locale;
 

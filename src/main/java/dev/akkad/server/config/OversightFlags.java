@@ -3,6 +3,8 @@ package dev.akkad.server.config;
 import dev.akkad.api.audit.AuditPolicy;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
+import dev.akkad.server.flags.FlagValues;
+import dev.akkad.server.flags.LogRotation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

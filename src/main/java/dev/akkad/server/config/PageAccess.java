@@ -1,5 +1,6 @@
 package dev.akkad.server.config;
 
+import dev.akkad.server.flags.EtcdUrl;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

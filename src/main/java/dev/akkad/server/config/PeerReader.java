@@ -2,6 +2,10 @@ package dev.akkad.server.config;
 
 import dev.akkad.member.remote.AddressCheck;
 import dev.akkad.member.remote.PeerUrls;
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.server.flags.FlagValues;
+import dev.akkad.server.flags.Flags;
+import dev.akkad.server.flags.StartupException;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.EtcdDirectory;
 import java.nio.file.Path;

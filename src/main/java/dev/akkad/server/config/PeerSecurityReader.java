@@ -1,6 +1,8 @@
 package dev.akkad.server.config;
 
 import dev.akkad.server.config.SecurityReader.Port;
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.server.flags.FlagValues;
 import dev.akkad.tls.Protocols;
 import dev.akkad.tls.TlsSettings;
 import java.util.List;

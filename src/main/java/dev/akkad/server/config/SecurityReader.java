@@ -3,6 +3,8 @@ package dev.akkad.server.config;
 import static dev.akkad.base.Checks.require;
 
 import dev.akkad.input.TypedPaths;
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.server.flags.FlagValues;
 import dev.akkad.tls.Protocols;
 import dev.akkad.tls.TlsFiles;
 import dev.akkad.tls.TlsSettings;

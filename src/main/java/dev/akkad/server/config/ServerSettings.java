@@ -2,6 +2,8 @@ package dev.akkad.server.config;
 
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.AuthSettings;
+import dev.akkad.server.flags.CommandLine;
+import dev.akkad.server.flags.FeatureGate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dev.akkad.server.config;
 
+import dev.akkad.server.flags.FlagValues;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package dev.akkad.server.log;
 
 import dev.akkad.api.audit.AuditStorage;
-import dev.akkad.server.config.LogRotation;
+import dev.akkad.server.flags.LogRotation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package dev.akkad.server.log;
 
-import dev.akkad.server.config.LogRotation;
+import dev.akkad.server.flags.LogRotation;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

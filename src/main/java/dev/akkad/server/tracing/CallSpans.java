@@ -2,9 +2,9 @@ package dev.akkad.server.tracing;
 
 import dev.akkad.api.call.CallRecord;
 import dev.akkad.api.call.CallTrace;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.WatchStream;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;

@@ -1,8 +1,8 @@
 package dev.akkad.server.tracing;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.RequestKeys;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.RequestKeys;
 import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.KeyRange;
 import io.opentelemetry.api.trace.Span;

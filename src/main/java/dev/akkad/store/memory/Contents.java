@@ -1,12 +1,12 @@
 package dev.akkad.store.memory;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.MachineStore.Bucket;
+import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.store.Buckets;
-import dev.akkad.store.CheckpointStore;
-import dev.akkad.store.CopiedRecords;
 import dev.akkad.store.level.Checksums;
+import dev.akkad.store.records.Buckets;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.records.CopiedRecords;
 import dev.akkad.store.table.Row;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
 package dev.akkad.store.memory;
 
-import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package dev.akkad.store.memory;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.MachineStore;
+import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.journal.JournalDamagedException;
 import dev.akkad.store.journal.JournalLog;

@@ -1,7 +1,7 @@
 package dev.akkad.store.memory;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.store.CheckpointStore;
+import dev.akkad.store.records.CheckpointStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 

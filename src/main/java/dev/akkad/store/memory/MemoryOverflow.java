@@ -1,7 +1,7 @@
 package dev.akkad.store.memory;
 
 import dev.akkad.raft.Entry;
-import dev.akkad.store.LogOverflow;
+import dev.akkad.store.records.LogOverflow;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -4,8 +4,8 @@ import static dev.akkad.base.Checks.check;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.store.CheckpointStore;
-import dev.akkad.store.LogOverflow;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.records.LogOverflow;
 import dev.akkad.store.table.Row;
 import java.io.IOException;
 import java.io.UncheckedIOException;

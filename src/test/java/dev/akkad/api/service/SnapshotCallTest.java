@@ -9,7 +9,7 @@ import dev.akkad.api.FakeMember;
 import dev.akkad.api.GrpcClient;
 import dev.akkad.api.PortFixture;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotRequest;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
 import io.grpc.Status;

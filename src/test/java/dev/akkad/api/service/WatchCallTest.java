@@ -9,7 +9,7 @@ import dev.akkad.api.FakeWatch;
 import dev.akkad.api.GrpcClient;
 import dev.akkad.api.PortFixture;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.wire.pb.etcdserverpb.WatchCancelRequest;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.ctl.backup.Hints;
-import dev.akkad.ctl.backup.Subject;
+import dev.akkad.backup.Hints;
+import dev.akkad.backup.Subject;
 import dev.akkad.it.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

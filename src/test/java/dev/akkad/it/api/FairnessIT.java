@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.ctl.backup.Subject;
+import dev.akkad.backup.Subject;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.Etcdctl;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.ctl.cli.Command;
-import dev.akkad.ctl.command.Session;
-import dev.akkad.ctl.command.Tree;
+import dev.akkad.cli.command.CommandTree;
+import dev.akkad.cli.parser.Command;
+import dev.akkad.cli.session.Session;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.member.MemberIds;
@@ -141,7 +141,7 @@ final class ParityIT {
     void everyCommandAndFormatOccurs() {
         List<ParityLine> lines = ParityLine.all();
         List<String> missing = new ArrayList<>();
-        for (String command : commands(Tree.of("etcdctl"), "")) {
+        for (String command : commands(CommandTree.of("etcdctl"), "")) {
             if (!ELSEWHERE.contains(command) && lines.stream().noneMatch(line -> line.isOf(command))) {
                 missing.add(command);
             }

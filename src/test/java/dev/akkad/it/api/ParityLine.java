@@ -1,6 +1,6 @@
 package dev.akkad.it.api;
 
-import dev.akkad.ctl.cli.GoUnquote;
+import dev.akkad.cli.parser.GoUnquote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package dev.akkad.it.api;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
-import dev.akkad.ctl.Akkadctl;
-import dev.akkad.ctl.command.Io;
+import dev.akkad.cli.Akkadctl;
+import dev.akkad.cli.session.Io;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import java.io.ByteArrayInputStream;

@@ -2,12 +2,12 @@ package dev.akkad.it.cluster;
 
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
-import dev.akkad.sim.Requests;
+import dev.akkad.sim.workload.Requests;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

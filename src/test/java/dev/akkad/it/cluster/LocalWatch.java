@@ -2,7 +2,7 @@ package dev.akkad.it.cluster;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.check.WatchRecord;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.Member;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;

@@ -2,7 +2,7 @@ package dev.akkad.it.cluster;
 
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import dev.akkad.server.log.LogLines;
 import dev.akkad.server.log.LogMarkers;
 import java.io.FileOutputStream;

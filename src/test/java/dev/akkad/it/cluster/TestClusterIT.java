@@ -8,7 +8,7 @@ import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -14,7 +14,7 @@ import dev.akkad.it.cluster.Load;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import dev.akkad.store.DataDir;
 import java.io.IOException;
 import java.nio.file.Files;

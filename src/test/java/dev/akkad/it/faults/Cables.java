@@ -46,7 +46,7 @@ final class Cables implements Wires {
     }
 
     private final TestCluster cluster;
-    private final List<ServerSocket> doors = new ArrayList<>();
+    private final List<ServerSocket> listeners = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Cable> cables = ConcurrentHashMap.newKeySet();
     private final Set<Way> held = new HashSet<>(); // guarded by itself
@@ -64,10 +64,10 @@ final class Cables implements Wires {
             int to = member;
             try {
                 int port = Ports.free(1).get(0);
-                ServerSocket door = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
-                cables.doors.add(door);
+                ServerSocket listener = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
+                cables.listeners.add(listener);
                 cluster.member(to).advertise(port);
-                cables.threads.execute(() -> cables.welcome(door, to));
+                cables.threads.execute(() -> cables.welcome(listener, to));
             } catch (IOException e) {
                 cables.close();
                 throw new UncheckedIOException(e);
@@ -109,10 +109,10 @@ final class Cables implements Wires {
         }
     }
 
-    private void welcome(ServerSocket door, int to) {
+    private void welcome(ServerSocket listener, int to) {
         try {
             while (true) {
-                Socket near = door.accept();
+                Socket near = listener.accept();
                 threads.execute(() -> connect(near, to));
             }
         } catch (IOException e) {
@@ -190,7 +190,7 @@ final class Cables implements Wires {
     public void close() {
         closed = true;
         heal();
-        doors.forEach(Cables::close);
+        listeners.forEach(Cables::close);
         cables.forEach(Cable::tear);
         threads.shutdownNow();
     }

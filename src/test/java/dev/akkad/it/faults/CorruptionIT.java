@@ -12,7 +12,7 @@ import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import dev.akkad.store.Tampering;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Judges;
-import dev.akkad.ctl.follow.Tripwire;
+import dev.akkad.follow.Tripwire;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;

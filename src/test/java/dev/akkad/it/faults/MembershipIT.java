@@ -20,7 +20,7 @@ import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
 import dev.akkad.store.DataDir;
-import dev.akkad.store.Identity;
+import dev.akkad.store.directory.Identity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

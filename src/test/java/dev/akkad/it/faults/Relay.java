@@ -17,20 +17,20 @@ import java.util.concurrent.Executors;
 final class Relay implements AutoCloseable {
     private static final int CHUNK_BYTES = 64 * 1024;
 
-    private final ServerSocketChannel door;
+    private final ServerSocketChannel listener;
     private final UnixDomainSocketAddress to;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<SocketChannel> ends = ConcurrentHashMap.newKeySet();
 
-    private Relay(ServerSocketChannel door, Path to) {
-        this.door = door;
+    private Relay(ServerSocketChannel listener, Path to) {
+        this.listener = listener;
         this.to = UnixDomainSocketAddress.of(to);
     }
 
     static Relay open(int port, Path socket) throws IOException {
-        ServerSocketChannel door =
+        ServerSocketChannel listener =
                 ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        Relay relay = new Relay(door, socket);
+        Relay relay = new Relay(listener, socket);
         relay.threads.execute(relay::welcome);
         return relay;
     }
@@ -38,7 +38,7 @@ final class Relay implements AutoCloseable {
     private void welcome() {
         try {
             while (true) {
-                SocketChannel near = door.accept();
+                SocketChannel near = listener.accept();
                 threads.execute(() -> connect(near));
             }
         } catch (IOException e) {
@@ -79,7 +79,7 @@ final class Relay implements AutoCloseable {
 
     @Override
     public void close() {
-        Cables.close(door);
+        Cables.close(listener);
         ends.forEach(Cables::close);
         threads.shutdownNow();
     }

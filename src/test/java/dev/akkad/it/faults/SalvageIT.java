@@ -1,12 +1,12 @@
 package dev.akkad.it.faults;
 
-import static dev.akkad.ctl.backup.Tools.akkadutl;
+import static dev.akkad.backup.Tools.akkadutl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.ctl.backup.Subject;
-import dev.akkad.ctl.client.Rpcs;
+import dev.akkad.backup.Subject;
+import dev.akkad.client.Rpcs;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.store.level.Directories;

@@ -14,7 +14,7 @@ import dev.akkad.it.cluster.Labs;
 import dev.akkad.it.cluster.Load;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

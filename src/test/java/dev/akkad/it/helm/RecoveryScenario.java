@@ -3,7 +3,7 @@ package dev.akkad.it.helm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
-import dev.akkad.ctl.backup.age.Identities;
+import dev.akkad.backup.age.Identities;
 import dev.akkad.it.cluster.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.akkad.it.helm;
 
 import dev.akkad.Eventually;
-import dev.akkad.ctl.backup.storage.MinIo;
+import dev.akkad.backup.storage.MinIo;
 import dev.akkad.it.cluster.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.ctl.backup.Subject;
+import dev.akkad.backup.Subject;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Labs;

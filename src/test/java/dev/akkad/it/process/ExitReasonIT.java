@@ -10,7 +10,7 @@ import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetAddress;

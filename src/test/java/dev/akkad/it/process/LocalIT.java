@@ -9,7 +9,7 @@ import dev.akkad.Ports;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Program;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

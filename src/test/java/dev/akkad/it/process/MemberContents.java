@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.auth.Permission;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.AuthRequest;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.AuthRequest;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
 import dev.akkad.mvcc.KeyRange;

@@ -9,7 +9,7 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.akkad.ctl.backup.run.RunningBackup;
-import dev.akkad.ctl.follow.RoundTrip;
+import dev.akkad.backup.run.RunningBackup;
+import dev.akkad.follow.RoundTrip;
 import dev.akkad.it.cluster.MetricsPage;
 import java.util.HashSet;
 import java.util.Map;

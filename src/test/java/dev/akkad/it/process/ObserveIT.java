@@ -21,7 +21,7 @@ import dev.akkad.it.cluster.MetricsPage;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.SleepingClient;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import dev.akkad.wire.pb.standbypb.StandbyChange;
 import dev.akkad.wire.pb.standbypb.StandbyMode;
 import dev.akkad.wire.pb.standbypb.StandbyStatus;

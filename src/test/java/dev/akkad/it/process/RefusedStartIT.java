@@ -13,7 +13,7 @@ import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

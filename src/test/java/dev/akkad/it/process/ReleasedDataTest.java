@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Ports;
+import dev.akkad.backup.Tools;
 import dev.akkad.base.Bytes;
-import dev.akkad.ctl.backup.Tools;
 import dev.akkad.lease.Lease;
 import dev.akkad.server.ActorMember;
-import dev.akkad.server.config.ExitCode;
 import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.flags.ExitCode;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Released;
 import dev.akkad.store.SnapshotFile;

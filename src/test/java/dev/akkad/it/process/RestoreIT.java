@@ -15,7 +15,7 @@ import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import dev.akkad.store.Fixtures;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -12,7 +12,7 @@ import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.ctl.SnapshotProgram;
+import dev.akkad.cli.SnapshotProgram;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;

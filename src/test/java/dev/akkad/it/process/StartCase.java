@@ -1,7 +1,7 @@
 package dev.akkad.it.process;
 
 import dev.akkad.Manual;
-import dev.akkad.server.config.FlagText;
+import dev.akkad.server.flags.FlagText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

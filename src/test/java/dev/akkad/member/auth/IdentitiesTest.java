@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.auth.Accounts;
 import dev.akkad.machine.AuthChange;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.Principal;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Principal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Principal;
+import dev.akkad.machine.request.Principal;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.RaftEvent;
 import java.net.URL;

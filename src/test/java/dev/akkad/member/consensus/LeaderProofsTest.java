@@ -3,10 +3,10 @@ package dev.akkad.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.node.MemberContext;

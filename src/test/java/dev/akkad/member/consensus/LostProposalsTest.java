@@ -3,7 +3,7 @@ package dev.akkad.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.Request;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.state.PendingRequests;

@@ -17,7 +17,7 @@ import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
 import dev.akkad.raft.Step;
 import dev.akkad.store.DataDir;
-import dev.akkad.store.Identity;
+import dev.akkad.store.directory.Identity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

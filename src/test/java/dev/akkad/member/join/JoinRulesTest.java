@@ -2,7 +2,7 @@ package dev.akkad.member.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.join.JoinRequest.State;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.akkad.member.keyspace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.Request;
+import dev.akkad.machine.request.Request;
 import dev.akkad.member.ManualClock;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.akkad.member.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.Outcome;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.auth.Credentials;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.akkad.member.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.SizeLimits;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.state.PeerState;
 import java.util.List;

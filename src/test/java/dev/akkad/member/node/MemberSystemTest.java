@@ -13,7 +13,7 @@ import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.member.supervision.BehaviorDecorator;
-import dev.akkad.server.config.ExitCode;
+import dev.akkad.server.flags.ExitCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

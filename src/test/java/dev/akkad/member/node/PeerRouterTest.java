@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;

@@ -3,7 +3,7 @@ package dev.akkad.member.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.state.PendingRead;
 import dev.akkad.member.state.PendingRequests;

@@ -12,7 +12,7 @@ import dev.akkad.Ports;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.remote.AddressCheck;
 import dev.akkad.member.remote.ClusterInfo;

@@ -9,6 +9,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.Deaths;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport.Lane;
+import dev.akkad.member.remote.legacy.ArteryPeerTransport;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.system.SystemClock;
 import java.time.Duration;
@@ -22,24 +23,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The remoting of one member of a former release on loopback, with everything it received. */
-final class Node implements AutoCloseable {
-    static final long CLUSTER = 0x7ea1;
+public final class Node implements AutoCloseable {
+    public static final long CLUSTER = 0x7ea1;
     private static final AtomicLong NEXT_STREAM = new AtomicLong(1L << 40);
 
-    record Received(long from, Bytes payload) {}
+    public record Received(long from, Bytes payload) {}
 
     final Deaths deaths = new Deaths();
     final Supervision supervision = new Supervision(deaths.of(0), () -> 0, (ending, reason) -> {});
     final long id;
-    final String peerUrl;
-    final ActorSystem<Void> system;
-    final ArteryPeerTransport transport;
+    public final String peerUrl;
+    public final ActorSystem<Void> system;
+    public final ArteryPeerTransport transport;
     final ActorRef<JoinerCommand> joiner;
-    final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
-    final BlockingQueue<String> rebuilds = new LinkedBlockingQueue<>();
+    public final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
+    public final BlockingQueue<String> rebuilds = new LinkedBlockingQueue<>();
     final ConcurrentLinkedQueue<String> quarantined = new ConcurrentLinkedQueue<>();
 
-    Node(long clusterId, long id, int port) {
+    public Node(long clusterId, long id, int port) {
         this.id = id;
         this.peerUrl = peerUrl(port);
         system = ActorSystem.create(Behaviors.empty(), RemoteConfig.SYSTEM, config(port));
@@ -68,12 +69,12 @@ final class Node implements AutoCloseable {
                 system, supervision, new ClusterJoiner.Settings(clusterId, id, Duration.ofMillis(200), 0), listener);
     }
 
-    Node(long id, int port) {
+    public Node(long id, int port) {
         this(CLUSTER, id, port);
     }
 
     /** Artery itself listens at the port. An unreachable node is noticed sooner than in a member. */
-    static Config config(int port) {
+    public static Config config(int port) {
         return ConfigFactory.parseMap(Map.of(
                         "akka.remote.artery.bind.port",
                         port,
@@ -84,12 +85,12 @@ final class Node implements AutoCloseable {
                 .withFallback(RemoteConfig.of(RemoteSettings.ofUrls(peerUrl(port), peerUrl(port))));
     }
 
-    static String peerUrl(int port) {
+    public static String peerUrl(int port) {
         return "http://127.0.0.1:" + port;
     }
 
     /** Resends until the other has it, as Raft does: messages may be lost while a connection is being made. */
-    static Received sendUntilReceived(Node from, Node to, Lane lane, Bytes payload) throws InterruptedException {
+    public static Received sendUntilReceived(Node from, Node to, Lane lane, Bytes payload) throws InterruptedException {
         for (int attempt = 0; attempt < 200; attempt++) {
             from.transport.send(to.id, lane, payload);
             Received received = to.received.poll(100, TimeUnit.MILLISECONDS);
@@ -104,7 +105,7 @@ final class Node implements AutoCloseable {
         joiner.tell(new JoinerCommand.LeaderChanged(leaderId, leaderId == id));
     }
 
-    void membersAre(SortedMap<Long, String> peerUrls) {
+    public void membersAre(SortedMap<Long, String> peerUrls) {
         peerUrls.forEach((member, url) -> transport.resolve(member, List.of(url)));
         joiner.tell(new JoinerCommand.MembersChanged(peerUrls));
     }

@@ -2,7 +2,7 @@ package dev.akkad.member.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.MemberInfo;
 import java.time.Duration;
 import java.util.List;

@@ -10,7 +10,7 @@ import akka.serialization.SerializationExtension;
 import com.typesafe.config.ConfigFactory;
 import dev.akkad.Damage;
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.MemberRecord;
+import dev.akkad.machine.request.MemberRecord;
 import java.io.NotSerializableException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

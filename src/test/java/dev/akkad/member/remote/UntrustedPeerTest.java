@@ -16,6 +16,7 @@ import dev.akkad.Ports;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
+import dev.akkad.member.remote.legacy.ArteryPeerTransport;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

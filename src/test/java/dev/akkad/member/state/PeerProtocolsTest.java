@@ -1,10 +1,10 @@
 package dev.akkad.member.state;
 
-import static dev.akkad.machine.Protocol.FIRST;
-import static dev.akkad.machine.Protocol.SECOND;
+import static dev.akkad.machine.request.Protocol.FIRST;
+import static dev.akkad.machine.request.Protocol.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.Protocol;
+import dev.akkad.machine.request.Protocol;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

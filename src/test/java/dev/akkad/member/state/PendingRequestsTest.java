@@ -3,9 +3,9 @@ package dev.akkad.member.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.EtcdError;
-import dev.akkad.machine.Outcome;
-import dev.akkad.machine.Response;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.QueueLimits;
 import dev.akkad.member.Reply;
 import java.util.ArrayList;

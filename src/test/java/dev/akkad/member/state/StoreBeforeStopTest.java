@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.store.CheckpointStore;
 import dev.akkad.store.memory.Disk;
 import dev.akkad.store.memory.DiskListener;
+import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -2,10 +2,10 @@ package dev.akkad.member.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.LastBackup;
-import dev.akkad.machine.Request;
-import dev.akkad.machine.Response;
-import dev.akkad.machine.StandbyState;
+import dev.akkad.machine.request.LastBackup;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
+import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.codec.SampleReports;
 import dev.akkad.member.state.PeerReports;
 import dev.akkad.member.verdict.Finding.Kind;
@@ -26,7 +26,7 @@ final class VerdictsTest {
     private final Seen m2 = new Seen(2);
     private final Seen m3 = new Seen(3);
     private final List<Response.AlarmMember> alarms = new ArrayList<>();
-    private final List<Situation.Election> elections = new ArrayList<>();
+    private final List<ClusterView.Election> elections = new ArrayList<>();
     private StandbyState.Mode mode = StandbyState.Mode.SERVING;
     private LastBackup backup = LastBackup.NONE;
     private boolean isPaused;
@@ -52,9 +52,9 @@ final class VerdictsTest {
             return this;
         }
 
-        Sighting sighting() {
+        MemberView memberView() {
             boolean isHeard = heardAt == NOW;
-            return new Sighting(
+            return new MemberView(
                     id,
                     "m" + id,
                     "http://m" + id,
@@ -72,11 +72,11 @@ final class VerdictsTest {
     }
 
     private List<Finding> findings() {
-        return Verdicts.of(new Situation(
+        return Verdicts.of(new ClusterView(
                 NOW,
                 1000,
-                m1.sighting(),
-                List.of(m2.sighting(), m3.sighting()),
+                m1.memberView(),
+                List.of(m2.memberView(), m3.memberView()),
                 alarms,
                 elections,
                 mode,
@@ -124,7 +124,7 @@ final class VerdictsTest {
         says(Kind.SLOW_DISK, "m2 took up to 250 ms");
         assertThat(commands()).containsExactly("http://m2 akkadctl move-leader 1");
         m2.set("elections", 3);
-        elections.add(new Situation.Election(NOW - 5000, 2, "a pause"));
+        elections.add(new ClusterView.Election(NOW - 5000, 2, "a pause"));
         says(Kind.RESTLESS, "3 times", "on m1: a pause");
         m1.behind = 5000;
         says(Kind.BEHIND, "5,000 entries behind");

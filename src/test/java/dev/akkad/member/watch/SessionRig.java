@@ -1,7 +1,7 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.KeyRange;

@@ -10,7 +10,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import com.typesafe.config.ConfigFactory;
 import dev.akkad.it.cluster.Deaths;
-import dev.akkad.machine.EtcdError;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.supervision.ActorKiller;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.auth.Jwt;
+import dev.akkad.server.flags.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.akkad.ctl.cli.Failure;
-import dev.akkad.ctl.cli.Parser;
-import dev.akkad.ctl.cli.Values;
-import dev.akkad.ctl.command.GlobalFlags;
-import dev.akkad.ctl.command.Tree;
+import dev.akkad.cli.command.CommandTree;
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.cli.parser.Parser;
+import dev.akkad.cli.parser.Values;
+import dev.akkad.cli.session.GlobalFlags;
 import dev.akkad.member.Build;
+import dev.akkad.server.flags.CommandLine;
+import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.server.flags.Flag;
+import dev.akkad.server.flags.FlagValues;
+import dev.akkad.server.flags.Flags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,7 +162,7 @@ class DeployTest {
     void thePreStopHookIsACommandThatFinishesInTime() throws IOException, Failure {
         List<String> words = new ArrayList<>();
         container().at("/lifecycle/preStop/exec/command").forEach(word -> words.add(word.asText()));
-        Values flags = new Parser<>(Tree.of("akkadctl"), GlobalFlags.ALL)
+        Values flags = new Parser<>(CommandTree.of("akkadctl"), GlobalFlags.ALL)
                 .parse(words.subList(words.indexOf("akkadctl") + 1, words.size()))
                 .values();
 

@@ -5,6 +5,9 @@ import static dev.akkad.ReferencePage.prose;
 import static dev.akkad.ReferencePage.table;
 
 import dev.akkad.ReferencePage;
+import dev.akkad.server.flags.FeatureGate;
+import dev.akkad.server.flags.Flag;
+import dev.akkad.server.flags.Flags;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;

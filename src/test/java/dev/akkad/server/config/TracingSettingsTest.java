@@ -2,6 +2,7 @@ package dev.akkad.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.server.flags.Flag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

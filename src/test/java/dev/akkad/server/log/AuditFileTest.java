@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
-import dev.akkad.server.config.LogRotation;
+import dev.akkad.server.flags.LogRotation;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

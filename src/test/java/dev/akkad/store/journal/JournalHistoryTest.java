@@ -1,15 +1,12 @@
 package dev.akkad.store.journal;
 
-import static dev.akkad.store.JournalLogContract.records;
+import static dev.akkad.store.journal.JournalLogContract.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.store.Fixtures;
-import dev.akkad.store.Format1Journal;
-import dev.akkad.store.JournalLogContract;
-import dev.akkad.store.Journals;
-import dev.akkad.store.LevelJournal;
+import dev.akkad.store.format1.Format1Journal;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.store.Format1Journal;
+import dev.akkad.store.format1.Format1Journal;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.akkad.store.memory;
 
-import dev.akkad.store.JournalLogContract;
 import dev.akkad.store.journal.JournalLog;
+import dev.akkad.store.journal.JournalLogContract;
 
 final class MemoryJournalContractTest extends JournalLogContract {
     private final Disk disk = new Disk(new DiskListener() {});

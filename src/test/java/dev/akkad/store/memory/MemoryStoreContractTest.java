@@ -1,7 +1,7 @@
 package dev.akkad.store.memory;
 
-import dev.akkad.store.CheckpointStore;
-import dev.akkad.store.CheckpointStoreContract;
+import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.state.CheckpointStoreContract;
 import java.io.IOException;
 
 final class MemoryStoreContractTest extends CheckpointStoreContract {

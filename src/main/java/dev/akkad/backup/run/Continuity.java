@@ -1,0 +1,268 @@
+package dev.akkad.backup.run;
+
+import dev.akkad.backup.Catalog;
+import dev.akkad.backup.Comparison;
+import dev.akkad.backup.Name;
+import dev.akkad.backup.Name.Kind;
+import dev.akkad.backup.Origin;
+import dev.akkad.backup.Repository;
+import dev.akkad.cli.daemon.Source;
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.client.ChangeFeed;
+import dev.akkad.client.Deadline;
+import dev.akkad.client.RpcException;
+import dev.akkad.input.FileText;
+import dev.akkad.store.level.DamagedException;
+import dev.akkad.wire.GrpcCode;
+import dev.akkad.wire.pb.backuppb.Change;
+import dev.akkad.wire.pb.backuppb.Header;
+import dev.akkad.wire.pb.mvccpb.Event;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides, for each new connection, whether the cluster continues the newest generation or begins another.
+ *
+ * @param onSharedTarget called if the cluster returns to the target after another one
+ */
+record Continuity(Run run, Source source, Runnable onSharedTarget) {
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration EVENTS_TIMEOUT = Duration.ofSeconds(60);
+    private static final int GENERATIONS_COMPARED = 32;
+
+    /** Each takes a watch. */
+    private static final int GENERATIONS_COMPARED_BY_CONTENT = 2;
+
+    /**
+     * The end of a generation's changes, and the open feed of what follows.
+     *
+     * @param began the time of the generation's oldest object
+     */
+    record Tail(long generation, Instant began, Origin origin, Change last, ChangeFeed feed) {}
+
+    Tail find() throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
+        Optional<Tail> tail = tryOnce();
+        while (tail.isEmpty()) {
+            Deadline.after(POLL).await();
+            tail = tryOnce();
+        }
+        return tail.get();
+    }
+
+    private Repository repository() {
+        return run.repository();
+    }
+
+    /** Empty if another program is, or may be, about to store something. */
+    private Optional<Tail> tryOnce()
+            throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
+        Catalog catalog = repository().catalog();
+        long generation = catalog.newestGeneration();
+        if (generation == 0) {
+            return begin(1, "the target holds no backup", false);
+        }
+        Optional<Name> snapshot = catalog.newest(Kind.SNAPSHOT);
+        if (snapshot.isPresent()) {
+            run.requireNoDowngrade(header(snapshot.get()).orElse(Header.getDefaultInstance()));
+        }
+        Comparison stored;
+        try {
+            stored = end(catalog, generation);
+        } catch (DamagedException e) {
+            return begin(generation + 1, FileText.of(e), false);
+        }
+        Header last = stored.header();
+        run.requireNoDowngrade(last);
+        Source.Position position = source.position();
+        Origin origin = new Origin(position.clusterId(), source.history());
+        if (origin.differsFrom(Origin.of(last))) {
+            if (hasSnapshotOf(origin, last.getClusterId(), catalog)) {
+                onSharedTarget.run();
+            }
+            return begin(generation + 1, "the cluster id was " + Origin.of(last), false);
+        }
+        long newest = Math.max(
+                last.getRevision(),
+                catalog.newest(Kind.SNAPSHOT, generation).map(Name::revision).orElse(0L));
+        if (position.revision() < newest) {
+            return beginOtherHistory(catalog, "the cluster went back from revision " + newest);
+        }
+        long compacted = source.compactRevision(0, position.revision());
+        if (compacted > last.getRevision()) {
+            // Another program may have received the compacted revisions, and not yet stored them.
+            boolean isRecent =
+                    !run.clocks().hasPassed(run.settings().changesInterval().multipliedBy(2), timeOf(last));
+            return isRecent
+                    ? Optional.empty()
+                    : begin(
+                            generation + 1,
+                            "the cluster has compacted revision " + last.getRevision() + ", which leaves a gap",
+                            false);
+        }
+        Optional<List<Event>> events = compare(stored, compacted);
+        if (events.isEmpty()) {
+            boolean isRekeyed = last.getRecipients() != 0
+                    && last.getRecipients() != repository().recipients().id();
+            return beginOtherHistory(
+                    catalog,
+                    "the cluster's revision " + last.getRevision() + " no longer matches the backup's"
+                            + (isRekeyed ? ", or no recipient is the same" : ""));
+        }
+        run.workspace().log("generation " + generation + " continues after revision " + last.getRevision());
+        Change change = Change.newBuilder()
+                .setRevision(last.getRevision())
+                .setTime(last.getTime())
+                .addAllEvents(events.get())
+                .build();
+        Instant began = start(generation).map(Continuity::timeOf).orElse(Instant.EPOCH);
+        return Optional.of(new Tail(generation, began, origin, change, source.batchedFeed(last.getRevision() + 1)));
+    }
+
+    private Comparison end(Catalog catalog, long generation) throws IOException {
+        return repository().comparison(catalog.newest(Kind.CHANGES, generation).orElse(Name.start(generation)));
+    }
+
+    private Optional<Header> start(long generation) throws IOException {
+        return header(Name.start(generation));
+    }
+
+    /** Empty if a lifecycle rule has archived or deleted it, or if it is damaged; a verification reports that. */
+    private Optional<Header> header(Name name) throws IOException {
+        try {
+            return Optional.of(repository().header(name));
+        } catch (DamagedException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Instant timeOf(Header header) {
+        return Instant.ofEpochMilli(header.getTime());
+    }
+
+    /** A new id may be that of a restored cluster. One that returns shows that two clusters take turns. */
+    private boolean hasSnapshotOf(Origin origin, long newestId, Catalog catalog) throws IOException {
+        for (int back = 1; back <= GENERATIONS_COMPARED; back++) {
+            Optional<Name> snapshot = catalog.newest(Kind.SNAPSHOT, catalog.newestGeneration() - back);
+            Optional<Origin> earlier = snapshot.isEmpty()
+                    ? Optional.empty()
+                    : header(snapshot.get()).map(Origin::of);
+            if (earlier.filter(known ->
+                            known.equals(origin) || known.clusterId() != newestId && !known.differsFrom(origin))
+                    .isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * For a cluster with the same id and other content. If it continues an earlier generation, it may have been
+     * restored from that one; if that happens twice in a row, two clusters take turns.
+     */
+    private Optional<Tail> beginOtherHistory(Catalog catalog, String reason)
+            throws IOException, RpcException, ChangeFeed.GapException, InterruptedException {
+        long newest = catalog.newestGeneration();
+        boolean returns = false;
+        for (long earlier = newest - 1; earlier >= Math.max(1, newest - GENERATIONS_COMPARED_BY_CONTENT); earlier--) {
+            returns |= continues(catalog, earlier);
+        }
+        if (returns && start(newest).filter(Header::getReturns).isPresent()) {
+            onSharedTarget.run();
+        }
+        return begin(newest + 1, reason, returns);
+    }
+
+    private boolean continues(Catalog catalog, long generation)
+            throws IOException, RpcException, ChangeFeed.GapException, InterruptedException {
+        try {
+            Comparison stored = end(catalog, generation);
+            long last = stored.header().getRevision();
+            long current = source.position().revision();
+            long compacted = source.compactRevision(0, current);
+            return stored.hasEvents()
+                    && compacted < last
+                    && last <= current
+                    && compare(stored, compacted).isPresent();
+        } catch (DamagedException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Compares the whole object, because two histories may well share one revision, such as a heartbeat.
+     *
+     * @return the events of its last revision; empty if the cluster has another history
+     */
+    private Optional<List<Event>> compare(Comparison stored, long compacted)
+            throws RpcException, ChangeFeed.GapException, InterruptedException {
+        long last = stored.header().getRevision();
+        if (!stored.hasEvents()) {
+            return Math.max(compacted, 1) == last ? Optional.of(List.of()) : Optional.empty();
+        }
+        try {
+            long first = stored.skipTo(compacted + 1);
+            List<List<Event>> events = events(first, (int) (last - first + 1));
+            return events.stream().allMatch(stored::accepts)
+                    ? Optional.of(events.get(events.size() - 1))
+                    : Optional.empty();
+        } catch (ChangeFeed.GapException | RpcException e) {
+            // Before 3.5.16, etcd drops the deletes of the compact revision itself: the watch skips it, or stays
+            // silent.
+            if (compacted < last || e instanceof RpcException call && call.code() != GrpcCode.DEADLINE_EXCEEDED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private List<List<Event>> events(long first, int revisions)
+            throws RpcException, ChangeFeed.GapException, InterruptedException {
+        List<List<Event>> events = new ArrayList<>();
+        try (ChangeFeed feed = source.feed(first)) {
+            for (Deadline deadline = Deadline.after(EVENTS_TIMEOUT); events.size() < revisions; ) {
+                if (deadline.isOver()) {
+                    throw RpcException.timedOut("");
+                }
+                long responses = feed.responses();
+                feed.poll(POLL).forEach(revision -> events.add(revision.events()));
+                deadline = feed.responses() > responses ? Deadline.after(EVENTS_TIMEOUT) : deadline;
+            }
+        }
+        return events.subList(0, revisions);
+    }
+
+    private Optional<Tail> begin(long generation, String reason, boolean returns)
+            throws IOException, RpcException, ChangeFeed.GapException, InterruptedException {
+        Source.Position position = source.position();
+        Origin origin = new Origin(position.clusterId(), source.history());
+        long revision = position.revision();
+        Instant time = run.clocks().later(position.time());
+        // Opened first, so that a slow snapshot cannot lose to a compaction.
+        ChangeFeed feed = source.batchedFeed(revision + 1);
+        try {
+            Change current = Change.newBuilder()
+                    .setRevision(revision)
+                    .setTime(time.toEpochMilli())
+                    .addAllEvents(
+                            revision == 1 || source.isCompacted(revision - 1)
+                                    ? List.of()
+                                    : events(revision, 1).get(0))
+                    .build();
+            if (repository().create(Name.start(generation), origin.header().setReturns(returns), List.of(current))) {
+                run.workspace()
+                        .log("generation %d begins at revision %d of cluster %x: %s"
+                                .formatted(generation, revision, origin.clusterId(), reason));
+                return Optional.of(new Tail(generation, time, origin, current, feed));
+            }
+        } catch (IOException | RpcException | ChangeFeed.GapException e) {
+            feed.close();
+            throw e;
+        }
+        feed.close();
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,136 @@
+package dev.akkad.backup.run;
+
+import dev.akkad.backup.Repository;
+import dev.akkad.base.DaemonThreads;
+import dev.akkad.cli.daemon.Task;
+import dev.akkad.cli.daemon.Workspace;
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.client.Deadline;
+import dev.akkad.wire.pb.backuppb.Header;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** What the parts of a running backup share, and their threads. The first thread that fails ends the run. */
+final class Run implements AutoCloseable {
+    /** With {@code --once}, for each task; more than a cluster has members. */
+    private static final int ATTEMPTS = 8;
+
+    private static final Duration PAUSE_MAX_ONCE = Duration.ofSeconds(1);
+
+    @FunctionalInterface
+    interface Work {
+        void run() throws Failure, InterruptedException;
+    }
+
+    private final Settings settings;
+    private final Repository repository;
+    private final Workspace workspace;
+    private final BackupMetrics metrics = new BackupMetrics();
+    private final Listing listing;
+    private final Clocks clocks;
+    private final AtomicBoolean needsSnapshot = new AtomicBoolean();
+    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    private final BlockingQueue<Optional<Failure>> outcomes = new LinkedBlockingQueue<>();
+
+    Run(Settings settings, Repository repository, Workspace workspace) {
+        this.settings = settings;
+        this.repository = repository;
+        this.workspace = workspace;
+        this.listing = new Listing(repository, metrics);
+        this.clocks = new Clocks(workspace);
+    }
+
+    Settings settings() {
+        return settings;
+    }
+
+    Repository repository() {
+        return repository;
+    }
+
+    Workspace workspace() {
+        return workspace;
+    }
+
+    Listing listing() {
+        return listing;
+    }
+
+    Clocks clocks() {
+        return clocks;
+    }
+
+    /** After damage. */
+    void requestSnapshot() {
+        needsSnapshot.set(true);
+    }
+
+    AtomicBoolean needsSnapshot() {
+        return needsSnapshot;
+    }
+
+    BackupMetrics metrics() {
+        return metrics;
+    }
+
+    /** A forgotten flag must not put secrets into the storage. @param stored of one of the newest objects */
+    void requireNoDowngrade(Header stored) throws Failure {
+        if (repository.recipients().isEmpty() && stored.getRecipients() != 0) {
+            throw new Failure(Failure.ERROR, "the backup in " + repository.storage() + " is encrypted")
+                    .withHint("akkadctl: pass --encrypt-to; a backup without encryption needs another target");
+        }
+    }
+
+    Task task(String name, Duration pauseMax) {
+        Task task = settings.once()
+                ? new Task(name, PAUSE_MAX_ONCE, ATTEMPTS, workspace)
+                : new Task(name, pauseMax, Long.MAX_VALUE, workspace);
+        metrics.add(task);
+        return task;
+    }
+
+    Thread start(String name, Work work) {
+        Thread thread = DaemonThreads.unstarted(name, () -> perform(work));
+        thread.setUncaughtExceptionHandler(
+                (failed, e) -> outcomes.add(Optional.of(new Failure(Failure.ERROR, name + " failed: " + e))));
+        threads.add(thread);
+        thread.start();
+        return thread;
+    }
+
+    private void perform(Work work) {
+        try {
+            work.run();
+        } catch (Failure e) {
+            outcomes.add(Optional.of(e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            threads.remove(Thread.currentThread());
+        }
+    }
+
+    /** Starts the work, and waits until it is done or any thread fails; returns false at the deadline. */
+    boolean await(String name, Work work, Deadline deadline) throws Failure, InterruptedException {
+        start(name, () -> {
+            work.run();
+            outcomes.add(Optional.empty());
+        });
+        Optional<Failure> outcome = outcomes.poll(deadline.atMost(Long.MAX_VALUE), TimeUnit.MILLISECONDS);
+        if (outcome != null && outcome.isPresent()) {
+            throw outcome.get();
+        }
+        return outcome != null;
+    }
+
+    @Override
+    public void close() {
+        threads.forEach(Thread::interrupt);
+    }
+}

@@ -1,0 +1,235 @@
+package dev.akkad.backup.run;
+
+import dev.akkad.backup.Catalog;
+import dev.akkad.backup.History;
+import dev.akkad.backup.Name;
+import dev.akkad.backup.Name.Kind;
+import dev.akkad.backup.Repository;
+import dev.akkad.backup.SnapshotIndex;
+import dev.akkad.backup.run.Recorder.Recording;
+import dev.akkad.cli.daemon.ScratchFile;
+import dev.akkad.cli.daemon.Source;
+import dev.akkad.cli.daemon.Workspace;
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.cli.print.Sizes;
+import dev.akkad.client.Deadline;
+import dev.akkad.client.RpcException;
+import dev.akkad.input.FileText;
+import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.level.DamagedException;
+import dev.akkad.wire.pb.backuppb.Header;
+import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Decides when a snapshot is due, and takes it. */
+final class Snapshots {
+    private static final long CHANGES_BYTES_MIN = 256 << 20;
+
+    /** A byte of snapshot costs a member more than a byte of changes; a restore reads both. */
+    private static final int CHANGES_PER_SNAPSHOT = 2;
+
+    /** The backup is listed again after so many bytes of changes. */
+    private static final long LISTING_BYTES = 64 << 20;
+
+    /** However often users change or uploads fail, snapshots must not keep a member busy. */
+    private static final int PAUSE_PER_DOWNLOAD = 4;
+
+    private static final Duration PAUSE_MAX = Duration.ofMinutes(10);
+
+    private final Run run;
+    private final Repository repository;
+    private final Listing listing;
+    private final Workspace workspace;
+
+    /** Up to a tenth shorter, so that one of two programs comes first. A cron job always gets the whole tenth. */
+    private final Duration interval;
+
+    private final Clocks clocks;
+    private final AtomicBoolean isRequested;
+    private long bytesAtListing;
+    private boolean hasStored;
+    private Deadline pause = Deadline.after(Duration.ZERO);
+
+    Snapshots(Run run) {
+        Duration full = run.settings().fullInterval();
+        this.run = run;
+        this.repository = run.repository();
+        this.listing = run.listing();
+        this.workspace = run.workspace();
+        this.clocks = run.clocks();
+        this.isRequested = run.needsSnapshot();
+        int permille = run.settings().once() ? 100 : ThreadLocalRandom.current().nextInt(100);
+        this.interval = full.minus(full.dividedBy(1000).multipliedBy(permille));
+    }
+
+    interface Recordings {
+        /** Waits for one that is of the newest generation. */
+        Recording current() throws IOException, RpcException, Failure, InterruptedException;
+    }
+
+    void takeIfDue(Recordings recordings) throws IOException, RpcException, Failure, InterruptedException {
+        Recording before = recordings.current();
+        long bytes = before.backlog().storedBytes();
+        if (Math.abs(bytes - bytesAtListing) > LISTING_BYTES
+                || reason(listing.recent(), before).isPresent()) {
+            pause.await();
+            Recording recording = recordings.current(); // the connection may have ended meanwhile
+            Optional<String> reason = reason(listing.refresh(), recording); // another program may have taken it
+            bytesAtListing = bytes;
+            if (reason.isPresent()) {
+                try {
+                    take(recording, reason.get());
+                } catch (DamagedException e) {
+                    isRequested.set(true); // it may have a name, and would count as the newest
+                    throw e;
+                }
+                isRequested.set(false);
+                hasStored = true;
+                listing.refresh();
+            }
+        }
+    }
+
+    /** Only if the newest revision could not be restored otherwise. */
+    void takeIfMissing(Recording recording) throws IOException, RpcException, Failure, InterruptedException {
+        if (isRequested.get()
+                || listing.recent()
+                        .newest(Kind.SNAPSHOT, recording.generation())
+                        .isEmpty()) {
+            takeIfDue(() -> recording);
+        }
+    }
+
+    private Optional<String> reason(Catalog catalog, Recording recording)
+            throws IOException, RpcException, Failure, InterruptedException {
+        Name newest = catalog.newest(Kind.SNAPSHOT, recording.generation()).orElse(null);
+        if (newest == null) {
+            return Optional.of("the generation has none");
+        }
+        Header header;
+        try {
+            header = repository.header(newest);
+        } catch (DamagedException e) {
+            return Optional.of(FileText.of(e));
+        }
+        run.requireNoDowngrade(header); // another program may have changed to encryption
+        if (isRequested.get()) {
+            return Optional.of("the backup is damaged");
+        }
+        // After a wrong clock, another snapshot of the same revision would still not be the newest.
+        boolean isAhead = newest.time().isAfter(clocks.now())
+                && newest.revision() >= recording.backlog().stored();
+        if (!isAhead && clocks.hasPassed(interval, newest.time())) {
+            return Optional.of("--full-interval has passed");
+        }
+        long changes = catalog.bytes(catalog.changesAfter(newest, Long.MAX_VALUE));
+        if (changes > Math.max(CHANGES_BYTES_MIN, CHANGES_PER_SNAPSHOT * catalog.bytes(List.of(newest)))) {
+            return Optional.of("the changes have outgrown the last one");
+        }
+        // Two programs with other recipients would otherwise answer each other's snapshots.
+        if (!hasStored && header.getRecipients() != repository.recipients().id()) {
+            return Optional.of(
+                    header.getRecipients() == 0
+                            ? "the last one is not encrypted, and earlier objects stay readable until they expire"
+                            : "the recipients have changed");
+        }
+        boolean isSame = header.getAuth().equals(recording.source().auth());
+        return isSame ? Optional.empty() : Optional.of("users or roles have changed");
+    }
+
+    /** Through a temporary file: the stream has no revision, and slow storage must not hold up a member. */
+    private void take(Recording recording, String reason) throws IOException, RpcException, InterruptedException {
+        workspace.log("taking a snapshot: " + reason);
+
+        try (ScratchFile file = new ScratchFile(workspace.directory())) {
+            Header.Builder header = recording.anchor().origin().header();
+            Source.Position position = download(recording.source(), file, header);
+            recording.anchor().require(recording.source());
+            SnapshotFile.verifyHash(file.channel(), workspace.hashProgress());
+            try (History history = History.of(SnapshotFile.open(file.channel()), workspace)) {
+                if (history.revision() < position.revision()) { // a proxy may have asked another member
+                    throw new IOException(
+                            "it is stale: revision " + history.revision() + " instead of " + position.revision());
+                }
+                if (isEncrypted() && history.covers(header.getHash()) && !history.matches(header.getHash())) {
+                    throw new IOException("it differs from the cluster's hash at revision "
+                            + header.getHash().getHashRevision());
+                }
+                store(recording, header.setRevision(history.revision()), file, history);
+            }
+        }
+    }
+
+    /** Then a snapshot is verified as it is stored, because this program cannot read it later. */
+    private boolean isEncrypted() {
+        return !repository.recipients().isEmpty();
+    }
+
+    /** Returns the cluster's position just before. */
+    private Source.Position download(Source source, ScratchFile file, Header.Builder header)
+            throws RpcException, InterruptedException {
+        long began = System.nanoTime();
+        source.setBusy(true);
+        try {
+            header.setAuth(source.auth()).setHash(source.hash(0));
+            Source.Position position = source.position();
+            source.snapshot(piece -> receive(piece, file, header));
+            return position;
+        } finally {
+            source.setBusy(false);
+            pause = Deadline.after(Duration.ofNanos(PAUSE_PER_DOWNLOAD * (System.nanoTime() - began)))
+                    .within(PAUSE_MAX);
+        }
+    }
+
+    private void receive(SnapshotResponse piece, ScratchFile file, Header.Builder header) {
+        if (header.getTime() == 0) {
+            header.setTime(clocks.now().toEpochMilli());
+        }
+        try {
+            piece.getBlob().writeTo(file.out());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        long received = header.getContentBytes() + piece.getBlob().size();
+        header.setContentBytes(received);
+        workspace.progress("receiving the snapshot", received, received + piece.getRemainingBytes());
+    }
+
+    /** The changes go first: a later program compares only them with the cluster, so no snapshot may be ahead. */
+    private void store(Recording recording, Header.Builder header, ScratchFile file, History history)
+            throws IOException, InterruptedException {
+        header.setFollowsGap(!recording.backlog().awaitStored(header.getRevision()));
+        if (header.getFollowsGap() && recording.backlog().end() != Backlog.End.GAP) {
+            throw new IOException("the watch ended before revision " + header.getRevision());
+        }
+        // It must sort after one of the same revision that a clock has stamped ahead.
+        listing.recent()
+                .newest(Kind.SNAPSHOT, recording.generation())
+                .filter(newest -> newest.revision() == header.getRevision())
+                .ifPresent(newest ->
+                        header.setTime(Math.max(header.getTime(), newest.time().toEpochMilli() + 1)));
+        Name name = Name.snapshot(recording.generation(), header.getRevision(), Instant.ofEpochMilli(header.getTime()));
+        long bytes = header.getContentBytes();
+        boolean isOwn = repository.create(
+                name,
+                header.build(),
+                out -> file.in().transferTo(workspace.metered("storing the snapshot", bytes, out)));
+        workspace.log("stored a snapshot of revision " + name.revision() + ", " + Sizes.text(bytes) + ": " + name);
+        if (isOwn) {
+            new SnapshotIndex(repository, name, workspace)
+                    .create(history, recording.anchor().origin());
+        }
+        if (isOwn && isEncrypted()) {
+            repository.mark(name.marker(Kind.VERIFIED, clocks.now()));
+            workspace.log("verified the snapshot of revision " + name.revision() + " as it was stored");
+        }
+    }
+}

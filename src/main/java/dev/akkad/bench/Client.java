@@ -1,0 +1,14 @@
+package dev.akkad.bench;
+
+/** One client: at most one request in flight. Its {@link Lane} calls it, on the event loop of its connection. */
+public interface Client {
+    /** False once its connection or stream is gone. */
+    boolean canSend();
+
+    /**
+     * Sends one request, and calls {@link Lane#next} when that has ended.
+     *
+     * @param startNanos when the request was due; its latency counts from then
+     */
+    void send(long startNanos);
+}

@@ -1,0 +1,12 @@
+package dev.akkad.bench;
+
+/**
+ * The errors of one gRPC status.
+ *
+ * @param firstText the message of the first one
+ */
+public record ErrorCount(long count, String firstText) {
+    ErrorCount and(ErrorCount more) {
+        return new ErrorCount(count + more.count, firstText);
+    }
+}

@@ -1,0 +1,169 @@
+package dev.akkad.bench;
+
+import dev.akkad.wire.GrpcCode;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The clients and measurements of one event loop. Only that loop uses it between {@link #begin} and {@link #tally}.
+ *
+ * <p>A latency counts if its request ends inside the measured window; with a fixed number of requests, if the request
+ * began after the warm-up; with a {@link Pace}, if it was due after the warm-up, however late it ends. Errors count
+ * throughout, warm-up included.
+ */
+public final class Lane {
+    private static final long LATENCY_NANOS_MAX = 600_000_000_000L;
+    private static final int SIGNIFICANT_DIGITS = 3;
+
+    private final Histogram latencies = new Histogram(LATENCY_NANOS_MAX, SIGNIFICANT_DIGITS);
+    private final Map<Integer, ErrorCount> errors = new TreeMap<>();
+    private final CompletableFuture<Void> idle = new CompletableFuture<>();
+    final SplittableRandom random;
+
+    /** Clients that wait for the next request to be due. */
+    private final ArrayDeque<Client> free = new ArrayDeque<>();
+
+    private @Nullable Pace pace;
+    private boolean alarmSet;
+    private long fromNanos;
+    private long toNanos;
+    private boolean bounded;
+    private long budget;
+    private int active;
+    private long lastNanos;
+    private long ended;
+
+    Lane(long seed) {
+        random = new SplittableRandom(seed);
+    }
+
+    /**
+     * The measurements so far.
+     *
+     * @param ended all completed requests, measured or not
+     * @param unsent requests of an even stream for which no client was free
+     */
+    record Tally(
+            Histogram latencies,
+            Map<Integer, ErrorCount> errors,
+            int active,
+            long lastNanos,
+            long ended,
+            long unsent) {}
+
+    /** @param total requests to count, or negative to count what ends before {@code toNanos} */
+    void begin(int clients, long fromNanos, long toNanos, long total) {
+        active = clients;
+        this.fromNanos = fromNanos;
+        this.toNanos = toNanos;
+        bounded = total >= 0;
+        budget = total;
+        lastNanos = fromNanos;
+        if (clients == 0) {
+            idle.complete(null);
+        }
+    }
+
+    /** Makes the requests an even stream. Without it, each follows its client's last answer. */
+    void pace(Pace even) {
+        pace = even;
+    }
+
+    /** A client has no request in flight: it sends the next one now, or when that is due, or stops. */
+    void next(Client client, long nowNanos) {
+        if (pace != null) {
+            free.add(client);
+            sendDue(pace, nowNanos);
+        } else if (client.canSend() && mayBegin(nowNanos)) {
+            client.send(nowNanos);
+        } else {
+            stopped();
+        }
+    }
+
+    private void sendDue(Pace even, long nowNanos) {
+        while (!free.isEmpty()) {
+            long dueNanos = even.dueNanos();
+            boolean over = bounded ? dueNanos - fromNanos >= 0 && budget <= 0 : dueNanos - toNanos >= 0;
+            if (!over && dueNanos - nowNanos > 0) {
+                wakeAfter(even, dueNanos - nowNanos);
+                return;
+            }
+            Client client = free.remove();
+            if (!over && client.canSend() && mayBegin(dueNanos)) {
+                even.take();
+                client.send(dueNanos);
+            } else {
+                stopped();
+            }
+        }
+    }
+
+    private void wakeAfter(Pace even, long delayNanos) {
+        if (!alarmSet) {
+            alarmSet = true;
+            even.alarm().set(delayNanos, nowNanos -> {
+                alarmSet = false;
+                sendDue(even, nowNanos);
+            });
+        }
+    }
+
+    /** Whether a request may begin at this time. */
+    boolean mayBegin(long nowNanos) {
+        if (!bounded) {
+            return nowNanos - toNanos < 0;
+        }
+        if (nowNanos - fromNanos < 0) {
+            return true;
+        }
+        return budget-- > 0;
+    }
+
+    void succeeded(long startNanos, long nowNanos) {
+        ended++;
+        boolean counts = bounded || pace != null
+                ? startNanos - fromNanos >= 0
+                : nowNanos - fromNanos >= 0 && nowNanos - toNanos < 0;
+        if (counts) {
+            latencies.recordValue(Math.min(nowNanos - startNanos, LATENCY_NANOS_MAX));
+            lastNanos = nowNanos;
+        }
+    }
+
+    void failed(GrpcCode status, String text) {
+        ended++;
+        errors.merge(status.number(), new ErrorCount(1, text), ErrorCount::and);
+    }
+
+    /** A request has ended. */
+    void ended(long startNanos, long nowNanos, GrpcCode status, String text) {
+        if (status == GrpcCode.OK) {
+            succeeded(startNanos, nowNanos);
+        } else {
+            failed(status, text);
+        }
+    }
+
+    /** A client has finished: it has no request in flight and sends no more. */
+    void stopped() {
+        if (--active == 0) {
+            idle.complete(null);
+        }
+    }
+
+    /** Complete once every client has stopped. */
+    CompletableFuture<Void> idle() {
+        return idle;
+    }
+
+    Tally tally() {
+        long unsent = pace == null ? 0 : bounded ? budget : pace.leftBefore(toNanos);
+        return new Tally(latencies.copy(), Map.copyOf(errors), active - free.size(), lastNanos, ended, unsent);
+    }
+}

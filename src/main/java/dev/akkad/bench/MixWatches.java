@@ -1,0 +1,105 @@
+package dev.akkad.bench;
+
+import dev.akkad.client.Connection;
+import dev.akkad.client.Exchange;
+import dev.akkad.client.Rpcs.WatchCalls;
+import dev.akkad.wire.GrpcCode;
+import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
+import dev.akkad.wire.pb.etcdserverpb.WatchProgressRequest;
+import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The one watch stream of an API server. Events are read and dropped; a watch that ends is an error. */
+final class MixWatches extends Exchange {
+    private static final int RESPONSE_CREATED = 3;
+    private static final int RESPONSE_CANCELED = 4;
+    private static final byte[] PROGRESS = WatchRequest.newBuilder()
+            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+            .build()
+            .toByteArray();
+
+    private final Connection connection;
+    private final Lane lane;
+    private final ArrayDeque<byte[]> unsent = new ArrayDeque<>();
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final FieldCursor response = new FieldCursor();
+    private int uncreated;
+    private boolean over;
+
+    MixWatches(Connection connection, Lane lane) {
+        this.connection = connection;
+        this.lane = lane;
+    }
+
+    /** Completes when all watches are created. */
+    CompletableFuture<Void> begin(List<WatchCreateRequest> watches) {
+        uncreated = watches.size();
+        for (WatchCreateRequest watch : watches) {
+            send(WatchRequest.newBuilder().setCreateRequest(watch).build().toByteArray());
+        }
+        return ready;
+    }
+
+    /** Nothing waits for the answer: etcd gives none while a watcher is behind. */
+    void askForProgress() {
+        if (!over && unsent.isEmpty()) {
+            send(PROGRESS);
+        }
+    }
+
+    private void send(byte[] request) {
+        unsent.add(request);
+        connection.send(this);
+    }
+
+    @Override
+    protected String path() {
+        return WatchCalls.WATCH.path();
+    }
+
+    @Override
+    protected List<String> metadata() {
+        return List.of("hasleader", "true");
+    }
+
+    @Override
+    protected boolean unary() {
+        return false;
+    }
+
+    @Override
+    protected int requestLength() {
+        return unsent.element().length;
+    }
+
+    @Override
+    protected void writeRequest(ByteBuf out) {
+        out.writeBytes(unsent.remove());
+    }
+
+    @Override
+    protected void message(ByteBuf buffer, int length) {
+        response.over(buffer, buffer.readerIndex(), buffer.readerIndex() + length);
+        while (response.next()) {
+            if (response.number == RESPONSE_CANCELED && response.value != 0) {
+                lost(GrpcCode.CANCELLED, "a watch was canceled");
+            } else if (response.number == RESPONSE_CREATED && response.value != 0 && --uncreated == 0) {
+                ready.complete(null);
+            }
+        }
+    }
+
+    @Override
+    protected void ended(GrpcCode status, String text) {
+        over = true;
+        lost(status, text.isEmpty() ? "a watch stream has ended" : text);
+    }
+
+    private void lost(GrpcCode status, String text) {
+        lane.failed(status, text);
+        ready.completeExceptionally(new BenchException(status + " " + text));
+    }
+}

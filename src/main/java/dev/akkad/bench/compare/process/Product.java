@@ -1,0 +1,35 @@
+package dev.akkad.bench.compare.process;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A server that is measured.
+ *
+ * @param program takes etcd's flags
+ * @param flags beyond those that name a member and its addresses
+ * @param javaOptions for akkad's JVM
+ */
+public record Product(String name, Path program, List<String> flags, String javaOptions) {
+    public Product(String name, Path program) {
+        this(name, program, List.of(), "");
+    }
+
+    public Product withQuota(long bytes) {
+        return withFlag("--quota-backend-bytes=" + bytes);
+    }
+
+    public Product withFlag(String flag) {
+        return new Product(
+                name, program, Stream.concat(flags.stream(), Stream.of(flag)).toList(), javaOptions);
+    }
+
+    public Product withJavaOptions(String options) {
+        return new Product(name, program, flags, options);
+    }
+
+    public boolean isAkkad() {
+        return name.equals("akkad");
+    }
+}

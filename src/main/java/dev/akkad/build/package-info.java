@@ -1,5 +1,0 @@
-/** A step of the build, left out of {@code akkad.jar}: rewrites the server's jars for a quicker start. */
-@NullMarked
-package dev.akkad.build;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,361 @@
+package dev.akkad.cli;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import dev.akkad.base.Checks;
+import dev.akkad.cli.parser.Command;
+import dev.akkad.cli.parser.Flag;
+import dev.akkad.cli.parser.Invocation;
+import dev.akkad.cli.parser.Ticker;
+import dev.akkad.cli.parser.Values;
+import dev.akkad.input.GoParse;
+import dev.akkad.sim.Mutant;
+import dev.akkad.sim.Scenario;
+import dev.akkad.sim.Shrinker;
+import dev.akkad.sim.Simulation;
+import dev.akkad.sim.Sweep;
+import dev.akkad.sim.options.Fault;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.options.Setting;
+import dev.akkad.sim.report.Coverage;
+import dev.akkad.sim.report.Findings;
+import dev.akkad.sim.report.Report;
+import dev.akkad.sim.report.Trace;
+import dev.akkad.sim.report.TraceFile;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.LoggerFactory;
+
+/** {@code akkad sim}: a cluster on one thread, with virtual time and faults, replayed from a seed. */
+public final class SimProgram {
+    /** The exit code for an invalid command line. */
+    public static final int USAGE = 64;
+
+    private static final int FINDINGS_SHOWN = 5;
+    private static final int SHRINK_MAX = 3;
+    private static final String EXIT_CODES = """
+            0   nothing is wrong
+            1   safety: a guarantee was violated
+            2   liveness: a request went unanswered, or the cluster did not recover
+            3   not covered: too little happened
+            4   internal: the simulation itself is broken
+            64  invalid command line
+            """;
+
+    static final Command<Invocation> COMMAND = Command.<Invocation>of(
+                    "sim",
+                    "",
+                    "Runs the members' own actors in a simulated world; see docs/SIMULATION.md",
+                    call -> call.end(new SimProgram(call).simulate()),
+                    Flag.integer("seed", 0, "run this seed"),
+                    Flag.text("seeds", "", "run each seed of a range, such as 1..500"),
+                    Flag.integer("threads", 1, "parallel runs"),
+                    Flag.list("only", "", "inject only these faults"),
+                    Flag.list("without", "", "do not inject these faults"),
+                    Flag.list("set", "", "NAME=VALUE: override a setting, or a fault's rate per minute"),
+                    Flag.text("trace", "", "write the events of a single run to this file as JSON lines"),
+                    Flag.text("scenario", "", "use settings and faults that provoke one kind of bug"),
+                    Flag.text("mutant", "", "enable this deliberate bug in all members"),
+                    Flag.bool("mutants", "run every mutant in its scenario; each must be detected"),
+                    Flag.bool("no-shrink", "do not look for the smallest options that fail"),
+                    Flag.bool("list", "list all settings, faults, scenarios and mutants"))
+            .examples(
+                    "sim --seed 7",
+                    "one run, the same each time",
+                    "sim --seeds 1..500 --threads 2",
+                    "a sweep",
+                    "sim --seed 7 --trace run.jsonl",
+                    "what happens, line by line",
+                    "sim --seed 7 --only crash,partition",
+                    "with only these faults",
+                    "sim --scenario stale-read --mutant read-local",
+                    "a bug that must be found",
+                    "sim --list",
+                    "names of settings, faults, scenarios and mutants");
+
+    private final PrintWriter out;
+    private final PrintWriter err;
+
+    private final @Nullable Long seed;
+    private final @Nullable String seeds;
+    private final int threads;
+    private final List<String> only;
+    private final List<String> without;
+    private final List<String> given;
+    private final @Nullable Path trace;
+    private final @Nullable String scenario;
+    private final @Nullable String mutant;
+    private final boolean mutants;
+    private final boolean noShrink;
+    private final boolean list;
+
+    private SimProgram(Invocation call) {
+        Values flags = call.flags();
+        this.out = call.out();
+        this.err = call.err();
+        this.seed = flags.isGiven("seed") ? flags.number("seed") : null;
+        this.seeds = flags.isGiven("seeds") ? flags.text("seeds") : null;
+        this.threads = flags.count("threads");
+        this.only = flags.list("only");
+        this.without = flags.list("without");
+        this.given = flags.list("set");
+        this.trace = flags.isGiven("trace") ? flags.path("trace") : null;
+        this.scenario = flags.isGiven("scenario") ? flags.text("scenario") : null;
+        this.mutant = flags.isGiven("mutant") ? flags.text("mutant") : null;
+        this.mutants = flags.isSet("mutants");
+        this.noShrink = flags.isSet("no-shrink");
+        this.list = flags.isSet("list");
+    }
+
+    /** Runs to the end; returns the exit code. */
+    public static int run(List<String> arguments, PrintWriter out, PrintWriter err) {
+        return new Subprogram(COMMAND, USAGE, Findings.Kind.INTERNAL.exitCode(), EXIT_CODES).run(arguments, out, err);
+    }
+
+    /** Turns logging off: the trace shows what happens. */
+    private static void quiet() {
+        ILoggerFactory loggers = LoggerFactory.getILoggerFactory();
+        if (loggers instanceof LoggerContext context) {
+            // Some loggers have their own level.
+            context.getLoggerList().forEach(logger -> logger.setLevel(Level.OFF));
+        }
+    }
+
+    private int simulate() throws IOException, InterruptedException {
+        quiet();
+        if (list) {
+            return list();
+        }
+        if (mutants) {
+            return mutants();
+        }
+        if (seed != null) {
+            return single(options(seed));
+        }
+        if (seeds != null) {
+            return sweep(seeds);
+        }
+        if (scenario != null) {
+            return sweep("1.." + Scenario.SEEDS_MAX);
+        }
+        throw new IllegalArgumentException("--seed, --seeds, --scenario or --mutants is needed");
+    }
+
+    private int list() {
+        for (Setting setting : Setting.values()) {
+            out.println("setting  " + setting.key());
+        }
+        for (Fault fault : Fault.values()) {
+            out.println("fault    " + fault.key());
+        }
+        for (Scenario each : Scenario.values()) {
+            out.println("scenario " + each.key());
+        }
+        for (Mutant each : Mutant.all()) {
+            out.println("mutant   " + each.key());
+        }
+        return 0;
+    }
+
+    private @Nullable Mutant mutant() {
+        return mutant == null ? null : Mutant.named(mutant);
+    }
+
+    private Options options(long ofSeed) {
+        Options options =
+                scenario == null ? Options.of(ofSeed) : Scenario.named(scenario).options(ofSeed);
+        for (String each : given) {
+            String[] parts = each.split("=", 2);
+            Checks.require(parts.length == 2, "--set %s (expected: NAME=VALUE)", each);
+            long value = GoParse.flagNumber(parts[1]);
+            Checks.require(value > 0 || !parts[0].equals("members"), "--set %s (expected: at least 1)", each);
+            options = options.with(parts[0], value);
+        }
+        if (!only.isEmpty()) {
+            options = options.only(faults(only));
+        }
+        for (Fault fault : faults(without)) {
+            options = options.with(fault, 0);
+        }
+        return options;
+    }
+
+    private static Set<Fault> faults(List<String> names) {
+        Set<Fault> faults = EnumSet.noneOf(Fault.class);
+        for (String name : names) {
+            faults.add(Fault.named(name));
+        }
+        return faults;
+    }
+
+    // One run.
+
+    private int single(Options options) throws IOException {
+        out.println(options.describe());
+        out.flush();
+        Ticker.start("simulating");
+        Report report = trace == null ? Simulation.run(options, Trace.NONE, mutant()) : traced(options, trace);
+        Ticker.stop();
+        show(report);
+        shrink(report);
+        return report.exitCode();
+    }
+
+    private Report traced(Options options, Path file) throws IOException {
+        try (TraceFile lines = new TraceFile(Files.newBufferedWriter(file), options)) {
+            return Simulation.run(options, lines, mutant());
+        }
+    }
+
+    private void show(Report report) {
+        report.tally().all().forEach((what, times) -> out.printf("%10d  %s%n", times, what));
+        out.printf(
+                "seed %d: digest %s, %d steps, %.1f virtual seconds: %s%n",
+                report.options().seed(),
+                report.digest(),
+                report.steps(),
+                report.virtualNanos() / 1e9,
+                report.findings().isEmpty() ? "sound" : report.findings().get(0).kind());
+        printFindings(report);
+    }
+
+    private void printFindings(Report report) {
+        report.findings().stream().limit(FINDINGS_SHOWN).forEach(finding -> out.println("  " + finding));
+        if (!report.findings().isEmpty()) {
+            out.println("  again: akkad sim " + commandLine(report.options()));
+        }
+        out.flush();
+    }
+
+    private void shrink(Report report) {
+        if (report.findings().isEmpty() || noShrink) {
+            return;
+        }
+        Ticker.start("shrinking");
+        Options smallest =
+                Shrinker.shrink(report.options(), report.findings().get(0).kind(), mutant());
+        Ticker.stop();
+        out.println("  smallest: akkad sim " + commandLine(smallest));
+        out.flush();
+    }
+
+    private String commandLine(Options options) {
+        return options.commandLine() + (mutant == null ? "" : " --mutant " + mutant);
+    }
+
+    // Sweeps.
+
+    /** A self-test: if the checks miss a known bug, a clean sweep means nothing. */
+    private boolean isCanaryFound() {
+        return Mutant.CANARY.convict().isUnsafe();
+    }
+
+    private int mutants() {
+        int missed = 0;
+        for (Mutant each : Mutant.all()) {
+            Report report = each.convict();
+            boolean isFound = each.isConvictedBy(report);
+            missed += isFound ? 0 : 1;
+            out.printf(
+                    "%-28s %-18s %s%n",
+                    each.key(),
+                    each.scenario().key(),
+                    isFound
+                            ? "seed " + report.options().seed() + " "
+                                    + report.findings().get(0)
+                            : "NOT FOUND");
+            out.flush();
+        }
+        return missed == 0 ? 0 : Findings.Kind.INTERNAL.exitCode();
+    }
+
+    private int sweep(String range) throws InterruptedException {
+        String[] ends = range.split("\\.\\.", -1);
+        if (ends.length != 2 || GoParse.flagNumber(ends[0]) > GoParse.flagNumber(ends[1])) {
+            throw new IllegalArgumentException("--seeds " + range + " (expected: A..B)");
+        }
+        Checks.require(threads > 0, "--threads %d (expected: at least 1)", threads);
+        Options unused = options(0); // reports invalid options once, before any run
+        if (!isCanaryFound()) {
+            out.println("self-test failed: the checks do not detect the mutant " + Mutant.CANARY.key());
+            return Findings.Kind.INTERNAL.exitCode();
+        }
+        long started = System.nanoTime();
+        Progress progress = new Progress(started);
+        Sweep sweep = new Sweep(
+                GoParse.flagNumber(ends[0]), GoParse.flagNumber(ends[1]), this::options, mutant(), progress::ended);
+        progress.size = sweep.size();
+        sweep.run(threads);
+        sweep.tally().all().forEach((what, times) -> out.printf("%10d  %s%n", times, what));
+        progress.summary();
+        progress.failed.stream().limit(SHRINK_MAX).forEach(this::shrink);
+        return progress.failed.isEmpty() ? coverage(sweep) : progress.worst();
+    }
+
+    private int coverage(Sweep sweep) {
+        if (sweep.size() < Coverage.SEEDS_MIN
+                || !only.isEmpty()
+                || !without.isEmpty()
+                || !given.isEmpty()
+                || scenario != null) {
+            return 0;
+        }
+        List<String> missing = Coverage.missing(sweep.tally());
+        missing.forEach(what -> out.println("never happened: " + what));
+        out.flush();
+        return missing.isEmpty() ? 0 : Findings.Kind.NOT_COVERED.exitCode();
+    }
+
+    /** Reports a sweep's progress. */
+    private final class Progress {
+        private final long started;
+        private final List<Report> failed = new ArrayList<>();
+        private long size;
+        private long done;
+        private long shownAt;
+
+        private Progress(long started) {
+            this.started = started;
+        }
+
+        private void ended(Report report) {
+            done++;
+            if (!report.findings().isEmpty()) {
+                failed.add(report);
+                out.println("seed " + report.options().seed() + " fails");
+                printFindings(report);
+            }
+            long now = System.nanoTime();
+            if (now - shownAt > TimeUnit.SECONDS.toNanos(10)) {
+                shownAt = now;
+                err.println(text());
+                err.flush();
+            }
+        }
+
+        private String text() {
+            double minutes = (System.nanoTime() - started) / 6e10;
+            int bar = (int) (20 * done / Math.max(1, size));
+            return "[%s%s] %d of %d seeds, %.0f a minute, %d fail"
+                    .formatted("#".repeat(bar), ".".repeat(20 - bar), done, size, done / minutes, failed.size());
+        }
+
+        private void summary() {
+            out.println(text());
+            out.flush();
+        }
+
+        private int worst() {
+            return failed.stream().mapToInt(Report::exitCode).min().orElse(0);
+        }
+    }
+}

@@ -1,0 +1,187 @@
+package dev.akkad.cli.command.cluster;
+
+import dev.akkad.cli.parser.Command;
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.cli.session.LazyAction;
+import dev.akkad.cli.session.Progress;
+import dev.akkad.cli.session.Session;
+import dev.akkad.cli.session.SnapshotFlags;
+import dev.akkad.cli.session.SnapshotTarget;
+import dev.akkad.client.Address;
+import dev.akkad.client.Deadline;
+import dev.akkad.client.RpcException;
+import dev.akkad.client.Rpcs.MaintenanceCalls;
+import dev.akkad.input.FileText;
+import dev.akkad.wire.pb.etcdserverpb.SnapshotRequest;
+import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
+import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
+import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** snapshot save: the file appears under its name only once it is complete and synced. */
+public final class SnapshotCommand {
+    private static final int PAGE_BYTES = 512;
+    private static final int HASH_BYTES = 32;
+    private static final Duration LAST_STATUS_TIMEOUT = Duration.ofSeconds(5);
+
+    public static final Command<Session> SNAPSHOT = Command.group(
+            "snapshot",
+            "Manages etcd node snapshots",
+            List.of(
+                    Command.<Session>of(
+                                    "save",
+                                    "<filename or ->",
+                                    "Stores an etcd node backend snapshot to a given file",
+                                    SnapshotCommand::save)
+                            .or("s") // unambiguous in etcdctl, which has no status
+                            .examples(
+                                    "snapshot save backup.db",
+                                    "of one endpoint",
+                                    "snapshot save - | gzip > backup.db.gz",
+                                    "to standard output"),
+                    Command.<Session>of(
+                                    "status",
+                                    "<filename>",
+                                    "Verifies and summarizes a snapshot file",
+                                    new LazyAction("dev.akkad.cli.utl.SnapshotActions", "status"))
+                            .with(SnapshotFlags.STATUS)
+                            .examples("snapshot status backup.db -w table", "as akkadutl does"),
+                    Command.<Session>of(
+                                    "restore",
+                                    "<filename> [options]",
+                                    "Restores an etcd member snapshot to an etcd directory",
+                                    new LazyAction("dev.akkad.cli.utl.SnapshotActions", "restore"))
+                            .with(SnapshotFlags.RESTORE)
+                            .examples("snapshot restore backup.db --data-dir new.etcd", "as akkadutl does")));
+
+    private SnapshotCommand() {}
+
+    private static void save(Session session) throws Failure, InterruptedException {
+        session.requireWords(1, "snapshot save expects one argument <filename>");
+        List<Address> addresses = session.client().settings().addresses();
+        if (addresses.size() != 1) {
+            throw new Failure(
+                    Failure.INTERRUPTED,
+                    "snapshot must be requested to one selected node, not multiple ["
+                            + String.join(
+                                    " ", addresses.stream().map(Address::text).toList()) + "]");
+        }
+        try (SnapshotTarget target = new SnapshotTarget(session.word(0), session.io())) {
+            Optional<StatusResponse> before = status(session, session.deadline());
+            Receiver receiver = new Receiver(target, new Progress(session.io(), "snapshot"));
+            receiver.receive(session);
+            if (target.size() % PAGE_BYTES != HASH_BYTES) {
+                throw new Failure(Failure.INTERRUPTED, "sha256 checksum not found [bytes: " + target.size() + "]");
+            }
+            target.publish();
+            if (!receiver.version.isEmpty()) {
+                target.messages().println("Server version " + receiver.version);
+            }
+            target.messages().flush();
+            describe(before, statusAfterwards(session)).forEach(session::warn);
+        } catch (IOException e) {
+            throw new Failure(
+                    Failure.INTERRUPTED, "could not open " + session.word(0) + ".part (" + FileText.of(e) + ")");
+        }
+    }
+
+    /** Empty if the member gives none: it may still give a snapshot. */
+    private static Optional<StatusResponse> status(Session session, Deadline deadline)
+            throws Failure, InterruptedException {
+        try {
+            return Optional.of(
+                    session.client().call(MaintenanceCalls.STATUS, StatusRequest.getDefaultInstance(), deadline));
+        } catch (RpcException e) {
+            if (e.isUnconnected()) {
+                throw Session.failure(Failure.INTERRUPTED, e);
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<StatusResponse> statusAfterwards(Session session) throws InterruptedException {
+        try {
+            return status(session, session.deadline().within(LAST_STATUS_TIMEOUT));
+        } catch (Failure e) {
+            return Optional.empty(); // the snapshot is saved, whatever has become of the member
+        }
+    }
+
+    /** The stream carries no revision, so the member's status before and after it gives the bounds. */
+    static List<String> describe(Optional<StatusResponse> before, Optional<StatusResponse> after) {
+        if (before.isEmpty()) {
+            return List.of("warning: the member gave no status; the snapshot may be stale");
+        }
+        long first = before.get().getHeader().getRevision();
+        boolean isExact = after.isPresent() && after.get().getHeader().getRevision() == first;
+        String revision = "the snapshot is at revision " + first + (isExact ? "" : " or later");
+        return before.get().getLeader() == 0 || after.orElseGet(before::get).getLeader() == 0
+                ? List.of(revision, "warning: the member has no leader; the snapshot may be stale")
+                : List.of(revision);
+    }
+
+    /** Writes on the event loop, so that a slow disk slows the server instead of filling memory. */
+    private static final class Receiver {
+        private final SnapshotTarget target;
+        private final Progress progress;
+        private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+        private String version = "";
+
+        private Receiver(SnapshotTarget target, Progress progress) {
+            this.target = target;
+            this.progress = progress;
+        }
+
+        private void receive(Session session) throws Failure, InterruptedException {
+            boolean isBounded = session.flags().isGiven("command-timeout");
+            Deadline deadline = isBounded ? session.deadline() : Deadline.NEVER;
+            try {
+                session.client()
+                        .open(
+                                MaintenanceCalls.SNAPSHOT,
+                                SnapshotRequest.getDefaultInstance(),
+                                true,
+                                List.of(),
+                                Runnable::run,
+                                this::piece,
+                                this::end,
+                                session.deadline());
+                ended.get(deadline.atMost(Long.MAX_VALUE), TimeUnit.MILLISECONDS);
+            } catch (RpcException e) {
+                throw Session.failure(Failure.INTERRUPTED, e);
+            } catch (ExecutionException e) {
+                throw new Failure(Failure.INTERRUPTED, Session.reason(e));
+            } catch (TimeoutException e) {
+                throw new Failure(Failure.INTERRUPTED, "context deadline exceeded");
+            } finally {
+                progress.end();
+            }
+        }
+
+        private void piece(SnapshotResponse piece) {
+            try {
+                target.write(piece.getBlob().asReadOnlyByteBuffer());
+                version = piece.getVersion().isEmpty() ? version : piece.getVersion();
+                progress.at(target.size(), target.size() + piece.getRemainingBytes());
+            } catch (IOException e) {
+                ended.completeExceptionally(e);
+            }
+        }
+
+        private void end(@Nullable RpcException failure) {
+            if (failure == null) {
+                ended.complete(null);
+            } else {
+                ended.completeExceptionally(failure);
+            }
+        }
+    }
+}

@@ -1,0 +1,17 @@
+/**
+ * The entry points of every program other than the member itself.
+ *
+ * <p>Start with {@link dev.akkad.cli.Akkadctl} or {@link dev.akkad.cli.Akkadutl}; {@link dev.akkad.cli.Runner} turns
+ * their command lines into exit codes. {@link dev.akkad.cli.Subprogram} does the same for {@code akkad bench}, {@code
+ * lab}, {@code sim} and {@code snapshot}, and {@link dev.akkad.cli.HelpProgram} provides help and completion for all
+ * of them.
+ *
+ * <p>akkadctl starts quickly because it loads little: its own flag parser and HTTP/2 client, no
+ * logging framework, a short class path ({@code akkad-ctl.jar} of {@code pom.xml}, and the libraries named in {@code
+ * bin/akkad}), and a class-data archive recorded by {@link dev.akkad.startup.akkadctl.Training}. A new dependency of
+ * akkadctl must be added to that class path and slows every command.
+ */
+@NullMarked
+package dev.akkad.cli;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,208 @@
+package dev.akkad.cli.utl;
+
+import dev.akkad.backup.Catalog;
+import dev.akkad.backup.Name;
+import dev.akkad.backup.Points;
+import dev.akkad.backup.Pruner;
+import dev.akkad.backup.Replay;
+import dev.akkad.backup.Repository;
+import dev.akkad.backup.Retention;
+import dev.akkad.backup.Spans;
+import dev.akkad.backup.Verification;
+import dev.akkad.backup.age.Identities;
+import dev.akkad.backup.storage.Storage;
+import dev.akkad.backup.storage.Targets;
+import dev.akkad.cli.daemon.CommandWorkspace;
+import dev.akkad.cli.parser.Command;
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.cli.parser.Flag;
+import dev.akkad.cli.session.BackupFlags;
+import dev.akkad.input.TypedPaths;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+
+/** {@code akkadutl backup}. Only prune, pin and unpin write to the backup. */
+final class BackupCommands {
+    static final Command<Job> BACKUP = Command.group(
+            "backup",
+            "Reads and prunes what akkadctl backup run has stored in a directory or at s3://bucket/prefix",
+            List.of(
+                    Command.<Job>of(
+                                    "list",
+                                    "<target>",
+                                    "Lists the restorable revisions and times, and the gaps",
+                                    BackupCommands::list)
+                            .with(BackupFlags.STORAGE)
+                            .examples("backup list s3://bucket/prod", "also with -w table or -w json"),
+                    Command.<Job>of(
+                                    "verify",
+                                    "<target>",
+                                    "Reads every object, replays the changes and compares hashes",
+                                    BackupCommands::verify,
+                                    BackupFlags.IDENTITY,
+                                    BackupFlags.WORK_DIR)
+                            .with(BackupFlags.STORAGE)
+                            .examples("backup verify /mnt/backup", "exits 1 if anything is damaged or missing"),
+                    BackupRestore.COMMAND,
+                    Command.<Job>of(
+                                    "prune",
+                                    "<target>",
+                                    "Deletes what has expired, for a backup that runs with --no-delete",
+                                    BackupCommands::prune,
+                                    Flag.bool("dry-run", "only list what would be deleted"))
+                            .with(BackupFlags.RETENTION)
+                            .with(BackupFlags.STORAGE)
+                            .examples("backup prune s3://bucket/prod", "for a daily job with the right to delete"),
+                    Command.<Job>of(
+                                    "pin",
+                                    "<target>",
+                                    "Keeps a revision restorable, whatever the retention",
+                                    BackupCommands::pin,
+                                    BackupFlags.IDENTITY)
+                            .with(BackupRestore.POINT)
+                            .with(BackupFlags.STORAGE)
+                            .examples("backup pin s3://bucket/prod", "the newest revision, as before an upgrade"),
+                    Command.<Job>of(
+                                    "unpin",
+                                    "<target> <revision>",
+                                    "Leaves a pinned revision to the retention again",
+                                    BackupCommands::unpin,
+                                    BackupFlags.GENERATION)
+                            .with(BackupFlags.STORAGE)
+                            .examples("backup unpin s3://bucket/prod 4711", "backup list shows the pins"),
+                    Command.<Job>of(
+                                    "keygen",
+                                    "<file>",
+                                    "Writes a new private key as age-keygen does, and prints its recipient",
+                                    BackupCommands::keygen)
+                            .examples("backup keygen backup.key", "for --identity; the output is for --encrypt-to")));
+
+    @FunctionalInterface
+    interface Reading<T> {
+        T read(Replay replay) throws Failure, IOException;
+    }
+
+    private BackupCommands() {}
+
+    private static void requireWords(Job job, int words) throws Failure {
+        if (job.words().size() != words) {
+            throw Failure.arguments(
+                    job.line().title() + " expects " + job.line().command().synopsis());
+        }
+    }
+
+    static <T> T read(Job job, int words, Reading<T> reading) throws Failure, IOException {
+        requireWords(job, words);
+        try (Storage storage =
+                        Targets.open(job.words().get(0), job.flags(), job.io().err()::println);
+                CommandWorkspace workspace =
+                        new CommandWorkspace(job.io(), CommandWorkspace.workDirectory(job.flags()), () -> "")) {
+            Repository repository = job.flags().isGiven("identity")
+                    ? Repository.forReading(storage, job.flags())
+                    : new Repository(storage);
+            return reading.read(new Replay(repository, repository.restorableCatalog(), workspace));
+        }
+    }
+
+    private static void list(Job job) throws Failure, IOException {
+        Function<List<Spans.Span>, String> format = SpanText.in(job.format());
+        Spans found = read(job, 1, replay -> {
+            Spans spans = Spans.of(replay.repository(), replay.catalog(), replay.workspace());
+            job.io().out().print(format.apply(spans.spans()));
+            job.io().out().flush();
+            // Not on standard output, whose lines scripts take for spans.
+            replay.catalog().all(Name.Kind.PINNED).forEach(pin -> job.io().err().println("pinned: " + describe(pin)));
+            return spans;
+        });
+        requireIntact(job, found.damage(), found.archived());
+    }
+
+    private static String describe(Name pin) {
+        return "revision " + pin.pinned() + " of generation " + pin.generation();
+    }
+
+    private static void verify(Job job) throws Failure, IOException {
+        Verification.Result result =
+                read(job, 1, replay -> Verification.from(replay.catalog().all().first(), replay));
+        job.io().out().println(result.summary());
+        requireIntact(job, result.damage(), result.archived());
+    }
+
+    private static void requireIntact(Job job, List<String> damage, List<String> archived) throws Failure {
+        job.io().out().flush();
+        archived.forEach(text -> job.io().err().println("warning: " + text));
+        if (!damage.isEmpty()) {
+            throw new Failure(Failure.ERROR, String.join("\nError: ", damage));
+        }
+    }
+
+    private static void prune(Job job) throws Failure, IOException {
+        Retention retention = Retention.of(job.flags());
+        boolean isDry = job.flags().isSet("dry-run");
+        Pruner.Plan done = read(job, 1, replay -> {
+            Pruner pruner = new Pruner(replay.repository(), retention);
+            Instant now = Instant.now();
+            Pruner.Plan plan = pruner.plan(replay.catalog(), now);
+            if (isDry) {
+                plan.expired().forEach(job.io().out()::println);
+            } else {
+                pruner.carryOut(plan, now);
+                pruner.abortUploads(now);
+            }
+            return plan;
+        });
+        job.io().out().println((isDry ? "would delete" : "deleted") + " expired objects: " + done.summary());
+    }
+
+    private static void pin(Job job) throws Failure, IOException {
+        Name set = read(job, 1, replay -> {
+            Points.Point point = BackupRestore.point(job.flags(), replay);
+            Name pin = point.snapshot().pin(point.revision());
+            Repository repository = replay.repository();
+            requireWhole(replay, replay.catalog(), pin);
+            repository.mark(pin);
+            requireWhole(replay, repository.catalog(), pin); // a retention may have been quicker
+            return pin;
+        });
+        job.io().out().println("pinned " + describe(set));
+    }
+
+    private static void requireWhole(Replay replay, Catalog catalog, Name pin) throws IOException {
+        Catalog pinned = catalog.only(catalog.pinnedBy(pin));
+        List<Spans.Span> spans = pinned.all().isEmpty()
+                ? List.of()
+                : Spans.ofPart(replay.repository(), pinned, replay.workspace()).spans();
+        if (spans.isEmpty() || spans.get(0).last() < pin.pinned()) {
+            throw new IOException("the backup cannot restore " + describe(pin) + "; see akkadutl backup verify");
+        }
+    }
+
+    private static void unpin(Job job) throws Failure, IOException {
+        long generation = job.flags().number("generation");
+        List<Name> removed = read(job, 2, replay -> {
+            List<Name> pins = replay.catalog().all(Name.Kind.PINNED).stream()
+                    .filter(pin ->
+                            Long.toString(pin.pinned()).equals(job.words().get(1)))
+                    .filter(pin -> generation == 0 || pin.generation() == generation)
+                    .toList();
+            if (pins.stream().map(Name::generation).distinct().count() != 1) {
+                throw new IOException("revision " + job.words().get(1)
+                        + (pins.isEmpty()
+                                ? " is not pinned"
+                                : " is pinned in several generations; choose with --generation"));
+            }
+            for (Name pin : pins) {
+                replay.repository().storage().delete(pin.toString());
+            }
+            return pins;
+        });
+        job.io().out().println("unpinned " + describe(removed.get(0)));
+    }
+
+    private static void keygen(Job job) throws Failure, IOException {
+        requireWords(job, 1);
+        job.io().out().println(Identities.generate(TypedPaths.of(job.words().get(0))));
+    }
+}

@@ -1,0 +1,234 @@
+package dev.akkad.cli.utl;
+
+import dev.akkad.backup.History;
+import dev.akkad.backup.Points;
+import dev.akkad.backup.Replay;
+import dev.akkad.backup.SnapshotWriter;
+import dev.akkad.cli.daemon.ScratchFile;
+import dev.akkad.cli.parser.Command;
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.cli.parser.Flag;
+import dev.akkad.cli.parser.Values;
+import dev.akkad.cli.session.BackupFlags;
+import dev.akkad.cli.session.SnapshotTarget;
+import dev.akkad.input.Typed;
+import dev.akkad.input.TypedPaths;
+import dev.akkad.server.Restore;
+import dev.akkad.server.RestoredMember;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.flags.StartupException;
+import dev.akkad.store.RestoreArea;
+import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.directory.Ownership;
+import dev.akkad.store.level.DamagedException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** {@code akkadutl backup restore}: into a snapshot file, or into the data directory of one member. */
+final class BackupRestore {
+    /** The flags that choose a revision. */
+    static final List<Flag> POINT = List.of(
+            Flag.integer("rev", 0, "revision (default: the newest)"),
+            Flag.text("time", "", "moment, such as 2027-01-05T10:41:00Z, '10:41 UTC' or '15m ago'"),
+            BackupFlags.GENERATION);
+
+    /** As a member reads them. */
+    private static final List<Flag> MEMBER = List.of(
+            Flag.text("data-dir", "", "create this data directory, not a file; it must be new or empty"),
+            Flag.text("config-file", "", "the member's settings file, in place of its flags"),
+            Flag.text("name", "", "the member's --name"),
+            Flag.text("initial-cluster", "", "the member's --initial-cluster"),
+            Flag.text("initial-cluster-token", "", "the member's --initial-cluster-token"),
+            Flag.text("initial-advertise-peer-urls", "", "the member's --initial-advertise-peer-urls"));
+
+    static final Command<Job> COMMAND = Command.<Job>of(
+                    "restore",
+                    "<target> <filename or -> | <target> --data-dir <directory> [-- <the member's flags>]",
+                    "Writes a snapshot file, or a member's data directory, of a revision or a moment",
+                    BackupRestore::run,
+                    Flag.integer(
+                            "bump-revision",
+                            0,
+                            "with a directory: add this, and compact; 0 = no (default: past all revisions)"),
+                    BackupFlags.IDENTITY,
+                    BackupFlags.WORK_DIR)
+            .with(POINT)
+            .with(MEMBER)
+            .with(BackupFlags.STORAGE)
+            .examples(
+                    "backup restore s3://bucket/prod --config-file akkad.yml",
+                    "on each member, after all disks were lost",
+                    "backup restore /mnt/backup out.db --time '2027-01-05 10:41 +01:00'",
+                    "for snapshot restore");
+
+    /** More revisions than a cluster writes after its last backup. */
+    private static final long BUMP_STEP = 1_000_000_000;
+
+    /** Where a snapshot goes. */
+    private interface Sink {
+        void write(History history) throws Failure, IOException;
+    }
+
+    private final Job job;
+    private final Replay replay;
+    private final Points.Point point;
+    private String contents = "";
+
+    private BackupRestore(Job job, Replay replay) throws Failure, IOException {
+        this.job = job;
+        this.replay = replay;
+        this.point = point(job.flags(), replay);
+    }
+
+    static Points.Point point(Values flags, Replay replay) throws Failure, IOException {
+        if (flags.isGiven("rev") && flags.isGiven("time")) {
+            throw Failure.arguments("--rev and --time exclude each other");
+        }
+        Points points = new Points(replay.repository(), replay.catalog(), flags.number("generation"));
+        if (flags.isGiven("time")) {
+            return points.at(flags.moment("time"));
+        }
+        return flags.isGiven("rev") ? points.at(flags.number("rev")) : points.newest();
+    }
+
+    private static void run(Job job) throws Failure, IOException {
+        Values flags = job.flags();
+        boolean hasMemberFlags = job.line().dash() == 1
+                && job.words().size() > 1
+                && job.words().get(1).startsWith("--");
+        if (!flags.isGiven("data-dir") && !flags.isGiven("config-file") && !hasMemberFlags) {
+            if (flags.isGiven("bump-revision") || MEMBER.stream().anyMatch(flag -> flags.isGiven(flag.name()))) {
+                throw Failure.arguments("--bump-revision and a member's flags need --data-dir");
+            }
+            BackupCommands.read(job, 2, replay -> new BackupRestore(job, replay).toFile());
+            return;
+        }
+        ServerSettings member = member(
+                flags, hasMemberFlags ? job.words().subList(1, job.words().size()) : List.of());
+        Path directory = flags.isGiven("data-dir") ? TypedPaths.directory(flags.text("data-dir")) : member.dataDir();
+        RestoredMember restored = RestoredMember.of(member);
+        RestoreArea.requireEmpty(directory);
+        BackupCommands.read(
+                job,
+                hasMemberFlags ? job.words().size() : 1,
+                replay -> new BackupRestore(job, replay).toDirectory(directory, restored));
+    }
+
+    /** By the member's own rules, with its variables. */
+    private static ServerSettings member(Values flags, List<String> more) throws Failure {
+        List<String> given = MEMBER.stream()
+                .map(Flag::name)
+                .filter(name -> flags.isGiven(name) && !name.equals("data-dir"))
+                .toList();
+        if (given.contains("config-file") && given.size() + more.size() > 1) {
+            throw Failure.arguments("--config-file excludes the member's other flags, which it would ignore");
+        }
+        for (String word : more) {
+            if (word.matches("--(rev|time|generation|identity|bump-revision)(=.*)?")) {
+                throw Failure.arguments(word + " must stand before --, which begins the member's flags");
+            }
+        }
+        if (flags.number("bump-revision") < 0) {
+            throw Failure.arguments("--bump-revision must not be negative");
+        }
+        try {
+            return ServerSettings.of(
+                    Stream.concat(more.stream(), given.stream().map(name -> "--" + name + "=" + flags.text(name)))
+                            .toList(),
+                    Typed.environment());
+        } catch (StartupException e) {
+            throw Failure.arguments(e.text());
+        }
+    }
+
+    private Points.Point toFile() throws Failure, IOException {
+        String name = job.words().get(1);
+        boolean isFile;
+        try (SnapshotTarget probe = new SnapshotTarget(name, job.io())) {
+            isFile = probe.isFile();
+        }
+        restore(isFile, history -> {
+            try (SnapshotTarget target = new SnapshotTarget(name, job.io())) {
+                SnapshotWriter.write(history, target.stream());
+                target.publish();
+            }
+        });
+        return report();
+    }
+
+    private Points.Point toDirectory(Path directory, RestoredMember member) throws Failure, IOException {
+        long bump = bump();
+        restore(true, history -> {
+            try (ScratchFile file = new ScratchFile(replay.workspace().directory());
+                    RestoreBars bars = new RestoreBars(job.io(), System::nanoTime)) {
+                SnapshotWriter.write(history, file.out());
+                long revision = new Restore(
+                                Path.of(point.snapshot().toString()), true, new RestoreArea.Options(bump, false))
+                        .into(SnapshotFile.open(file.channel()), directory, member, bars);
+                job.io()
+                        .out()
+                        .println("restored " + directory + " at revision " + revision + " for " + member.identity());
+            }
+        });
+        Ownership.advice(directory).ifPresent(job.io().err()::println);
+        if (member.members().size() > 1) {
+            job.io()
+                    .err()
+                    .println(("the other members must restore the same; if the backup goes on meanwhile,"
+                                    + " add --generation %d --rev %d --bump-revision %d")
+                            .formatted(point.snapshot().generation(), point.revision(), bump));
+        } else {
+            job.io().err().println("this is a cluster of one; for more members, restore with their --initial-cluster");
+        }
+        return report();
+    }
+
+    /**
+     * Clients may have seen any revision of any generation, and some that were never stored. The result is a round
+     * number, so that members agree on it even if another generation grows between their restores.
+     */
+    private long bump() throws IOException {
+        if (job.flags().isGiven("bump-revision")) {
+            return job.flags().number("bump-revision");
+        }
+        long highest = new Points(replay.repository(), replay.catalog(), 0).highest();
+        return (highest / BUMP_STEP + 2) * BUMP_STEP - point.revision();
+    }
+
+    /** @param canDiscard whether the sink can take back what it got: with an index, damage shows only at the end */
+    private void restore(boolean canDiscard, Sink sink) throws Failure, IOException {
+        try {
+            Optional<History> streamed = canDiscard ? replay.streamTo(point) : Optional.empty();
+            if (streamed.isPresent()) {
+                write(streamed.get(), sink);
+                return;
+            }
+        } catch (DamagedException e) {
+            replay.workspace().log("warning: " + e.getMessage() + "; trying again without the snapshot's index");
+        }
+        write(replay.to(point), sink);
+    }
+
+    private void write(History history, Sink sink) throws Failure, IOException {
+        try (history) {
+            contents = "it has %d keys, as of %s"
+                    .formatted(
+                            history.keys(),
+                            history.arrival().orElse(point.snapshot().time()));
+            sink.write(history);
+        }
+    }
+
+    private Points.Point report() {
+        job.io().out().flush();
+        job.io().err().println(contents);
+        job.io()
+                .err()
+                .println("it holds revision " + point.revision() + " of generation "
+                        + point.snapshot().generation());
+        return point;
+    }
+}

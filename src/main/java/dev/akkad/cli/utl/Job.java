@@ -1,0 +1,74 @@
+package dev.akkad.cli.utl;
+
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.cli.parser.Parsed;
+import dev.akkad.cli.parser.Values;
+import dev.akkad.cli.session.Io;
+import dev.akkad.input.TypedPaths;
+import dev.akkad.store.directory.DataDirLockedException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** The streams and the parsed command line of one akkadutl command. */
+public record Job(Io io, Parsed<?> line) {
+    Values flags() {
+        return line.values();
+    }
+
+    List<String> words() {
+        return line.words();
+    }
+
+    /** Returns the only argument, as a path. */
+    Path onlyFile(String command) throws Failure {
+        if (words().size() != 1) {
+            throw Failure.arguments(command + " requires exactly one argument");
+        }
+        return TypedPaths.of(words().get(0));
+    }
+
+    /** Returns the value of a required flag. */
+    String required(String flag) throws Failure {
+        if (!flags().isGiven(flag)) {
+            throw new Failure(Failure.ERROR, "required flag(s) \"" + flag + "\" not set")
+                    .withHint("Run '" + line.title() + " --help' for usage.");
+        }
+        return flags().text(flag);
+    }
+
+    String format() throws Failure {
+        return requireFormat(flags().text("write-out"));
+    }
+
+    static String requireFormat(String format) throws Failure {
+        return switch (format) {
+            case "simple", "json", "fields", "table", "protobuf" -> format;
+            default -> throw new Failure(Failure.BAD_FEATURE, "unsupported output format");
+        };
+    }
+
+    /** Opens something that needs the lock of a data directory. */
+    @FunctionalInterface
+    interface Opening<T> {
+        T open() throws IOException;
+    }
+
+    /** Retries while the data directory is locked, for up to {@code --timeout}; 0 waits indefinitely. */
+    <T> T whenUnlocked(Opening<T> opening) throws IOException {
+        long timeoutNanos = flags().duration("timeout").toNanos();
+        long began = System.nanoTime();
+        while (true) {
+            try {
+                return opening.open();
+            } catch (DataDirLockedException e) {
+                if (timeoutNanos != 0 && System.nanoTime() - began >= timeoutNanos) {
+                    throw e;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+            }
+        }
+    }
+}

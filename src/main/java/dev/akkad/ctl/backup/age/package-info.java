@@ -1,5 +1,0 @@
-/** The age format, through the library Jagged. Nothing here knows what the files hold. */
-@NullMarked
-package dev.akkad.ctl.backup.age;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Measures running servers from outside: their processor time, heap, pauses, disk traffic and starts. */
-@NullMarked
-package dev.akkad.ctl.bench.compare.probe;
-
-import org.jspecify.annotations.NullMarked;

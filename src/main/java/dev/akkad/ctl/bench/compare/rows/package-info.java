@@ -1,8 +1,0 @@
-/**
- * What each row measures. A row for a feature also checks the feature's result, because the speed of a wrong copy
- * means nothing.
- */
-@NullMarked
-package dev.akkad.ctl.bench.compare.rows;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * A real Kubernetes control plane on loopback, for benchmarks and tests. Start with {@code ControlPlane}.
- *
- * <p>There are no kubelets: pods are scheduled, but never run.
- */
-@NullMarked
-package dev.akkad.ctl.bench.kube;
-
-import org.jspecify.annotations.NullMarked;

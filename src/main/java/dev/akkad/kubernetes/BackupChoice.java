@@ -1,0 +1,53 @@
+package dev.akkad.kubernetes;
+
+import dev.akkad.backup.Catalog;
+import dev.akkad.backup.Name;
+import dev.akkad.backup.Origin;
+import dev.akkad.backup.Points;
+import dev.akkad.backup.Repository;
+import java.io.IOException;
+import java.util.List;
+
+/** What a seed restores. Without an operator's order, that is only the recent state of the cluster that was lost. */
+record BackupChoice(long generation, long revision, long bump) {
+    /** More revisions than a cluster writes after it was last seen. */
+    static final long BUMP = 1_000_000_000;
+
+    /** @throws IOException with the reason if there is nothing, or no clear choice */
+    static BackupChoice of(Repository repository, Order order, ClusterState state) throws IOException {
+        Catalog catalog = repository.restorableCatalog();
+        long generation = order.isAutomatic() ? generationOf(state.history(), repository, catalog) : order.generation();
+        Points points = new Points(repository, catalog, generation);
+        Points.Point point = order.revision() == 0 ? points.newest() : points.at(order.revision());
+        if (point.revision() == Long.MAX_VALUE) {
+            throw new IOException("the backup's last object is damaged; akkadutl backup verify tells what is left");
+        }
+        if (order.isAutomatic() && state.hasServedUnseen()) {
+            throw new IOException(
+                    "the controller could not read the cluster, so it cannot tell if the backup is current");
+        }
+        if (order.isAutomatic() && point.revision() < state.settledRevision()) {
+            throw new IOException("the backup ends with revision %d, and the cluster had reached %d"
+                    .formatted(point.revision(), state.latestRevision()));
+        }
+        long highest = Math.max(new Points(repository, catalog, 0).highest(), state.latestRevision());
+        return new BackupChoice(point.snapshot().generation(), point.revision(), highest - point.revision() + BUMP);
+    }
+
+    private static long generationOf(long history, Repository repository, Catalog catalog) throws IOException {
+        if (history == 0) {
+            throw new IOException("the lost cluster's history id is unknown");
+        }
+        for (Name snapshot : catalog.all(Name.Kind.SNAPSHOT).descendingSet()) {
+            if (Origin.of(repository.header(snapshot)).history() == history) {
+                return snapshot.generation();
+            }
+        }
+        throw new IOException("%s holds nothing of this cluster's history %x".formatted(repository.storage(), history));
+    }
+
+    /** For {@code akkadutl backup restore}. */
+    List<String> flags() {
+        return List.of("--generation=" + generation, "--rev=" + revision, "--bump-revision=" + bump);
+    }
+}

@@ -1,0 +1,18 @@
+package dev.akkad.kubernetes;
+
+import java.util.List;
+
+/** What a linearizable read of the cluster has found. */
+sealed interface ClusterView {
+    /** @param history 0 = it has no id yet */
+    record Serving(long history, long revision, List<Member> members) implements ClusterView {}
+
+    /** No majority has answered. */
+    record Silent(String reason) implements ClusterView {}
+
+    /** It has answered with an error, so that its state is unknown. */
+    record Refusing(String reason) implements ClusterView {}
+
+    /** @param pod the first label of its peer URL's host; a member has no name until it has started */
+    record Member(long id, String pod, boolean isVoter) {}
+}

@@ -1,0 +1,92 @@
+package dev.akkad.kubernetes;
+
+import com.google.protobuf.MessageLite;
+import dev.akkad.cli.daemon.Source;
+import dev.akkad.cli.daemon.Task;
+import dev.akkad.client.Client;
+import dev.akkad.client.Deadline;
+import dev.akkad.client.Rpc;
+import dev.akkad.client.RpcException;
+import dev.akkad.client.Rpcs.AuthCalls;
+import dev.akkad.client.Rpcs.ClusterCalls;
+import dev.akkad.wire.pb.etcdserverpb.AuthEnableRequest;
+import dev.akkad.wire.pb.etcdserverpb.AuthRoleAddRequest;
+import dev.akkad.wire.pb.etcdserverpb.AuthRoleListRequest;
+import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
+import dev.akkad.wire.pb.etcdserverpb.AuthUserAddRequest;
+import dev.akkad.wire.pb.etcdserverpb.AuthUserChangePasswordRequest;
+import dev.akkad.wire.pb.etcdserverpb.AuthUserGrantRoleRequest;
+import dev.akkad.wire.pb.etcdserverpb.AuthUserListRequest;
+import dev.akkad.wire.pb.etcdserverpb.Member;
+import dev.akkad.wire.pb.etcdserverpb.MemberListRequest;
+import dev.akkad.wire.pb.etcdserverpb.MemberRemoveRequest;
+import java.time.Duration;
+import java.util.List;
+
+/** The calls to the release's own cluster. */
+record Members(Client client) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final String ROOT = "root";
+
+    ClusterView look() throws InterruptedException {
+        try {
+            MemberListRequest list =
+                    MemberListRequest.newBuilder().setLinearizable(true).build();
+            List<ClusterView.Member> members =
+                    client.callIdempotent(ClusterCalls.LIST, list, Deadline.after(TIMEOUT)).getMembersList().stream()
+                            .map(Members::member)
+                            .toList();
+            Source source = new Source(client, TIMEOUT);
+            return new ClusterView.Serving(source.history(), source.position().revision(), members);
+        } catch (RpcException e) {
+            client.failOver(Deadline.after(TIMEOUT));
+            return e.isTransient() || e.isFromLearner()
+                    ? new ClusterView.Silent(Task.describe(e))
+                    : new ClusterView.Refusing(Task.describe(e));
+        }
+    }
+
+    private static ClusterView.Member member(Member member) {
+        String pod = member.getPeerURLs(0).replaceFirst("^\\w+://([^.:]*).*", "$1");
+        return new ClusterView.Member(member.getID(), pod, !member.getIsLearner());
+    }
+
+    /** The cluster refuses a removal that would cost it the majority. */
+    void remove(ClusterView.Member member) throws RpcException, InterruptedException {
+        call(ClusterCalls.REMOVE, MemberRemoveRequest.newBuilder().setID(member.id()));
+    }
+
+    /** Gives root the password with which the client logs in. Returns false if authentication was on already. */
+    boolean enableAuthentication() throws RpcException, InterruptedException {
+        if (call(AuthCalls.STATUS, AuthStatusRequest.newBuilder()).getEnabled()) {
+            return false;
+        }
+        String password = client.settings().login().password();
+        if (call(AuthCalls.USER_LIST, AuthUserListRequest.newBuilder())
+                .getUsersList()
+                .contains(ROOT)) {
+            call(
+                    AuthCalls.USER_CHANGE_PASSWORD,
+                    AuthUserChangePasswordRequest.newBuilder().setName(ROOT).setPassword(password));
+        } else {
+            call(
+                    AuthCalls.USER_ADD,
+                    AuthUserAddRequest.newBuilder().setName(ROOT).setPassword(password));
+        }
+        if (!call(AuthCalls.ROLE_LIST, AuthRoleListRequest.newBuilder())
+                .getRolesList()
+                .contains(ROOT)) {
+            call(AuthCalls.ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(ROOT));
+        }
+        call(
+                AuthCalls.USER_GRANT_ROLE,
+                AuthUserGrantRoleRequest.newBuilder().setUser(ROOT).setRole(ROOT));
+        call(AuthCalls.ENABLE, AuthEnableRequest.newBuilder());
+        return true;
+    }
+
+    private <A extends MessageLite> A call(Rpc<A> rpc, MessageLite.Builder request)
+            throws RpcException, InterruptedException {
+        return client.call(rpc, request.build(), Deadline.after(TIMEOUT));
+    }
+}

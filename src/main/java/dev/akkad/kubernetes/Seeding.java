@@ -1,0 +1,189 @@
+package dev.akkad.kubernetes;
+
+import dev.akkad.backup.Repository;
+import dev.akkad.backup.storage.Storage;
+import dev.akkad.backup.storage.Targets;
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.cli.parser.Flag;
+import dev.akkad.cli.parser.Values;
+import dev.akkad.cli.session.BackupFlags;
+import dev.akkad.cli.session.Session;
+import dev.akkad.client.Address;
+import dev.akkad.client.Client;
+import dev.akkad.client.Deadline;
+import dev.akkad.client.RpcException;
+import dev.akkad.input.Typed;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.flags.StartupException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Carries out an {@link Order}: makes the data of a cluster of one, with the programs that an operator would use. */
+final class Seeding {
+    /** No client must reach the member yet. */
+    private static final String PRIVATE_URL = "http://127.0.0.1:2379";
+
+    private static final String HEALTH = PRIVATE_URL + "/health?exclude=NOSPACE&exclude=CORRUPT";
+    private static final String JAVA_OPTIONS = "AKKAD_JAVA_OPTS";
+    private static final Duration START_MAX = Duration.ofMinutes(10);
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final int HEALTH_MILLIS_MAX = 10_000;
+
+    private final Values flags;
+    private final Client client;
+    private final PodLog log;
+    private final List<String> memberFlags;
+    private final ServerSettings member;
+
+    /** Empty = there is no backup. */
+    private final String target = Typed.environment().getOrDefault("BACKUP_TARGET", "");
+
+    Seeding(Session session, PodLog log) throws Failure {
+        this.flags = session.flags();
+        this.client = session.newClient(session.client().at(List.of(Address.parse(PRIVATE_URL))));
+        this.log = log;
+        this.memberFlags = session.words();
+        try {
+            this.member = ServerSettings.of(memberFlags, Typed.environment());
+        } catch (StartupException e) {
+            throw Failure.arguments(e.text());
+        }
+    }
+
+    Volume volume() {
+        return new Volume(member.dataDir());
+    }
+
+    /** @throws IOException with the reason if it must not be done, or has failed */
+    void carryOut(Order order, ClusterState state) throws IOException, InterruptedException {
+        Path directory = order.source() == Order.Source.SURVIVOR ? member.dataDir() : volume().newNext();
+        switch (order.source()) {
+            case EMPTY -> found(order, directory);
+            case BACKUP -> restore(order, state, directory);
+            case SURVIVOR -> {
+                if (!volume().hasData()) {
+                    throw new IOException("its volume has no data");
+                }
+                runMember(List.of("--force-new-cluster"), false);
+            }
+        }
+        Volume.setEpoch(directory, order.epoch());
+    }
+
+    private void found(Order order, Path directory) throws IOException, InterruptedException {
+        if (order.isAutomatic() && (flags.isSet("has-backup") || !target.isEmpty())) {
+            try (Storage storage = openBackup()) {
+                if (!new Repository(storage).catalog().all().isEmpty()) {
+                    throw new IOException(storage + " holds a backup, so a cluster has run before");
+                }
+            }
+        }
+        runMember(alone(directory), flags.isSet("enable-auth"));
+    }
+
+    private void restore(Order order, ClusterState state, Path directory) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("akkadutl", "backup", "restore", target));
+        try (Storage storage = openBackup()) {
+            command.addAll(
+                    BackupChoice.of(new Repository(storage), order, state).flags());
+        }
+        Stream.concat(BackupFlags.STORAGE.stream(), Stream.of(BackupFlags.IDENTITY))
+                .map(Flag::name)
+                .filter(flags::isGiven)
+                .forEach(name -> command.add("--" + name + "=" + flags.text(name)));
+        // The volume is sized for the data, and /tmp is not.
+        command.addAll(List.of("--work-dir=" + directory.getParent(), "--"));
+        command.addAll(memberFlags);
+        command.addAll(alone(directory));
+
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().remove(JAVA_OPTIONS);
+        Process restore = builder.start();
+        String error = "";
+        try (BufferedReader output = restore.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = output.readLine(); line != null; line = output.readLine()) {
+                log.say(line);
+                error = line.startsWith("Error: ") ? line.substring("Error: ".length()) : error;
+            }
+        }
+        if (restore.waitFor() != 0) {
+            throw new IOException(error.isEmpty() ? "akkadutl exited with code " + restore.exitValue() : error);
+        }
+    }
+
+    private Storage openBackup() throws IOException {
+        if (target.isEmpty()) {
+            throw new IOException(
+                    flags.isSet("has-backup")
+                            ? "the backup's secret has no BACKUP_TARGET, or is missing"
+                            : "no backup is configured");
+        }
+        try {
+            return Targets.open(target, flags, log::say);
+        } catch (Failure e) {
+            throw new IOException(e.text(), e);
+        }
+    }
+
+    /** A later flag replaces an earlier one. */
+    private List<String> alone(Path directory) {
+        return List.of(
+                "--data-dir=" + directory,
+                "--initial-cluster-state=new",
+                "--initial-cluster=" + member.name() + "="
+                        + member.peer().advertiseUrls().get(0).text());
+    }
+
+    /** Until it has a leader. */
+    private void runMember(List<String> more, boolean enablesAuthentication) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder("akkad").inheritIO();
+        builder.command().addAll(memberFlags);
+        builder.command().addAll(more);
+        builder.command().add("--listen-client-urls=" + PRIVATE_URL);
+        builder.environment().put(JAVA_OPTIONS, Typed.environment().getOrDefault("MEMBER_JAVA_OPTS", ""));
+        Process process = builder.start();
+        try {
+            Deadline deadline = Deadline.after(START_MAX);
+            while (!isHealthy()) {
+                if (!process.isAlive() || deadline.isOver()) {
+                    throw new IOException("its member did not start; see the log of its init container");
+                }
+                Deadline.after(POLL).await();
+            }
+            if (enablesAuthentication) {
+                boolean unused = new Members(client).enableAuthentication();
+            }
+        } catch (RpcException e) {
+            throw new IOException("authentication cannot be turned on: " + e.getMessage(), e);
+        } finally {
+            process.destroy();
+            process.waitFor();
+        }
+        if (process.exitValue() != 0) {
+            throw new IOException("its member exited with code " + process.exitValue());
+        }
+    }
+
+    private static boolean isHealthy() {
+        try {
+            var request = (HttpURLConnection) URI.create(HEALTH).toURL().openConnection(Proxy.NO_PROXY);
+            request.setReadTimeout(HEALTH_MILLIS_MAX);
+            try {
+                return request.getResponseCode() == HttpURLConnection.HTTP_OK;
+            } finally {
+                request.disconnect();
+            }
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+}

@@ -1,8 +1,0 @@
-package dev.akkad.machine;
-
-/** The result of a request: a response or an error. */
-public sealed interface Outcome {
-    record Done(Response response) implements Outcome {}
-
-    record Refused(EtcdError error) implements Outcome {}
-}

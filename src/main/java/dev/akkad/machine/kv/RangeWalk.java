@@ -1,0 +1,121 @@
+package dev.akkad.machine.kv;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.RangeParts;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Request.Delivery;
+import dev.akkad.machine.request.Response;
+import dev.akkad.mvcc.KeyValueCodec;
+import dev.akkad.mvcc.Keyspace;
+import dev.akkad.mvcc.RecentLists;
+import dev.akkad.mvcc.StoredKeyValues;
+import dev.akkad.mvcc.VersionVisitor;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+
+/**
+ * Reads one range in key order. Key-values are loaded during the scan of the index, so they are in memory only once. Of
+ * a response that goes in {@link RangeParts}, only the length is taken, which needs no disk.
+ */
+final class RangeWalk {
+    private final Keyspace keyspace;
+    private final Request.Range request;
+    private final Request.RangeOptions options;
+    private final long at;
+
+    // Of the last scan.
+    private long scanned;
+    private long selected;
+    private boolean more;
+
+    private boolean isRefused;
+
+    RangeWalk(Keyspace keyspace, Request.Range request, long at) {
+        this.keyspace = keyspace;
+        this.request = request;
+        this.options = request.options();
+        this.at = at;
+    }
+
+    /** @param current the revision for the header */
+    Outcome read(long current, ReadBudget budget) {
+        if (request.delivery() == Delivery.PART) {
+            // The call has reserved the memory of one part, and must not fail for memory halfway.
+            StoredKeyValues part = load(RangeParts.PART_BYTES, ReadBudget.ENDLESS);
+            return new Outcome.Done(new Response.Range(current, part, false, 0));
+        }
+
+        long bytesMax = request.delivery() == Delivery.WHOLE ? Long.MAX_VALUE : RangeParts.WHOLE_BYTES_MAX;
+        StoredKeyValues kvs = load(bytesMax, budget);
+        if (isRefused) {
+            return RangeReader.TOO_LARGE;
+        }
+        if (kvs.heldBytes() < bytesMax) {
+            return new Outcome.Done(new Response.Range(current, kvs, more, count()));
+        }
+        RangeParts parts = measure();
+        return new Outcome.Done(new Response.Range(current, List.of(), more, count(), parts));
+    }
+
+    /** Stops after the key-value that reaches {@code bytesMax}. */
+    private StoredKeyValues load(long bytesMax, ReadBudget budget) {
+        StoredKeyValues.Builder kvs = new StoredKeyValues.Builder();
+        RecentLists.Records previous =
+                keyspace.recentLists().find(request.range().key());
+        scan(version -> {
+            long before = kvs.heldBytes();
+            if (options.keysOnly()) {
+                kvs.add(KeyValueCodec.encode(RangeReader.withoutValue(version)));
+            } else {
+                Bytes shared = previous.get(version.revision());
+                Bytes stored = shared != null ? shared : keyspace.stored(version);
+                if (stored != null) { // else a compaction has removed it, and the read will be repeated
+                    kvs.add(version.revision(), stored);
+                }
+            }
+            isRefused = !budget.take(kvs.heldBytes() - before);
+            return !isRefused && kvs.heldBytes() < bytesMax;
+        });
+
+        StoredKeyValues loaded = kvs.build();
+        keyspace.recentLists().add(request.range().key(), loaded.shared());
+        return loaded;
+    }
+
+    private RangeParts measure() {
+        IntSummaryStatistics lengths = new IntSummaryStatistics();
+        scan(version -> {
+            lengths.accept(KeyValueCodec.listedSize(
+                    options.keysOnly()
+                            ? KeyValueCodec.encodedSize(RangeReader.withoutValue(version))
+                            : keyspace.storedLength(version)));
+            return true;
+        });
+        return new RangeParts(
+                new Request.Range(request.range(), at, true, options), selected, lengths.getSum(), lengths.getMax());
+    }
+
+    /** Visits the versions that pass the filter, up to the limit. */
+    private void scan(VersionVisitor visitor) {
+        long limit = options.limit() > 0 ? options.limit() : Long.MAX_VALUE;
+        scanned = 0;
+        selected = 0;
+        keyspace.visit(request.range(), at, version -> {
+            scanned++;
+            if (!options.filter().passes(version)) {
+                return true;
+            }
+            more = selected == limit;
+            if (more) {
+                return false;
+            }
+            selected++;
+            return visitor.visit(version);
+        });
+    }
+
+    private long count() {
+        return more ? keyspace.count(request.range(), at) : scanned;
+    }
+}

@@ -1,0 +1,107 @@
+package dev.akkad.machine.kv;
+
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.Response;
+import dev.akkad.machine.storage.CompactionHashes;
+import dev.akkad.mvcc.Keyspace;
+import dev.akkad.mvcc.KeyspaceHash;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Serves requests that bypass the log, on any thread and concurrently with the writer.
+ *
+ * <p>A compaction may delete revisions during a read. It raises the compact revision before it deletes anything, so a
+ * response is complete if the compact revision did not change meanwhile. Otherwise the read is retried.
+ */
+public final class Reads {
+    private final Keyspace keyspace;
+    private final RangeReader ranges;
+    private final Compares compares;
+    private final CompactionHashes compactionHashes;
+
+    public Reads(Keyspace keyspace, CompactionHashes compactionHashes) {
+        this.keyspace = keyspace;
+        this.compactionHashes = compactionHashes;
+        this.ranges = new RangeReader(keyspace);
+        this.compares = new Compares(keyspace);
+    }
+
+    public Outcome read(Request request, ReadBudget budget) {
+        while (true) {
+            // Read in this order, so that current is never below compacted.
+            long compacted = keyspace.compactRevision();
+            long current = keyspace.revision();
+            Outcome outcome = attempt(request, current, compacted, budget);
+            if (keyspace.compactRevision() == compacted) {
+                return outcome;
+            }
+            budget.giveBack();
+        }
+    }
+
+    private Outcome attempt(Request request, long current, long compacted, ReadBudget budget) {
+        if (request instanceof Request.Range range) {
+            return ranges.read(range, current, budget);
+        }
+        if (request instanceof Request.Txn txn) {
+            return readTxn(txn, current, compacted, budget);
+        }
+        throw new IllegalArgumentException("request: " + request + " (expected: one that only reads)");
+    }
+
+    private Outcome readTxn(Request.Txn txn, long current, long compacted, ReadBudget budget) {
+        TxnPath path = TxnPath.choose(txn, compares, current);
+        for (Request.Op op : path.ops()) {
+            EtcdError error = op instanceof Request.Range range
+                    ? KvApplier.checkRevision(range.revision(), current, compacted)
+                    : EtcdError.KEY_NOT_FOUND;
+            if (error != null) {
+                return new Outcome.Refused(error);
+            }
+        }
+        List<Response> responses = new ArrayList<>(path.ops().size());
+        for (Request.Op op : path.ops()) {
+            Outcome outcome = ranges.read((Request.Range) op, current, budget);
+            if (!(outcome instanceof Outcome.Done done)) {
+                return outcome;
+            }
+            responses.add(done.response());
+        }
+        return new Outcome.Done(new Response.Txn(current, path.succeeded(), responses));
+    }
+
+    /** @param revision 0 = current; a negative one hashes nothing and never counts as compacted */
+    public Outcome hashKv(long revision) {
+        KeyspaceHash kept = revision == 0 ? null : compactionHashes.find(revision);
+        return kept != null ? hashed(kept) : hashKvNow(revision);
+    }
+
+    public Outcome hashToCompare(long revision, long compactRevision) {
+        KeyspaceHash kept = revision == 0 ? null : compactionHashes.find(revision);
+        return kept != null && kept.compactRevision() == compactRevision ? hashed(kept) : hashKvNow(revision);
+    }
+
+    private Outcome hashKvNow(long revision) {
+        while (true) {
+            long current = keyspace.revision();
+            if (revision > current) {
+                return new Outcome.Refused(EtcdError.FUTURE_REVISION);
+            }
+            KeyspaceHash hash = keyspace.hash(revision == 0 ? current : revision);
+            if (hash != null) {
+                return hashed(hash);
+            }
+            if (revision != 0) {
+                return new Outcome.Refused(EtcdError.COMPACTED);
+            }
+        }
+    }
+
+    private Outcome hashed(KeyspaceHash hash) {
+        return new Outcome.Done(
+                new Response.HashKv(keyspace.revision(), hash.hash(), hash.compactRevision(), hash.revision()));
+    }
+}

@@ -1,6 +1,0 @@
-package dev.akkad.member.keyspace;
-
-import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
-
-/** @param from the forwarding member, or {@link LeaseCallers#LOCAL} */
-record Renewal(long from, KeepAlive keepAlive) {}

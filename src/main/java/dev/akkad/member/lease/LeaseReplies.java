@@ -1,0 +1,79 @@
+package dev.akkad.member.lease;
+
+import static dev.akkad.member.lease.LeaseCallers.LOCAL;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Protocol;
+import dev.akkad.machine.request.Response;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.protocol.LeaseCommand;
+import dev.akkad.member.protocol.LeaseCommand.KeepAlive;
+import dev.akkad.member.protocol.LeaseCommand.TimeToLive;
+import dev.akkad.member.state.InFlight;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.PeerProtocols;
+import java.util.List;
+
+/** Answers a lease call where it came from: a {@link LeaseCallers#LOCAL} client, or the member that forwarded it. */
+final class LeaseReplies {
+    private final MachineState machineState;
+    private final InFlight inFlight;
+    private final PeerProtocols protocols;
+    private final LeaseMessages messages;
+
+    LeaseReplies(LeaseManager.Shared shared, LeaseMessages messages) {
+        this.machineState = shared.machineState();
+        this.inFlight = shared.inFlight();
+        this.protocols = shared.peerState().protocols;
+        this.messages = messages;
+    }
+
+    /** @param ttlSeconds 0 = no such lease */
+    void keepAlive(long from, KeepAlive keepAlive, long ttlSeconds) {
+        if (from == LOCAL) {
+            complete(
+                    keepAlive.id(), new Response.LeaseKeepAlive(keepAlive.revision(), keepAlive.leaseId(), ttlSeconds));
+        } else {
+            messages.send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), ttlSeconds));
+        }
+    }
+
+    void timeToLive(long from, TimeToLive query, long remaining, long granted, List<Bytes> keys) {
+        if (from == LOCAL) {
+            long revision = machineState.revision();
+            complete(query.id(), new Response.LeaseTimeToLive(revision, query.leaseId(), remaining, granted, keys));
+        } else {
+            messages.send(from, new PeerMessage.TimeToLiveResponse(query.id(), true, remaining, granted, keys));
+        }
+    }
+
+    void leases(LeaseCommand.ListLeases query, List<Long> ids) {
+        complete(query.id(), new Response.LeaseLeases(machineState.revision(), ids));
+    }
+
+    void refuse(long from, LeaseCommand command, EtcdError refusal) {
+        if (from == LOCAL) {
+            inFlight.refuse(LeaseWork.idOf(command), refusal);
+        } else if (protocols.predates(from, Protocol.FORWARDED_CALLERS)) {
+            notLeader(from, command); // the only refusal that it can read
+        } else {
+            messages.send(from, new PeerMessage.LeaseCallRefused(LeaseWork.idOf(command), refusal));
+        }
+    }
+
+    /** Only for a forwarding member, which then repeats the call. */
+    void notLeader(long from, LeaseCommand command) {
+        long id = LeaseWork.idOf(command);
+        messages.send(
+                from,
+                command instanceof KeepAlive
+                        ? PeerMessage.KeepAliveResponse.notLeader(id)
+                        : PeerMessage.TimeToLiveResponse.notLeader(id));
+    }
+
+    private void complete(long id, Response response) {
+        inFlight.pending.complete(id, new Outcome.Done(response));
+    }
+}

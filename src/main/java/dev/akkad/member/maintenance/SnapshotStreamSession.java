@@ -1,0 +1,169 @@
+package dev.akkad.member.maintenance;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.javadsl.AbstractBehavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.base.Bytes;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.member.protocol.SnapshotStreamCommand;
+import dev.akkad.member.protocol.SnapshotStreamCommand.Close;
+import dev.akkad.member.protocol.SnapshotStreamCommand.Next;
+import dev.akkad.member.protocol.SnapshotStreamHandle;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.store.records.CheckpointStore;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Streams the store to one client as an etcd snapshot file. Waits until all applied entries are durable, takes a
+ * view of the store, computes the file size, then reads one piece each time the client asks. A failure ends the stream,
+ * never the member.
+ */
+final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand> {
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
+    private static final int RECORDS_AT_ONCE = 4096;
+    private static final int PIECE_BYTES = 256 * 1024;
+
+    private enum Look implements SnapshotStreamCommand.Internal {
+        INSTANCE
+    }
+
+    private enum Measure implements SnapshotStreamCommand.Internal {
+        INSTANCE
+    }
+
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final SnapshotStreamHandle handle;
+    private final TimerScheduler<SnapshotStreamCommand> timers;
+    private final Runnable onStop;
+    private final long wantedIndex;
+    private final long deadlineMillis;
+    private CheckpointStore.@Nullable EtcdFile file;
+    private boolean measured;
+    private long openedNanos;
+
+    /** @param onStop runs once when the session ends, for any reason */
+    static Behavior<SnapshotStreamCommand> create(
+            MemberEnvironment env, MachineState machineState, SnapshotStreamHandle handle, Runnable onStop) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new SnapshotStreamSession(context, timers, env, machineState, handle, onStop)));
+    }
+
+    private SnapshotStreamSession(
+            ActorContext<SnapshotStreamCommand> context,
+            TimerScheduler<SnapshotStreamCommand> timers,
+            MemberEnvironment env,
+            MachineState machineState,
+            SnapshotStreamHandle handle,
+            Runnable onStop) {
+        super(context);
+        this.env = env;
+        this.machineState = machineState;
+        this.handle = handle;
+        this.timers = timers;
+        this.onStop = onStop;
+        this.wantedIndex = machineState.appliedIndex();
+        this.deadlineMillis = env.clock().monotonicMillis()
+                + env.settings().timing().requestTimeout().toMillis();
+        // Connect first: the client may ask for a piece before the spawning actor has returned from spawn.
+        handle.connect(context.getSelf());
+        context.getSelf().tell(Look.INSTANCE);
+    }
+
+    @Override
+    public Receive<SnapshotStreamCommand> createReceive() {
+        return newReceiveBuilder()
+                .onMessageEquals(Look.INSTANCE, this::onLook)
+                .onMessageEquals(Measure.INSTANCE, this::onMeasure)
+                .onMessageEquals(Next.INSTANCE, this::onNext)
+                .onMessageEquals(Close.INSTANCE, () -> Behaviors.stopped())
+                .onSignal(PostStop.class, stop -> onStopped())
+                .build();
+    }
+
+    /** The snapshot must contain every acknowledged write, and the store lags behind. */
+    private Behavior<SnapshotStreamCommand> onLook() {
+        CheckpointStore store = machineState.store();
+        if (store == null || store.durableIndex() < wantedIndex) {
+            if (env.clock().monotonicMillis() > deadlineMillis) {
+                return end(EtcdError.TIMEOUT);
+            }
+            machineState.storeSoon();
+            timers.startSingleTimer(Look.INSTANCE, LOOK_AGAIN);
+            return this;
+        }
+        try {
+            file = store.etcdFile();
+            openedNanos = env.clock().monotonicNanos();
+        } catch (UncheckedIOException e) {
+            return fail(e);
+        }
+        getContext().getSelf().tell(Measure.INSTANCE);
+        return this;
+    }
+
+    private Behavior<SnapshotStreamCommand> onMeasure() {
+        CheckpointStore.EtcdFile open = file;
+        if (open == null || measured) {
+            return this;
+        }
+        try {
+            if (!open.measure(RECORDS_AT_ONCE)) {
+                getContext().getSelf().tell(Measure.INSTANCE);
+                return this;
+            }
+        } catch (RuntimeException e) {
+            return fail(e);
+        }
+        measured = true;
+        handle.listener().onOpened(open.bytes(), open.storageVersion());
+        return this;
+    }
+
+    private Behavior<SnapshotStreamCommand> onNext() {
+        CheckpointStore.EtcdFile open = file;
+        if (open == null || !measured) {
+            return this;
+        }
+        try {
+            Bytes piece = open.next(PIECE_BYTES);
+            if (piece == null) {
+                return Behaviors.stopped();
+            }
+            handle.listener().onPiece(piece);
+            return this;
+        } catch (RuntimeException e) {
+            return fail(e);
+        }
+    }
+
+    private Behavior<SnapshotStreamCommand> fail(RuntimeException e) {
+        getContext().getLog().warn("cannot stream a snapshot of the store: {}", e.toString());
+        return end(EtcdError.COPY_FAILED);
+    }
+
+    private Behavior<SnapshotStreamCommand> end(EtcdError error) {
+        handle.fail(error);
+        return Behaviors.stopped();
+    }
+
+    private Behavior<SnapshotStreamCommand> onStopped() {
+        CheckpointStore.EtcdFile open = file;
+        file = null;
+        if (open != null) {
+            open.close();
+            // As in etcd: measured from taking the snapshot to the end, successful or not.
+            env.meters().store().snapshots.add(env.clock().monotonicNanos() - openedNanos);
+        }
+        onStop.run();
+        handle.fail(EtcdError.STOPPED); // ignored unless the client is still waiting
+        return this;
+    }
+}

@@ -1,0 +1,361 @@
+package dev.akkad.sim.invariants;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.member.codec.CodecException;
+import dev.akkad.member.codec.EventCodec;
+import dev.akkad.raft.ConfigChange;
+import dev.akkad.raft.Entry;
+import dev.akkad.raft.Membership;
+import dev.akkad.raft.RaftEvent;
+import dev.akkad.raft.RaftLog;
+import dev.akkad.sim.report.Findings;
+import dev.akkad.sim.report.Tally;
+import dev.akkad.store.journal.JournalLog;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks Raft's safety properties from the members' journals, without trusting the members' own bookkeeping: each term
+ * has one leader, elected by durable votes of a majority; an entry that any member applies is durable on a majority,
+ * identical everywhere, and never replaced.
+ */
+public final class RaftInvariants {
+    /** What was committed at an index: known as soon as one member has applied it. */
+    private record Committed(long term, int hash) {}
+
+    private record Ballot(long term, long candidate) {}
+
+    /** A member's log, rebuilt from its journal writes. */
+    private static final class JournalState {
+        private final String name;
+        private RaftLog log = new RaftLog();
+        /** Indexes of the membership changes in its log. */
+        private final TreeSet<Long> changes = new TreeSet<>();
+
+        private boolean readable = true;
+        private boolean wiped;
+        private long applied;
+
+        private JournalState(String name) {
+            this.name = name;
+        }
+
+        /** Whether the entry is durable on this member, in its log or in a snapshot. */
+        private boolean holds(long index, long term) {
+            return index <= log.baseIndex() || index <= log.lastIndex() && log.term(index) == term;
+        }
+    }
+
+    private final Findings findings;
+    private final Tally tally;
+    private final Bounds bounds;
+    private final SortedMap<Long, JournalState> members = new TreeMap<>();
+    private final Map<Long, Long> leaderOfTerm = new HashMap<>();
+    private final Map<Ballot, Set<Long>> votes = new HashMap<>();
+    /** How many members stood for each term. */
+    private final TreeMap<Long, Integer> candidates = new TreeMap<>();
+
+    private final List<Committed> committed = new ArrayList<>();
+    /** For each committed entry, the newest term that had a leader when it was first applied. */
+    private final List<Long> committedBy = new ArrayList<>();
+
+    /** Keyed by the index at which each takes effect. */
+    private final TreeMap<Long, Membership> memberships = new TreeMap<>();
+
+    private Consumer<ConfigChange> whenChanged = change -> {};
+    private Consumer<Entry> whenCommitted = entry -> {};
+    private long newestTerm;
+
+    public RaftInvariants(Findings findings, Tally tally, Bounds bounds) {
+        this.bounds = bounds;
+        this.findings = findings;
+        this.tally = tally;
+    }
+
+    /** Sets the initial membership. */
+    public void found(List<Long> founders) {
+        memberships.put(0L, Membership.ofVoters(founders));
+    }
+
+    /** @param listener called once for each change, when it is committed */
+    public void whenChanged(Consumer<ConfigChange> listener) {
+        whenChanged = listener;
+    }
+
+    /** @param listener called once for each entry, before any client hears of it */
+    public void whenCommitted(Consumer<Entry> listener) {
+        whenCommitted = listener;
+    }
+
+    /** The membership after all committed changes. */
+    public Membership membership() {
+        return Objects.requireNonNull(memberships.lastEntry()).getValue();
+    }
+
+    /** Whether the member's log names another member that still belongs to the cluster. */
+    public boolean knowsMembers(long id) {
+        return journal(id).log.membership().all().stream()
+                .anyMatch(other -> other != id && membership().contains(other));
+    }
+
+    public void join(long id, String name) {
+        members.put(id, new JournalState(name));
+    }
+
+    private JournalState journal(long id) {
+        JournalState journal = members.get(id);
+        if (journal == null) {
+            throw new IllegalStateException("member " + id + " is not registered");
+        }
+        return journal;
+    }
+
+    private void violation(String text) {
+        findings.add(Findings.Kind.SAFETY, text);
+    }
+
+    /** The member that won the newest election, whether or not it still leads; 0 if there was none. */
+    public long newestLeader() {
+        return leaderOfTerm.getOrDefault(newestTerm, 0L);
+    }
+
+    /** Whether several members stand for the newest term and none has won it. */
+    public boolean isVoteSplit() {
+        Map.Entry<Long, Integer> newest = candidates.lastEntry();
+        return newest != null && newest.getValue() > 1 && !leaderOfTerm.containsKey(newest.getKey());
+    }
+
+    /** The highest index that any member has applied. */
+    public long committed() {
+        return committed.size();
+    }
+
+    /** The member has lost its disk. Its earlier acknowledgements still count: the leader could not know better. */
+    public void wiped(long id) {
+        journal(id).wiped = true;
+    }
+
+    public void returned(long id) {
+        journal(id).wiped = false;
+    }
+
+    public boolean isWiped(long id) {
+        return members.containsKey(id) && journal(id).wiped;
+    }
+
+    /** Whether the member holds an entry, or has voted for another. */
+    public boolean hasTakenPart(long id) {
+        return journal(id).log.lastIndex() > 0
+                || votes.entrySet().stream()
+                        .anyMatch(given -> given.getKey().candidate() != id
+                                && given.getValue().contains(id));
+    }
+
+    /** These records are durable on a member. */
+    public void journaled(long id, List<JournalLog.Record> records) {
+        JournalState journal = journal(id);
+        for (JournalLog.Record record : records) {
+            try {
+                List<RaftEvent> events = EventCodec.decode(record.payload());
+                bounds.checkJournalWrite(journal.name, events);
+                events.forEach(event -> fold(id, journal, event));
+            } catch (CodecException | RuntimeException | AssertionError e) {
+                journal.readable = false;
+                violation("%s wrote an unreadable journal record: %s".formatted(journal.name, e));
+            }
+        }
+    }
+
+    private void fold(long id, JournalState journal, RaftEvent event) {
+        if (journal.wiped) {
+            violation("%s takes part again after its disk was wiped".formatted(journal.name));
+            return;
+        }
+        if (event instanceof RaftEvent.VoteCast vote) {
+            votes.computeIfAbsent(new Ballot(vote.term(), vote.candidate()), ballot -> new TreeSet<>())
+                    .add(id);
+            if (vote.candidate() == id) {
+                candidates.merge(vote.term(), 1, Integer::sum);
+            }
+        } else if (event instanceof RaftEvent.EntriesAppended appended) {
+            for (Entry entry : appended.entries()) {
+                Committed known = at(entry.index());
+                if (known != null && known.term() != entry.term() && journal.holds(entry.index(), known.term())) {
+                    violation("%s replaced committed entry %d of term %d by one of term %d"
+                            .formatted(journal.name, entry.index(), known.term(), entry.term()));
+                }
+            }
+        } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
+            tally.count("snapshots installed");
+            Committed known = at(installed.index());
+            if (known == null || known.term() != installed.term()) {
+                violation("%s installed a snapshot at %d of an uncommitted entry"
+                        .formatted(journal.name, installed.index()));
+            } else if (!installed.membership().equals(membershipAt(installed.index()))) {
+                violation("%s installed a snapshot at %d with %s, but the membership was %s"
+                        .formatted(
+                                journal.name,
+                                installed.index(),
+                                installed.membership(),
+                                membershipAt(installed.index())));
+            }
+            journal.changes.clear();
+        } else if (event instanceof RaftEvent.LogCompacted) {
+            tally.count("log compactions");
+        }
+        journal.log.apply(event);
+        if (event instanceof RaftEvent.EntriesAppended appended) {
+            oneChangeAtATime(journal, appended.entries());
+        }
+    }
+
+    /** A log may hold a membership change only if the previous change is committed (thesis 4.1). */
+    private void oneChangeAtATime(JournalState journal, List<Entry> entries) {
+        journal.changes.tailSet(entries.get(0).index(), true).clear();
+        for (Entry entry : entries) {
+            if (entry.kind() == Entry.Kind.CONFIG) {
+                Long before = journal.changes.floor(entry.index());
+                journal.changes.add(entry.index());
+                if (before != null && before > committed.size() && before > journal.log.baseIndex()) {
+                    long term = journal.log.term(before);
+                    Membership voters = journal.log.membershipAt(before - 1);
+                    if (holders(before, term, voters) < voters.quorum()) {
+                        violation("%s has a change at %d, but the one at %d is not committed"
+                                .formatted(journal.name, entry.index(), before));
+                    }
+                }
+            }
+        }
+    }
+
+    private Membership membershipAt(long index) {
+        return Objects.requireNonNull(memberships.floorEntry(index)).getValue();
+    }
+
+    private long holders(long index, long term, Membership membership) {
+        return membership.voters().stream()
+                .map(members::get)
+                .filter(journal -> journal != null && journal.holds(index, term))
+                .count();
+    }
+
+    private @Nullable Committed at(long index) {
+        return index >= 1 && index <= committed.size() ? committed.get((int) index - 1) : null;
+    }
+
+    /** A member opened its store, which holds the machine at {@code index}. */
+    public void opened(long id, long index) {
+        JournalState journal = journal(id);
+        journal.applied = index;
+        if (index > committed.size()) {
+            violation("%s has stored up to %d, but nothing beyond %d is committed"
+                    .formatted(journal.name, index, committed.size()));
+        }
+    }
+
+    /** A member has applied everything up to {@code index}. */
+    public void applied(long id, long index) {
+        JournalState journal = journal(id);
+        for (long next = journal.applied + 1; next <= index; next++) {
+            applied(journal, next);
+        }
+        journal.applied = index;
+    }
+
+    private void applied(JournalState journal, long index) {
+        RaftLog log = journal.log;
+        if (!journal.readable) {
+            return;
+        }
+        if (index > log.lastIndex()) {
+            violation("%s applied entry %d, which is not durable there".formatted(journal.name, index));
+            return;
+        }
+        if (index <= log.baseIndex()) {
+            return; // compacted away; the entry was checked when it was first applied
+        }
+        Entry entry = log.entry(index);
+        Committed now = new Committed(entry.term(), hash(entry));
+        Committed known = at(index);
+        if (known != null && !known.equals(now)) {
+            violation("%s applied another entry at %d: of term %d, not %d"
+                    .formatted(journal.name, index, now.term(), known.term()));
+        }
+        if (known == null) {
+            if (index != committed.size() + 1L) {
+                violation("%s applied entry %d first, but %d was the last"
+                        .formatted(journal.name, index, committed.size()));
+                return;
+            }
+            committed.add(now);
+            committedBy.add(newestTerm);
+            checkDurable(journal, index, now.term());
+            whenCommitted.accept(entry);
+            if (entry.kind() == Entry.Kind.CONFIG) {
+                ConfigChange change = ConfigChange.decode(entry.data());
+                memberships.put(index, membership().after(change));
+                whenChanged.accept(change);
+            }
+        }
+    }
+
+    private static int hash(Entry entry) {
+        Bytes data = entry.data();
+        return data.hashCode() * 31 + entry.kind().name().hashCode();
+    }
+
+    /** A change is committed by the membership before it, and later entries by the membership after it. */
+    private void checkDurable(JournalState by, long index, long term) {
+        Membership membership = membershipAt(index - 1);
+        long holders = holders(index, term, membership);
+        if (holders < membership.quorum()) {
+            violation("%s applied entry %d of term %d, which is durable on %d of %d"
+                    .formatted(
+                            by.name, index, term, holders, membership.voters().size()));
+        }
+    }
+
+    /** A member believes that it leads this term. */
+    public void leads(long id, long term) {
+        Long other = leaderOfTerm.putIfAbsent(term, id);
+        JournalState journal = journal(id);
+        if (other != null) {
+            if (other != id) {
+                violation("term %d has two leaders: %s and %s".formatted(term, journal(other).name, journal.name));
+            }
+            return;
+        }
+        tally.count("leaders");
+        newestTerm = Math.max(newestTerm, term);
+        // The leader may not know yet that the last change in its log is committed.
+        RaftLog log = journal.log;
+        Set<Long> given = votes.getOrDefault(new Ballot(term, id), Set.of());
+        Membership before = log.membershipAt(Math.max(log.baseIndex(), log.lastConfigIndex() - 1));
+        if (!isMajority(given, log.membership()) && !isMajority(given, before)) {
+            violation("%s leads term %d by durable votes of %s, but the membership is %s, previously %s"
+                    .formatted(journal.name, term, given, log.membership(), before));
+        }
+        for (long index = Math.max(1, committed.size() - 20L); index <= committed.size(); index++) {
+            Committed entry = at(index);
+            // A leader of an older term, elected by delayed votes, may lack the entry: it cannot commit anything.
+            boolean mustHold = committedBy.get((int) index - 1) < term;
+            if (mustHold && entry != null && !journal.holds(index, entry.term())) {
+                violation("%s leads term %d without committed entry %d".formatted(journal.name, term, index));
+                return;
+            }
+        }
+    }
+
+    private static boolean isMajority(Set<Long> votes, Membership membership) {
+        return membership.voters().stream().filter(votes::contains).count() >= membership.quorum();
+    }
+}

@@ -1,0 +1,32 @@
+package dev.akkad.sim.judge;
+
+import dev.akkad.sim.world.SimMember;
+import dev.akkad.sim.world.World;
+import java.util.function.BiConsumer;
+
+/** The fault that a minority keeps after all other faults are healed, while the majority must serve. */
+@SuppressWarnings("ImmutableEnumChecker") // stateless functions
+public enum Minority {
+    /** Their processes have ended. */
+    DEAD((world, member) -> member.crash()),
+    /** Their disks hang; they keep sending messages. */
+    HANGING((world, member) -> member.trouble().stall(Long.MAX_VALUE / 2)),
+    /** Their disks are full. */
+    FULL((world, member) -> member.trouble().fill(true)),
+    /** They send but do not receive. */
+    DEAF((world, member) -> world.network().cutTo(member.id())),
+    /** They receive but do not send. */
+    MUTE((world, member) -> world.network().cutFrom(member.id())),
+    /** Their stores refuse writes; their journals work. */
+    STUCK((world, member) -> member.trouble().stickStore(true));
+
+    private final BiConsumer<World, SimMember> harm;
+
+    Minority(BiConsumer<World, SimMember> harm) {
+        this.harm = harm;
+    }
+
+    public void harm(World world, SimMember member) {
+        harm.accept(world, member);
+    }
+}

@@ -1,0 +1,447 @@
+package dev.akkad.sim.network;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.member.codec.CodecException;
+import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.link.PeerLinks;
+import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.raft.Message;
+import dev.akkad.sim.loop.Host;
+import dev.akkad.sim.loop.Loop;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.options.Setting;
+import dev.akkad.sim.report.Tally;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The network between members: each direction of each pair is a link. It carries only bytes, so members share no
+ * objects.
+ *
+ * <p>Packets in flight outlive their sender. {@link Setting#GHOSTS} decides whether they are still delivered after
+ * either end has restarted.
+ */
+public final class Network {
+    /** One direction between two members. */
+    public record Link(long from, long to) {}
+
+    /** Is told what happens, for a trace. A packet that is lost is never delivered. */
+    public interface Observer {
+        default void sent(long packet, Link link, Bytes payload) {}
+
+        default void delivered(long packet, Link link, Bytes payload) {}
+
+        default void changed(Link link, boolean isCut) {}
+    }
+
+    private record Track(Link link, PeerTransport.Lane lane) {}
+
+    /** One process. That of a former release has no links: it sends and receives as by Artery alone. */
+    final class Endpoint implements PeerTransport {
+        private final long self;
+        private final Host host;
+        private final @Nullable Links links;
+        private final Set<Long> removedPeers = new HashSet<>();
+        private @Nullable Receiver receiver;
+        private long arteryDownUntilNanos;
+
+        private Endpoint(long self, Host host, boolean isFormer) {
+            this.self = self;
+            this.host = host;
+            this.links = isFormer ? null : new Links(Network.this, loop, tally, self, host, timing, this::disconnected);
+        }
+
+        private void disconnected(long peer) {
+            if (receiver != null) {
+                receiver.disconnected(peer);
+            }
+        }
+
+        Host host() {
+            return host;
+        }
+
+        @Nullable
+        Links links() {
+            return links;
+        }
+
+        @Override
+        public void send(long to, Lane lane, Bytes payload) {
+            if (host.isAlive() && links != null) {
+                links.send(to, lane, payload);
+            } else if (host.isAlive()) {
+                Network.this.send(host, new Link(self, to), lane, payload, true, () -> true);
+            }
+        }
+
+        @Override
+        public void receiver(Receiver next) {
+            receiver = next;
+        }
+
+        /** Member ids serve as addresses here. */
+        @Override
+        public void resolve(long memberId, List<String> peerUrls) {
+            if (links != null) {
+                links.resolve(memberId, peerUrls);
+            } else if (peerUrls.isEmpty()) {
+                removedPeers.add(memberId);
+            } else {
+                removedPeers.remove(memberId);
+            }
+        }
+
+        private boolean isArteryDown() {
+            return !isCalm && loop.nowNanos() < arteryDownUntilNanos;
+        }
+
+        private void deliver(long from, Packet packet) {
+            Links own = links;
+            if (own != null && packet.byArtery()) {
+                loop.submit(host, () -> own.heardByArtery(from));
+            }
+            Receiver current = Objects.requireNonNull(receiver);
+            if (links == null ? removedPeers.contains(from) : links.isRemoved(from)) {
+                tally.count("packets turned away");
+                loop.submit(host, () -> current.turnedAway(from));
+            } else {
+                loop.submit(host, () -> current.receive(from, packet.payload()));
+            }
+        }
+    }
+
+    private static final int PERCENT = 100;
+    private static final int PERMILLE = 1000;
+    private static final double REPLAY_SECONDS_MAX = 30;
+    private static final double REPLAY_SECONDS_MIN = 0.01;
+
+    private final Loop loop;
+    private final Host wire;
+    private final SplittableRandom random;
+    private final Options options;
+    private final Tally tally;
+    /** For connections, apart from what is drawn for packets. */
+    private final SplittableRandom chance;
+
+    private final PeerLinks.Timing timing;
+    private final Map<Long, Endpoint> endpoints = new HashMap<>();
+    /** For members that replaced another, the first id of their host. */
+    private final Map<Long, Long> hosts = new HashMap<>();
+
+    private final Map<Link, Bandwidth> bandwidths = new HashMap<>();
+    private final Traffic traffic = new Traffic();
+    private final Map<Track, Long> lastAt = new HashMap<>();
+    /** With the signals that wait for the link. */
+    private final Map<Link, List<Runnable>> cut = new HashMap<>();
+
+    private final Map<Link, Integer> freezes = new HashMap<>();
+    private final Map<Link, Long> frozenUntil = new HashMap<>();
+    private final Map<Link, List<Runnable>> clogged = new HashMap<>();
+    private Consumer<Link> whenReplayed = link -> {};
+    private Observer observer = new Observer() {};
+    private long packets;
+    private boolean isCalm;
+
+    public Network(Loop loop, Host wire, Options options, Tally tally) {
+        this.loop = loop;
+        this.wire = wire;
+        this.random = options.stream("network");
+        this.chance = options.stream("connections");
+        this.timing = PeerLinks.Timing.of(electionMillis(options));
+        this.options = options;
+        this.tally = tally;
+    }
+
+    /** @param listener called when a packet arrives a second time, late */
+    public void whenReplayed(Consumer<Link> listener) {
+        whenReplayed = listener;
+    }
+
+    public void observe(Observer next) {
+        observer = next;
+    }
+
+    /** Faults belong to hosts, so a new id does not escape a partition. */
+    public void sameHost(long id, long firstId) {
+        hosts.put(id, firstId);
+    }
+
+    private Link ofHosts(Link link) {
+        return hosts.isEmpty() ? link : ofHosts(link.from(), link.to());
+    }
+
+    private Link ofHosts(long from, long to) {
+        return new Link(hosts.getOrDefault(from, from), hosts.getOrDefault(to, to));
+    }
+
+    /** The transport of a new process. */
+    public PeerTransport transport(long self, Host host) {
+        Endpoint started = new Endpoint(self, host, chance.nextInt(PERCENT) < options.of(Setting.FORMER_PERCENT));
+        endpoints.put(self, started);
+        return started;
+    }
+
+    /** For this long, packets by Artery to and from the member's process are lost. Its links are not affected. */
+    public void interruptArtery(long id, long nanos) {
+        Endpoint endpoint = Objects.requireNonNull(endpoints.get(id));
+        endpoint.arteryDownUntilNanos = Math.max(endpoint.arteryDownUntilNanos, loop.nowNanos() + nanos);
+    }
+
+    /** The process that a connection to a member would reach. */
+    @Nullable
+    Endpoint listening(long id) {
+        Endpoint endpoint = endpoints.get(id);
+        return endpoint != null && endpoint.host.isAlive() && endpoint.receiver != null ? endpoint : null;
+    }
+
+    /**
+     * Carries a step of TCP itself: never lost, but held for as long as the link is cut or clogged, or whose frozen
+     * connections may not have been noticed yet.
+     */
+    public void signal(Link link, Runnable arrival) {
+        loop.later(wire, delay(chance), () -> pass(ofHosts(link), arrival));
+    }
+
+    private void pass(Link link, Runnable arrival) {
+        List<Runnable> held = cut.containsKey(link) ? cut.get(link) : clogged.get(link);
+        if (held == null) {
+            arrival.run();
+        } else {
+            held.add(() -> pass(link, arrival));
+        }
+    }
+
+    /** Whether nothing listens at the first URL of each member. */
+    boolean listsDeadUrls() {
+        return options.of(Setting.DEAD_URLS) == 1;
+    }
+
+    /** How often a link has frozen all its connections. */
+    int freezes(Link link) {
+        return freezes.getOrDefault(ofHosts(link), 0);
+    }
+
+    public boolean happens(Setting setting) {
+        return !isCalm && random.nextInt(PERMILLE) < options.of(setting);
+    }
+
+    public Traffic traffic() {
+        return traffic;
+    }
+
+    /** @param isOpen whether its connection still exists; what waits for bandwidth is lost with it */
+    void send(
+            Host sender, Link link, PeerTransport.Lane lane, Bytes payload, boolean byArtery, BooleanSupplier isOpen) {
+        loop.digest().add(payload.unsafeArray());
+        tally.count("packets");
+        observer.sent(++packets, link, payload);
+        Endpoint target = listening(link.to());
+        if (happens(Setting.LOSS_PERMILLE)) {
+            tally.count("packets lost");
+            return;
+        }
+        Packet packet = new Packet(packets, sender, target, new Track(link, lane), payload, byArtery);
+        bandwidths
+                .computeIfAbsent(link, unused -> new Bandwidth(loop, wire, options.of(Setting.LINK_KILOBITS)))
+                .send(
+                        lane,
+                        payload.length(),
+                        () -> cut.containsKey(ofHosts(link)) || !isOpen.getAsBoolean(),
+                        nanos -> depart(packet, nanos));
+    }
+
+    private void depart(Packet packet, long inNanos) {
+        Link link = packet.track().link();
+        Bytes payload = packet.payload();
+        traffic.carried(link, packet.track().lane(), payload);
+        dispatch(packet, inNanos + delay(random));
+        if (happens(Setting.DUPLICATE_PERMILLE) && !isProposal(payload)) {
+            tally.count("packets doubled");
+            dispatch(packet, inNanos + delay(random));
+        }
+        if (happens(Setting.REPLAY_PERMILLE) && !isProposal(payload)) {
+            tally.count("packets replayed late");
+            loop.later(wire, replayNanos(), () -> {
+                if (!isCalm) {
+                    whenReplayed.accept(link);
+                    arrive(packet);
+                }
+            });
+        }
+    }
+
+    /**
+     * Whether the payload must not be duplicated. The leader does not deduplicate forwarded proposals, and a real
+     * connection never repeats one. A membership change tolerates a duplicate, but not one that arrives half a minute
+     * after the change was refused. All other messages may be repeated freely.
+     */
+    private static boolean isProposal(Bytes payload) {
+        try {
+            PeerMessage message = PeerCodec.decode(payload);
+            return message instanceof PeerMessage.ChangeAsked
+                    || message instanceof PeerMessage.RaftBatch batch
+                            && batch.messages().stream().anyMatch(Message.ForwardedProposal.class::isInstance);
+        } catch (CodecException e) {
+            throw new IllegalStateException("a member sent an undecodable message", e);
+        }
+    }
+
+    /** @param target the process that the sender was connected to; null if there was none */
+    private record Packet(
+            long number, Host sender, @Nullable Endpoint target, Track track, Bytes payload, boolean byArtery) {}
+
+    private long delay(SplittableRandom source) {
+        long mean = TimeUnit.MICROSECONDS.toNanos(options.of(Setting.LINK_MEAN_MICROS));
+        long least = TimeUnit.MICROSECONDS.toNanos(options.of(Setting.LINK_MIN_MICROS));
+        long drawn = least + (long) (-Math.log(1 - source.nextDouble()) * mean);
+        return isCalm ? Math.min(drawn, calmNanosMax()) : drawn;
+    }
+
+    /** Raft promises a leader only if messages are much faster than elections (paper, 5.6). */
+    private long calmNanosMax() {
+        return TimeUnit.MILLISECONDS.toNanos(timing.electionMillis()) / 20;
+    }
+
+    private static long electionMillis(Options options) {
+        return options.of(Setting.TICK_MILLIS) * options.of(Setting.ELECTION_TICKS);
+    }
+
+    /** Log-uniform, so a replay is as likely to arrive at once as in a later term. */
+    private long replayNanos() {
+        double seconds = REPLAY_SECONDS_MIN * Math.pow(REPLAY_SECONDS_MAX / REPLAY_SECONDS_MIN, random.nextDouble());
+        return (long) (TimeUnit.SECONDS.toNanos(1) * seconds);
+    }
+
+    private void dispatch(Packet packet, long delay) {
+        long at = loop.nowNanos() + delay;
+        if (happens(Setting.REORDER_PERMILLE)) {
+            tally.count("packets reordered");
+        } else {
+            at = Math.max(at, lastAt.getOrDefault(packet.track(), 0L) + 1);
+            lastAt.put(packet.track(), at);
+        }
+        loop.later(wire, at - loop.nowNanos(), () -> arrive(packet));
+    }
+
+    private void arrive(Packet packet) {
+        Link link = packet.track().link();
+        if (cut.containsKey(ofHosts(link))) {
+            tally.count("packets cut off");
+            return;
+        }
+        List<Runnable> held = clogged.get(ofHosts(link));
+        if (held != null) {
+            tally.count("packets clogged");
+            held.add(() -> arrive(packet));
+            return;
+        }
+        Endpoint port = listening(link.to());
+        if (port == null) {
+            return;
+        }
+        Endpoint source = Objects.requireNonNull(endpoints.get(link.from()));
+        if (packet.byArtery() && (port.isArteryDown() || source.isArteryDown())) {
+            tally.count("packets lost in a rebuild");
+            return;
+        }
+        boolean isOfOldConnection = !packet.sender().isAlive() || port != packet.target();
+        if (isOfOldConnection) {
+            if (options.of(Setting.GHOSTS) == 0) {
+                return;
+            }
+            tally.count("packets of the dead");
+        }
+        observer.delivered(packet.number(), link, packet.payload());
+        port.deliver(link.from(), packet);
+    }
+
+    /** Some cuts are a firewall's that forgets the connections: they stay silent after the link is mended. */
+    public void cut(long from, long to) {
+        Link link = ofHosts(from, to);
+        if (cut.putIfAbsent(link, new ArrayList<>()) == null) {
+            observer.changed(link, true);
+        }
+        if (chance.nextInt(PERCENT) < options.of(Setting.FREEZE_PERCENT)) {
+            freezes.merge(link, 1, Integer::sum);
+            frozenUntil.put(link, Long.MAX_VALUE);
+        }
+    }
+
+    public void mend(long from, long to) {
+        Link link = ofHosts(from, to);
+        List<Runnable> held = cut.remove(link);
+        if (held == null) {
+            return;
+        }
+        observer.changed(link, false);
+        // An idle connection is pinged after dialMillis, and given up within two election time-outs of that.
+        long noticeNanos = TimeUnit.MILLISECONDS.toNanos(timing.dialMillis() + 2 * timing.electionMillis());
+        frozenUntil.replace(link, Long.MAX_VALUE, loop.nowNanos() + noticeNanos);
+        held.forEach(Runnable::run);
+    }
+
+    /** The links that are cut or clogged, or whose frozen connections may not have been noticed yet. */
+    public Set<Link> broken() {
+        Set<Link> broken = new HashSet<>(cut.keySet());
+        frozenUntil.values().removeIf(until -> until < loop.nowNanos());
+        broken.addAll(frozenUntil.keySet());
+        broken.addAll(clogged.keySet());
+        return broken;
+    }
+
+    /** Cuts all links to a member. */
+    public void cutTo(long to) {
+        endpoints.keySet().stream().filter(other -> other != to).forEach(other -> cut(other, to));
+    }
+
+    /** Cuts all links from a member. */
+    public void cutFrom(long from) {
+        endpoints.keySet().stream().filter(other -> other != from).forEach(other -> cut(from, other));
+    }
+
+    public void clog(long from, long to) {
+        clogged.putIfAbsent(ofHosts(from, to), new ArrayList<>());
+    }
+
+    public void unclog(long from, long to) {
+        List<Runnable> held = clogged.remove(ofHosts(from, to));
+        if (held != null) {
+            held.forEach(Runnable::run);
+        }
+    }
+
+    /** From now on every packet arrives once, in order and quickly. */
+    public void calm() {
+        isCalm = true;
+        mend();
+    }
+
+    public void endCalm() {
+        isCalm = false;
+    }
+
+    /** Restores cut and clogged links. Random loss and delay continue. */
+    public void mend() {
+        inOrder(cut.keySet()).forEach(link -> mend(link.from(), link.to()));
+        inOrder(clogged.keySet()).forEach(link -> unclog(link.from(), link.to()));
+    }
+
+    private static List<Link> inOrder(Set<Link> links) {
+        return links.stream()
+                .sorted(Comparator.comparingLong(Link::from).thenComparingLong(Link::to))
+                .toList();
+    }
+}

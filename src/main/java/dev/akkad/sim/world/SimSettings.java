@@ -1,0 +1,61 @@
+package dev.akkad.sim.world;
+
+import dev.akkad.member.AutopilotSettings;
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.MemberSettings;
+import dev.akkad.member.auth.AuthSettings;
+import dev.akkad.sim.options.DataLoss;
+import dev.akkad.sim.options.Options;
+import dev.akkad.sim.options.Setting;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** The flags of a simulated member, from the options of its run. */
+final class SimSettings {
+    private static final int LEARNERS_MAX = 2;
+
+    private SimSettings() {}
+
+    static MemberSettings of(World world, SimMember member, AutopilotSettings autopilot) {
+        boolean founder = member.isFounder();
+        Options options = world.options();
+        Duration compareEvery = Duration.ofMillis(options.of(Setting.COMPARE_MILLIS));
+        List<MemberInfo> founding = founder ? world.founding() : List.of();
+        boolean isForcedAlone = options.of(Setting.FORCED_ALONE) != 0 && founding.size() == 1 && member.starts() == 1;
+        boolean isStrict = options.of(Setting.STRICT) != 0;
+        return new MemberSettings(
+                member.name(),
+                Path.of("simulated"),
+                SimMember.CLUSTER_ID,
+                member.id(),
+                founding,
+                List.of("http://" + member.name() + ":2379"),
+                new MemberSettings.Timing(
+                        Duration.ofMillis(options.of(Setting.TICK_MILLIS)),
+                        World.HEARTBEAT_TICKS,
+                        options.count(Setting.ELECTION_TICKS),
+                        Duration.ofMillis(options.of(Setting.PROGRESS_MILLIS)),
+                        Duration.ofMinutes(1)),
+                world.bounds().limits(),
+                new MemberSettings.AutoCompaction(
+                        MemberSettings.AutoCompaction.Mode.PERIODIC, options.of(Setting.KEPT_MILLIS)),
+                new MemberSettings.Maintenance(
+                        compareEvery.toMillis() > 0 && (!world.hasAutopilot() || DataLoss.checksAtStart(options)),
+                        compareEvery,
+                        compareEvery,
+                        options.count(Setting.COMPACTION_BATCH),
+                        MemberSettings.Maintenance.COMPACTION_PAUSE,
+                        0,
+                        Duration.ofMillis(options.of(Setting.CHECKPOINT_MILLIS))),
+                AuthSettings.DEFAULT,
+                !world.hasAutopilot()
+                        ? new MemberSettings.Reconfiguration(
+                                isStrict,
+                                LEARNERS_MAX + options.count(Setting.REPLICAS),
+                                isForcedAlone,
+                                !founder && options.of(Setting.REPLICAS) > 0,
+                                autopilot)
+                        : new MemberSettings.Reconfiguration(isStrict, 1, false, false, autopilot));
+    }
+}

@@ -1,0 +1,5 @@
+/** A step of the build, left out of {@code akkad.jar}: rewrites the server's jars for a quicker start. */
+@NullMarked
+package dev.akkad.startup.jars;
+
+import org.jspecify.annotations.NullMarked;

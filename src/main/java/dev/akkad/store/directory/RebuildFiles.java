@@ -1,0 +1,119 @@
+package dev.akkad.store.directory;
+
+import dev.akkad.store.level.DamagedException;
+import dev.akkad.store.level.Directories;
+import dev.akkad.store.level.SpaceGuard;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+
+/**
+ * What a member with {@code --autopilot} keeps on disk while it is replaced.
+ *
+ * <pre>{@code
+ * DIR/member/damaged   these files must not serve again; holds the reason, then the id of their history
+ * DIR/.rejoin          a cluster has run, so none may be founded
+ * DIR/.epoch           under the Helm chart, the recovery that these files belong to
+ * DIR/member.damaged/  the marked files, once the member is removed; never deleted
+ * }</pre>
+ */
+public final class RebuildFiles {
+    public static final String NOTE = ".rejoin";
+    public static final String EPOCH = ".epoch";
+    public static final String ASIDE = "member.damaged";
+
+    private static final String HISTORY = "history=";
+
+    private final DataDirLayout layout;
+    private final Path marker;
+    private final Path note;
+
+    public RebuildFiles(Path directory) {
+        this.layout = new DataDirLayout(directory);
+        this.marker = layout.member().resolve("damaged");
+        this.note = directory.resolve(NOTE);
+    }
+
+    public Path aside() {
+        return layout.root().resolve(ASIDE);
+    }
+
+    public boolean isMarked() {
+        return Files.exists(marker);
+    }
+
+    /** Works on a full disk too, where the marker may stay empty. */
+    public void mark(String reason, long history) throws IOException {
+        try {
+            Files.writeString(marker, reason + "\n" + HISTORY + Long.toHexString(history) + "\n");
+        } catch (IOException e) {
+            if (!isMarked()) {
+                throw e;
+            }
+        }
+        Directories.sync(layout.member());
+    }
+
+    /** Present if the files are marked: the id of their history, or 0 if it is not known. */
+    public OptionalLong markedHistory() throws IOException {
+        if (!isMarked()) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(new String(Files.readAllBytes(marker), StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.matches(HISTORY + "\\p{XDigit}{1,16}"))
+                .mapToLong(line -> Long.parseUnsignedLong(line.substring(HISTORY.length()), 16))
+                .findFirst()
+                .orElse(0));
+    }
+
+    public void unmark() throws IOException {
+        Files.delete(marker);
+        Directories.sync(layout.member());
+    }
+
+    /**
+     * The room for a copy of the data, above the mark at which puts stop. Beside old files it takes twice that mark,
+     * at which autopilot would also clear NOSPACE.
+     */
+    public long spareBytes(SpaceGuard.Marks marks) {
+        boolean keepsFiles = Files.exists(layout.identity()) || hasFilesAside();
+        return layout.root().toFile().getUsableSpace() - (keepsFiles ? 2 : 1) * marks.lowBytes();
+    }
+
+    public boolean hasFilesAside() {
+        return Files.exists(aside());
+    }
+
+    /** A journal under {@code --wal-dir} stays there, linked from the files that are set aside. */
+    public void setAside() throws IOException {
+        DirectoryLock.take(layout.member()).close(); // throws if another process uses the files
+        Directories.rename(layout.member(), aside());
+    }
+
+    /** The member that the files belong to; 0 = none, or not readable. */
+    public long memberId() throws IOException {
+        try {
+            IdentityFile file = IdentityFile.read(layout);
+            return file == null ? 0 : file.identity().memberId();
+        } catch (DamagedException e) {
+            return 0;
+        }
+    }
+
+    public boolean hasNote() {
+        return Files.exists(note);
+    }
+
+    public void writeNote() throws IOException {
+        Directories.createPrivate(layout.root());
+        Directories.syncName(layout.root());
+        Directories.replace(note, new byte[0]);
+    }
+
+    public void deleteNote() throws IOException {
+        Files.deleteIfExists(note);
+    }
+}

@@ -1,0 +1,15 @@
+package dev.akkad.cli;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+
+/** The result of running one of the programs of {@code akkad}. */
+record Ran(int exitCode, String out, String err) {
+    static Ran bench(List<String> arguments) {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int exitCode = BenchProgram.run(arguments, new PrintWriter(out, true), new PrintWriter(err, true));
+        return new Ran(exitCode, out.toString(), err.toString());
+    }
+}

@@ -1,0 +1,123 @@
+package dev.akkad.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.Quiet;
+import dev.akkad.Slow;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@ExtendWith(Quiet.class)
+@Slow
+final class SimProgramTest {
+    @TempDir
+    Path temp;
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    private int run(String... arguments) {
+        return SimProgram.run(List.of(arguments), new PrintWriter(out, true), new PrintWriter(err, true));
+    }
+
+    @Test
+    void aRunPrintsItsSettingsAndResult() {
+        assertThat(run("--seed", "2", "--set", "seconds=5")).isZero();
+
+        assertThat(out.toString())
+                .contains("members=", "faults a minute", "digest", "virtual seconds: sound", "writes answered");
+    }
+
+    @Test
+    void aTraceIsLinesOfJson() throws IOException {
+        Path file = temp.resolve("trace");
+
+        assertThat(run("--seed", "2", "--set", "seconds=5", "--trace", file.toString()))
+                .isZero();
+
+        assertThat(Files.readAllLines(file))
+                .allMatch(line -> line.startsWith("{\"") && line.endsWith("}"))
+                .anyMatch(line -> line.contains("\"what\":\"leads\""))
+                .first()
+                .asString()
+                .startsWith("{\"schema\":1,\"seed\":2,");
+    }
+
+    @Test
+    void aMutantIsReportedByExitCodeWithAReplayCommand() {
+        assertThat(run("--scenario", "stale-read", "--seed", "1", "--mutant", "read-local", "--no-shrink"))
+                .isEqualTo(1);
+
+        assertThat(out.toString()).contains("SAFETY", "again: akkad sim --seed 1", "--mutant read-local");
+        assertReplays("again");
+    }
+
+    @Test
+    void theSmallestRunFailsToo() {
+        assertThat(run("--scenario", "stale-read", "--seed", "1", "--set", "seconds=3", "--mutant", "read-local"))
+                .isEqualTo(1);
+
+        assertReplays("smallest");
+    }
+
+    private void assertReplays(String label) {
+        String arguments = out.toString()
+                .split(label + ": akkad sim ", 2)[1]
+                .lines()
+                .findFirst()
+                .orElseThrow();
+        out.getBuffer().setLength(0);
+
+        assertThat(run((arguments + " --no-shrink").split(" "))).isEqualTo(1);
+        assertThat(out.toString()).contains("SAFETY");
+    }
+
+    @Test
+    void invalidArgumentsAreRefused() {
+        assertThat(run()).isEqualTo(SimProgram.USAGE);
+        assertThat(run("--seed", "1", "--only", "earthquake")).isEqualTo(SimProgram.USAGE);
+        assertThat(run("--seed", "1", "--set", "nonsense=1")).isEqualTo(SimProgram.USAGE);
+        assertThat(run("--seeds", "5")).isEqualTo(SimProgram.USAGE);
+        assertThat(err.toString()).contains("earthquake", "nonsense", "A..B");
+    }
+
+    @Test
+    void aMistypedFlagGetsASuggestion() {
+        assertThat(run("--sed", "1")).isEqualTo(SimProgram.USAGE);
+
+        assertThat(err.toString().lines())
+                .containsExactly(
+                        "Error: unknown flag: --sed", "Did you mean --seed? Run 'akkad sim --help' for usage.");
+    }
+
+    @Test
+    void helpShowsFlagsExamplesAndExitCodes() {
+        assertThat(run("--help")).isZero();
+
+        assertThat(out.toString())
+                .contains("akkad sim [flags]", "--seed int", "EXAMPLES:", "akkad sim --list", "EXIT CODES:", "  64 ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--seeds 5..1",
+                "--seed 1 --set members=0",
+                "--seeds 1..2 --set members=0",
+                "--seeds 1..2 --threads 0"
+            })
+    void runningNothingIsNoSuccess(String line) {
+        PrintWriter nowhere = new PrintWriter(PrintWriter.nullWriter());
+        assertThat(SimProgram.run(List.of(line.split(" ", -1)), nowhere, nowhere))
+                .isEqualTo(SimProgram.USAGE);
+    }
+}
