@@ -135,7 +135,8 @@ final class ArchitectureTest {
     static final ArchRule CLIENTS_KNOW_A_MEMBER_BY_ITS_WIRE = noClasses()
             .that(resideInAnyPackage(trees("bench", "client", "cli.parser", "cli.print", "cli.session", "cli.command")))
             .should()
-            .dependOnClassesThat(resideInAnyPackage(trees("store", "member", "api", "server", "sim", "lab", "startup.config")))
+            .dependOnClassesThat(
+                    resideInAnyPackage(trees("store", "member", "api", "server", "sim", "lab", "startup.config")))
             .because("they work on etcd as well, and load nothing that they do not need");
 
     @ArchTest

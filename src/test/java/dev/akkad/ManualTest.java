@@ -19,7 +19,8 @@ final class ManualTest {
 
     @Test
     void linksAndAnchorsResolve() {
-        Stream<Path> others = Stream.of("CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md").map(Path::of);
+        Stream<Path> others =
+                Stream.of("CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md").map(Path::of);
         Stream<String> broken = Stream.concat(Manual.pages().stream(), others)
                 .flatMap(page -> Manual.links(page).stream()
                         .filter(link -> !link.startsWith("https://") && !resolves(page, link))

@@ -63,8 +63,7 @@ public final class BesideLists implements Workload {
         try {
             for (int i = 0; i < readers; i++) {
                 listers.add(new Lister(
-                        Futures.await(
-                                endpoint.connect(loops, loops.next()), TIMEOUT_SECONDS, "connect to " + endpoint),
+                        Futures.await(endpoint.connect(loops, loops.next()), TIMEOUT_SECONDS, "connect to " + endpoint),
                         failed));
             }
         } catch (BenchException | InterruptedException e) {

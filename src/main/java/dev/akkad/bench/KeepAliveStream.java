@@ -54,8 +54,7 @@ final class KeepAliveStream extends Exchange {
             long nowNanos = System.nanoTime();
             waiting = false;
             boolean alive = ttlSeconds > 0;
-            lane.ended(
-                    startNanos, nowNanos, alive ? GrpcCode.OK : GrpcCode.NOT_FOUND, alive ? "" : "no such lease");
+            lane.ended(startNanos, nowNanos, alive ? GrpcCode.OK : GrpcCode.NOT_FOUND, alive ? "" : "no such lease");
             lane.next(this, nowNanos);
         }
     }

@@ -30,7 +30,11 @@ public final class ReportText {
         text.append(String.format(Locale.ROOT, "  %-12s%d%n", "errors", report.errorCount()));
         report.errors()
                 .forEach((status, error) -> text.append(String.format(
-                        Locale.ROOT, "    %d x %s: %s%n", error.count(), GrpcCode.of(status).name(), error.firstText())));
+                        Locale.ROOT,
+                        "    %d x %s: %s%n",
+                        error.count(),
+                        GrpcCode.of(status).name(),
+                        error.firstText())));
         if (report.unanswered() > 0) {
             text.append(String.format(Locale.ROOT, "    %d without an answer at the end%n", report.unanswered()));
         }

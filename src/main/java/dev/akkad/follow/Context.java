@@ -49,7 +49,8 @@ record Context(
     /**
      * A source that does not answer soon must not keep the clients waiting: they are released, and it is asked again.
      */
-    static CutOverProtocol.Result resolve(Cluster source, Cluster target) throws RpcException, Refusal, InterruptedException {
+    static CutOverProtocol.Result resolve(Cluster source, Cluster target)
+            throws RpcException, Refusal, InterruptedException {
         source.limitTo(Deadline.after(SOURCE_PATIENCE));
         try {
             return protocol(source, target).resolve();

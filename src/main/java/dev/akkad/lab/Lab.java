@@ -43,7 +43,8 @@ public final class Lab implements PortDecorator, Closeable {
     private final ActorKiller killer = new ActorKiller(ActorKiller.Plan.NONE);
     private final Map<DiskFile, DiskFault> disks = new EnumMap<>(DiskFile.class);
     private final AtomicLong aheadMillis = new AtomicLong();
-    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("akkad-lab"));
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("akkad-lab"));
     private final List<LabServer> servers = new ArrayList<>();
     private volatile boolean leads;
     private volatile @Nullable MemberNode node;

@@ -80,8 +80,7 @@ final class Changes {
     }
 
     private void alarm(Response.AlarmMember alarm, String change) {
-        String subject =
-                alarm.memberId() == 0 ? "the cluster" : after.view().name(alarm.memberId());
+        String subject = alarm.memberId() == 0 ? "the cluster" : after.view().name(alarm.memberId());
         events.accept(Kind.ALARM, alarm.type() + " alarm " + change + " for " + subject);
     }
 

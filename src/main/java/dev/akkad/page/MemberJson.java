@@ -24,8 +24,7 @@ final class MemberJson {
 
     static void writeMembers(ClusterView view, ObjectNode line) {
         ArrayNode members = line.putArray("members");
-        view
-                .all()
+        view.all()
                 .sorted(Comparator.comparing(MemberView::name))
                 .forEach(member -> writeMember(view, member, members.addObject()));
     }

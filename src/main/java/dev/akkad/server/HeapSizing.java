@@ -78,7 +78,8 @@ public final class HeapSizing {
 
     /** Runs until the process ends. It does nothing with another collector, or if the user has set G1's options. */
     public static void start() {
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("akkad-heap"));
+        ScheduledExecutorService timer =
+                Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("akkad-heap"));
         // Not at once: loading the management classes would delay the start.
         var unused = timer.schedule(() -> begin(timer), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * @param training whether to serve a few requests and end, for the class-data archive
  * @param others flags passed on to every member
  */
-public record LocalOptions(int members, int basePort, Path dataDir, boolean ephemeral, boolean training, List<String> others) {
+public record LocalOptions(
+        int members, int basePort, Path dataDir, boolean ephemeral, boolean training, List<String> others) {
     static final int MEMBERS_MAX = 7;
 
     private static final String DATA_DIR_DEFAULT = "akkad.local";

@@ -10,7 +10,6 @@ import dev.akkad.store.records.StoreFormat;
 import dev.akkad.store.records.StoreView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,9 @@ final class LogThrottleTest {
     private final LogThrottle throttle = LogThrottle.perSecond(2);
 
     private long admittedOfFive(Object key, long nowMillis) {
-        return IntStream.range(0, 5).filter(line -> throttle.admits(key, nowMillis)).count();
+        return IntStream.range(0, 5)
+                .filter(line -> throttle.admits(key, nowMillis))
+                .count();
     }
 
     @Test

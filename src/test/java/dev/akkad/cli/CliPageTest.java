@@ -49,7 +49,9 @@ final class CliPageTest {
     @Test
     void everyFlagExists() throws IOException {
         List<String> flags = Stream.of(
-                        CommandTree.of("").with(GlobalFlags.ALL), UtlTree.of("").with(UtlTree.GLOBALS), HelpProgram.tree())
+                        CommandTree.of("").with(GlobalFlags.ALL),
+                        UtlTree.of("").with(UtlTree.GLOBALS),
+                        HelpProgram.tree())
                 .flatMap(CliPageTest::flags)
                 .map(Flag::name)
                 .toList();

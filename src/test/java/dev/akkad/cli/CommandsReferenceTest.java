@@ -47,8 +47,8 @@ final class CommandsReferenceTest {
         if (command.children().isEmpty()) {
             text.append("Usage: " + code((title + " " + command.synopsis()).strip()) + "\n\n");
             // akkad local repeats the flags of a member, which have a page of their own.
-            text.append(flags(command.flags().stream()
-                    .filter(flag -> !program.flags().contains(flag))));
+            text.append(flags(
+                    command.flags().stream().filter(flag -> !program.flags().contains(flag))));
         } else {
             text.append(contents(title, command)).append(sharedFlags(command.flags()));
         }
@@ -67,7 +67,9 @@ final class CommandsReferenceTest {
     }
 
     private static String about(Command<?> command) {
-        return prose(command.about()).replaceAll("docs/(\\S+\\.md)", "[$1](../$1)").replaceFirst("\\.?$", ".");
+        return prose(command.about())
+                .replaceAll("docs/(\\S+\\.md)", "[$1](../$1)")
+                .replaceFirst("\\.?$", ".");
     }
 
     private static String sharedFlags(List<Flag> flags) {

@@ -167,7 +167,8 @@ final class CutOverProtocolTest {
         void makeNextCall() {
             calls = 0;
             callsMax++;
-            CutOverProtocol<IOException> protocol = new CutOverProtocol<>(source.party(this), target.party(this), random::nextLong);
+            CutOverProtocol<IOException> protocol =
+                    new CutOverProtocol<>(source.party(this), target.party(this), random::nextLong);
             try {
                 if (cutsOver) {
                     CutOverProtocol<IOException>.Attempt steps = protocol.attempt(attempt);

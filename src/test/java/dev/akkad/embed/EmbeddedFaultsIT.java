@@ -82,7 +82,9 @@ final class EmbeddedFaultsIT {
     }
 
     private static long savedSnapshots(AkkadCluster etcd) {
-        return etcd.log().stream().filter(line -> line.contains("saved snapshot")).count();
+        return etcd.log().stream()
+                .filter(line -> line.contains("saved snapshot"))
+                .count();
     }
 
     /** What a port answers to an HTTP request; nothing if it resets the connection. */

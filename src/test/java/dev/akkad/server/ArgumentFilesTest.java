@@ -28,7 +28,8 @@ final class ArgumentFilesTest {
         assertThat(names())
                 .filteredOn(name -> oldestJava(name) <= Jdks.feature(jdk))
                 .isNotEmpty()
-                .allSatisfy(name -> assertThat(complaints(jdk, DIRECTORY.resolve(name))).isEmpty());
+                .allSatisfy(name ->
+                        assertThat(complaints(jdk, DIRECTORY.resolve(name))).isEmpty());
     }
 
     @ParameterizedTest

@@ -44,8 +44,8 @@ public final class CheckMetrics {
     }
 
     void write(MetricFamilies families) {
-        MetricFamilies.Family runs = families.counters(
-                "etcd_server_healthchecks_total", "Runs of each check behind /livez and /readyz.");
+        MetricFamilies.Family runs =
+                families.counters("etcd_server_healthchecks_total", "Runs of each check behind /livez and /readyz.");
         MetricFamilies.Family last =
                 families.gauges("etcd_server_healthcheck", "Whether each health check passed when it last ran.");
         for (Check check : byPath.values()) {

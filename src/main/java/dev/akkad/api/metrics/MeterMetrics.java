@@ -44,7 +44,8 @@ final class MeterMetrics {
         families.counters(
                 "akkad_autopilot_waits_total",
                 "Times that the autopilot had to wait; each reason counts once a minute.",
-                "rule", log.waits.all());
+                "rule",
+                log.waits.all());
         families.gauge(
                 "akkad_autopilot_waiting_seconds",
                 "For how long a join, repair or promotion has waited without a step.",
@@ -65,8 +66,8 @@ final class MeterMetrics {
                             "When the certificate that must be renewed first expires; 0 without TLS.")
                     .add(validity.notAfter().getEpochSecond(), "port", port.text());
             families.gauges(
-                    "akkad_certificate_renewal_timestamp_seconds",
-                    "When a certificate is due for renewal; 0 without TLS.")
+                            "akkad_certificate_renewal_timestamp_seconds",
+                            "When a certificate is due for renewal; 0 without TLS.")
                     .add(validity.renewalDue().getEpochSecond(), "port", port.text());
         }
     }

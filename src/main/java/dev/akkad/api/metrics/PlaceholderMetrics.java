@@ -20,10 +20,12 @@ final class PlaceholderMetrics {
         durations(
                 families, "etcd_debugging_disk_backend_commit_spill_duration_seconds", "Always 0: there is no bbolt.");
         durations(
-                families, "etcd_debugging_snap_save_marshalling_duration_seconds",
+                families,
+                "etcd_debugging_snap_save_marshalling_duration_seconds",
                 "Always 0: there are no Raft snapshot files.");
         durations(
-                families, "etcd_debugging_snap_save_total_duration_seconds",
+                families,
+                "etcd_debugging_snap_save_total_duration_seconds",
                 "Always 0: there are no Raft snapshot files.");
         durations(families, "etcd_snap_fsync_duration_seconds", "Always 0: there are no Raft snapshot files.");
         families.gauge("etcd_grpc_proxy_cache_hits_total", "Always 0: there is no proxy.", 0);

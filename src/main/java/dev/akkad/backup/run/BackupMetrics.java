@@ -68,7 +68,10 @@ final class BackupMetrics {
                 "akkad_backup_last_success_timestamp_seconds",
                 "Every write before this time can be restored.",
                 completeUntil.getEpochSecond());
-        page.gauge("akkad_backup_last_snapshot_timestamp_seconds", "Time of the newest snapshot.", snapshot.getEpochSecond());
+        page.gauge(
+                "akkad_backup_last_snapshot_timestamp_seconds",
+                "Time of the newest snapshot.",
+                snapshot.getEpochSecond());
         page.gauge(
                 "akkad_backup_last_verification_timestamp_seconds",
                 "When a snapshot last passed a verification.",
@@ -83,7 +86,9 @@ final class BackupMetrics {
                 "The current generation; it rises after a gap, or a restore of the cluster.",
                 generation);
         page.gauge(
-                "akkad_backup_generation_start_timestamp_seconds", "When the generation began.", generationStart.getEpochSecond());
+                "akkad_backup_generation_start_timestamp_seconds",
+                "When the generation began.",
+                generationStart.getEpochSecond());
         page.gauge("akkad_backup_size_bytes", "Size of all objects at the last listing.", catalog.bytes(catalog.all()));
         tasks.forEach(task -> task.reportFailures(page, "akkad_backup_failures_total"));
         return page.text();

@@ -101,7 +101,8 @@ public final class CompareCommand {
                             "length of a value; in storage rows 2000 and 20000 unless given,"
                                     + " in backup and restore 2000, in million 1000, in ten-million 100"),
                     Flag.text("dir", "", "where the members' directories are made and removed (default: target/bench)"),
-                    Flag.text("chart", "", "also draw the table in FILE, as an SVG with a pair of bars for each figure"),
+                    Flag.text(
+                            "chart", "", "also draw the table in FILE, as an SVG with a pair of bars for each figure"),
                     Flag.fraction(
                             "age",
                             "120",
@@ -119,15 +120,22 @@ public final class CompareCommand {
                                     + " calls a second of the steady client of flood, 500"),
                     Flag.fraction("apiserver-rate", "200", "operations a second of apiserver"),
                     Flag.integer("objects", MixLoad.OBJECTS, "objects of apiserver"),
-                    Flag.fraction("short-seconds", "20", "length of one measurement of fixed-rate and of the large rows"),
+                    Flag.fraction(
+                            "short-seconds", "20", "length of one measurement of fixed-rate and of the large rows"),
                     Flag.integer(
                             "stored-keys",
                             1_000_000,
                             "keys of reopen, restore, follow-delete and million;"
                                     + " of ten-million ten times as many unless given"),
-                    Flag.fraction("large-gib", "32", "GiB of values in the large rows; large-catch-up takes three eighths"),
-                    Flag.text("baseline", "", "in audit, another akkad program to measure in turn, such as an earlier build"),
-                    Flag.bool("until-snapshot", "in backup, prolong each round until the backup has stored another snapshot"))
+                    Flag.fraction(
+                            "large-gib", "32", "GiB of values in the large rows; large-catch-up takes three eighths"),
+                    Flag.text(
+                            "baseline",
+                            "",
+                            "in audit, another akkad program to measure in turn, such as an earlier build"),
+                    Flag.bool(
+                            "until-snapshot",
+                            "in backup, prolong each round until the backup has stored another snapshot"))
             .examples(
                     "bench compare --rows overview",
                     "from an idle cluster to full load: about 25 minutes",

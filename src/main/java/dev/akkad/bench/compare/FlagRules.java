@@ -35,9 +35,8 @@ final class FlagRules {
     private static final int SCALE_KEYS_MIN = 100;
     private static final String AGES = "age old-age young-age";
     private static final String LENGTHS = "idle-seconds steady-seconds apiserver-seconds young-seconds";
-    private static final String OPTIONAL =
-            "members servers rounds seconds warmup-seconds compact-seconds rate keys"
-                    + " stored-keys short-seconds large-gib";
+    private static final String OPTIONAL = "members servers rounds seconds warmup-seconds compact-seconds rate keys"
+            + " stored-keys short-seconds large-gib";
     private static final Pattern GO_ROW =
             Pattern.compile("(put|range|srange|txn|watch|watchkeys)\\d+|young|warm|warm-single");
 

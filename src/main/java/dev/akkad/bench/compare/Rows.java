@@ -42,7 +42,10 @@ record Rows(List<Row> list) {
                     rows(CLIENTS, ScaleRows::tenMillion, List.of("ten-million")),
                     rows(STORAGE, StorageRows::run, List.of("sustained", "fixed-rate", "reopen")),
                     rows(LARGE, LargeRows::run, LargeRows.ROWS),
-                    feature("backup", BackupRow::run, "servers rounds seconds warmup-seconds compact-seconds rate keys"),
+                    feature(
+                            "backup",
+                            BackupRow::run,
+                            "servers rounds seconds warmup-seconds compact-seconds rate keys"),
                     feature("restore", RestoreRow::run, "servers rounds stored-keys"),
                     feature("follow", FollowRows::intoAkkad, "members seconds keys"),
                     feature("follow-into-etcd", FollowRows::intoEtcd, "members seconds keys"),
@@ -76,7 +79,10 @@ record Rows(List<Row> list) {
             Rows expected = named.has(CLIENTS) ? ALL.of(OVERVIEW, CLIENTS) : ALL.of(OVERVIEW);
             return named.covering(words, "rows of the overview: one of " + expected);
         }
-        return new Rows(rows(NUMBERED, NUMBERED_BODY, Load.parseAll(text).stream().map(Load::name).toList()));
+        return new Rows(rows(
+                NUMBERED,
+                NUMBERED_BODY,
+                Load.parseAll(text).stream().map(Load::name).toList()));
     }
 
     private static boolean matches(String word, Row row) {

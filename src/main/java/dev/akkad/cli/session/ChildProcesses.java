@@ -13,7 +13,8 @@ public final class ChildProcesses {
     private ChildProcesses() {}
 
     /** Runs a command and returns its exit code. */
-    public static int run(Io io, List<String> command, Map<String, String> variables) throws Failure, InterruptedException {
+    public static int run(Io io, List<String> command, Map<String, String> variables)
+            throws Failure, InterruptedException {
         return await(io, start(io, command, variables));
     }
 

@@ -175,7 +175,8 @@ public final class Session implements AutoCloseable {
     }
 
     /** Retries an idempotent call without a deadline; see {@link Client#callIdempotent}. */
-    public <A extends MessageLite> A callIdempotent(Rpc<A> rpc, MessageLite request) throws Failure, InterruptedException {
+    public <A extends MessageLite> A callIdempotent(Rpc<A> rpc, MessageLite request)
+            throws Failure, InterruptedException {
         try {
             return client().callIdempotent(rpc, request, Deadline.NEVER);
         } catch (RpcException e) {

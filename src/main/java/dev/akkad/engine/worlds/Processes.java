@@ -43,7 +43,12 @@ final class Processes {
 
     private int down;
 
-    Processes(SimulatedCluster cluster, Scheduler scheduler, Calls calls, Story story, BiConsumer<Life, Throwable> failed) {
+    Processes(
+            SimulatedCluster cluster,
+            Scheduler scheduler,
+            Calls calls,
+            Story story,
+            BiConsumer<Life, Throwable> failed) {
         this.cluster = cluster;
         this.scheduler = scheduler;
         this.calls = calls;
@@ -155,6 +160,7 @@ final class Processes {
         story.count("pauses");
         life.clock().jump(jump);
         cluster.loop().pause(life.host());
-        cluster.later(TimeUnit.MILLISECONDS.toNanos(millis), () -> cluster.loop().resume(life.host()));
+        cluster.later(
+                TimeUnit.MILLISECONDS.toNanos(millis), () -> cluster.loop().resume(life.host()));
     }
 }

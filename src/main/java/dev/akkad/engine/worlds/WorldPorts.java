@@ -43,7 +43,8 @@ final class WorldPorts {
 
     WorldPorts(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.settings = ApiSettings.on(new ListenAddress("simulated", 0)).withElectionTimeout(cluster.electionTimeout());
+        this.settings =
+                ApiSettings.on(new ListenAddress("simulated", 0)).withElectionTimeout(cluster.electionTimeout());
     }
 
     /** On the member's host. */
@@ -66,8 +67,8 @@ final class WorldPorts {
     }
 
     private Loop open(SimulatedCluster.Endpoint endpoint) {
-        Loop loop =
-                new Loop(new MemberLoop(endpoint), endpoint.member(), settings, METRICS, AnswerLoss.NONE, Oversight.topOnly());
+        Loop loop = new Loop(
+                new MemberLoop(endpoint), endpoint.member(), settings, METRICS, AnswerLoss.NONE, Oversight.topOnly());
         guardLeader(loop);
         return loop;
     }

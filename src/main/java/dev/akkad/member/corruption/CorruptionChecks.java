@@ -372,7 +372,9 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
     /** During an upgrade, another definition of the hash must not pass for corruption. */
     private boolean isComparable(long peer) {
         Machine machine = machineState.opened();
-        return machine == null || machine.hashesAsFormerReleases() || peerState.protocols.speaks(peer, Protocol.ABORTING_MODE);
+        return machine == null
+                || machine.hashesAsFormerReleases()
+                || peerState.protocols.speaks(peer, Protocol.ABORTING_MODE);
     }
 
     private void over(Comparison of, HashRound round) {

@@ -298,13 +298,13 @@ public final class MemberSystem {
                     node.endSnapshotStreams(EtcdError.STOPPED);
                 })
                 // Offline tools read the store, not the journal.
-                .thenCompose(
-                        done -> CompletableFuture.allOf(member.machineState().storeBeforeStop(), node.writeBarrierBeforeStop())
-                                .orTimeout(LAST_WRITE_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                                .exceptionally(late -> {
-                                    LOG.warn("stopping before the store has the last writes; the journal has them");
-                                    return null;
-                                }))
+                .thenCompose(done -> CompletableFuture.allOf(
+                                member.machineState().storeBeforeStop(), node.writeBarrierBeforeStop())
+                        .orTimeout(LAST_WRITE_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                        .exceptionally(late -> {
+                            LOG.warn("stopping before the store has the last writes; the journal has them");
+                            return null;
+                        }))
                 .thenCompose(done -> Termination.begin(system))
                 // Afterwards, so that Raft's last messages still reach the members of former releases.
                 .thenCompose(done -> remoting.stop())

@@ -56,9 +56,7 @@ final class HttpProbe implements Probe {
         return ask(
                 peerUrls,
                 get(PeerPages.MEMBERS),
-                (headers, body) -> new ClusterInfo.Answer(
-                        id(headers, PeerPages.CLUSTER_ID),
-                        MembersJson.decode(body)),
+                (headers, body) -> new ClusterInfo.Answer(id(headers, PeerPages.CLUSTER_ID), MembersJson.decode(body)),
                 port.handshakes());
     }
 
@@ -70,11 +68,7 @@ final class HttpProbe implements Probe {
                     .thenCompose(encoded -> {
                         HttpRequest head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.PUT, JoinJson.PATH);
                         head.headers().set(JoinJson.HEADER, encoded);
-                        return limited(ask(
-                                request.to(),
-                                head,
-                                (headers, body) -> JoinJson.answer(body),
-                                ON_LOOP));
+                        return limited(ask(request.to(), head, (headers, body) -> JoinJson.answer(body), ON_LOOP));
                     });
         } catch (RejectedExecutionException e) {
             answer = CompletableFuture.completedFuture(Optional.empty());

@@ -18,7 +18,8 @@ public record PeerFrame(Header header, Bytes source, int start, int length) {
      * @param totalBytes length of the whole payload
      * @param offset position of this piece in the payload
      */
-    public record Header(long clusterId, long from, long to, Bytes fromAddress, long streamId, int totalBytes, int offset) {}
+    public record Header(
+            long clusterId, long from, long to, Bytes fromAddress, long streamId, int totalBytes, int offset) {}
 
     public boolean isWhole() {
         return header.offset() == 0 && length == header.totalBytes();

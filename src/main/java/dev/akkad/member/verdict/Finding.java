@@ -85,7 +85,11 @@ public record Finding(
 
     /** With one reason for each member. */
     static Finding about(
-            List<MemberView> members, Kind kind, String headline, Function<MemberView, String> reason, Advice... advice) {
+            List<MemberView> members,
+            Kind kind,
+            String headline,
+            Function<MemberView, String> reason,
+            Advice... advice) {
         return new Finding(
                 kind, headline, 0, members, members.stream().map(reason).toList(), List.of(advice));
     }

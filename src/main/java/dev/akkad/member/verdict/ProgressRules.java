@@ -59,7 +59,8 @@ final class ProgressRules {
     }
 
     List<Optional<Finding>> findings() {
-        Map<Boolean, List<MemberView>> byEffect = stuck.stream().collect(Collectors.partitioningBy(this::holdsUpWrites));
+        Map<Boolean, List<MemberView>> byEffect =
+                stuck.stream().collect(Collectors.partitioningBy(this::holdsUpWrites));
         return List.of(
                 stuck(Kind.STUCK, byEffect.getOrDefault(true, List.of())),
                 stuck(Kind.MEMBER_STUCK, byEffect.getOrDefault(false, List.of())),

@@ -40,7 +40,8 @@ final class ReachRules {
     }
 
     private Finding noMajority() {
-        List<MemberView> heard = seen.peers().stream().filter(MemberView::isHeard).toList();
+        List<MemberView> heard =
+                seen.peers().stream().filter(MemberView::isHeard).toList();
         LongSummaryStatistics times = lastAnswers(silentVoters);
         boolean isTogether =
                 times.getCount() > 1 && times.getMin() > 0 && times.getMax() - times.getMin() <= TOGETHER_MILLIS;

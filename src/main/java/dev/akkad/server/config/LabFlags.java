@@ -35,7 +35,8 @@ public record LabFlags(EtcdUrl listenUrl, String gofailHttp, String failpoints) 
         if (urls.size() != 1
                 || !urls.get(0).scheme().equals("http")
                 || !urls.get(0).isBindable()) {
-            throw StartupException.settings("--listen-lab-url=" + values.text("listen-lab-url") + " (expected: http://IP:PORT)");
+            throw StartupException.settings(
+                    "--listen-lab-url=" + values.text("listen-lab-url") + " (expected: http://IP:PORT)");
         }
         LabFlags flags = new LabFlags(
                 urls.get(0),

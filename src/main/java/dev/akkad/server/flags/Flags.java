@@ -92,7 +92,9 @@ public final class Flags {
                 honoured("listen-peer-urls", URLS, "http://localhost:2380", "Where to listen for other members."),
                 honoured("listen-client-urls", URLS, CLIENT_URL_DEFAULT, "Where to listen for clients."),
                 honoured(
-                        "front", TEXT, "",
+                        "front",
+                        TEXT,
+                        "",
                         "URL=HOST:PORT,...: extra client URLs, which a standby relays to HOST:PORT."),
                 honoured("front-serves", BOOL, "false", "The fronts serve although this cluster has won no cut-over."),
                 honoured(
@@ -130,10 +132,14 @@ public final class Flags {
                 honoured("socket-reuse-address", BOOL, "false", "Addresses in TIME_WAIT are always reused."),
                 honoured("enable-grpc-gateway", BOOL, "true", "Serve the API as JSON under /v3/ too."),
                 honoured(
-                        "raft-read-timeout", DURATION, "5s",
+                        "raft-read-timeout",
+                        DURATION,
+                        "5s",
                         "How long a silent peer connection is kept; counts only above 5s."),
                 honoured(
-                        "raft-write-timeout", DURATION, "5s",
+                        "raft-write-timeout",
+                        DURATION,
+                        "5s",
                         "Like --raft-read-timeout; the longer of the two counts."),
                 honoured("feature-gates", TEXT, "", "Switches: Name=true,Name2=false; or AllAlpha, AllBeta."));
     }
@@ -184,10 +190,14 @@ public final class Flags {
                 honoured("strict-reconfig-check", BOOL, "true", "Refuse membership changes that risk the quorum."),
                 honoured("pre-vote", BOOL, "true", "Run a pre-vote before each election."),
                 honoured(
-                        "auto-compaction-mode", TEXT, "periodic",
+                        "auto-compaction-mode",
+                        TEXT,
+                        "periodic",
                         "periodic keeps a span of time; revision keeps a number of revisions."),
                 honoured(
-                        "auto-compaction-retention", TEXT, "0",
+                        "auto-compaction-retention",
+                        TEXT,
+                        "0",
                         "History to keep: a duration (1 means 1h), or a number of revisions; 0 = all."),
                 ignored("v2-deprecation", TEXT, "write-only", "There is no v2 store."));
     }

@@ -86,11 +86,7 @@ final class LineAppender extends AppenderBase<ILoggingEvent> {
         event.setLevel(last.getLevel());
         event.setInstant(now.getInstant());
         event.setMDCPropertyMap(Map.of());
-        event.setMessage(String.format(
-                Locale.ROOT,
-                "repeated %,d times: %s",
-                times,
-                last.getFormattedMessage()));
+        event.setMessage(String.format(Locale.ROOT, "repeated %,d times: %s", times, last.getFormattedMessage()));
         return event;
     }
 

@@ -7,7 +7,6 @@ import dev.akkad.store.records.StoreFormat;
 import dev.akkad.store.records.StoreView;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 
 /** The records of a store of format 1, which is one LevelDB. No driver opens it, so its files stay as they are. */
 public final class Format1View implements StoreView {

@@ -28,7 +28,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -65,11 +64,13 @@ public final class FormatUpgrade {
     private final SpaceGuard.Marks marks;
     private final LongSupplier usableBytes;
 
-    public FormatUpgrade(DataDirLayout layout, TableSettings settings, SpaceGuard.Marks marks, @Nullable LongSupplier usableBytes) {
+    public FormatUpgrade(
+            DataDirLayout layout, TableSettings settings, SpaceGuard.Marks marks, @Nullable LongSupplier usableBytes) {
         this.layout = layout;
         this.settings = settings;
         this.marks = marks;
-        this.usableBytes = Objects.requireNonNullElse(usableBytes, layout.member().toFile()::getUsableSpace);
+        this.usableBytes =
+                Objects.requireNonNullElse(usableBytes, layout.member().toFile()::getUsableSpace);
     }
 
     /** @return the identity in format 2 */

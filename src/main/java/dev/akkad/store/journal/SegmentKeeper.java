@@ -38,7 +38,8 @@ final class SegmentKeeper {
     private final LevelSettings settings;
     private final SpaceGuard space;
     private final JournalHistory history;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(DaemonThreads.factory("akkad-journal-keeper"));
+    private final ExecutorService thread =
+            Executors.newSingleThreadExecutor(DaemonThreads.factory("akkad-journal-keeper"));
     /** Dropped and not yet removed, oldest first. Only the keeper's thread uses it. */
     private final Deque<Segment> dropped = new ArrayDeque<>();
 

@@ -47,7 +47,8 @@ final class CommandsScript {
         for (Command<Session> child : group.children()) {
             if (hasLazyAction(child)) {
                 cases.append(branch(
-                        prefixes(child).filter(word -> child.equals(group.child(word).orElse(null))),
+                        prefixes(child)
+                                .filter(word -> child.equals(group.child(word).orElse(null))),
                         child.action() == null ? "is_lazy_in_" + child.name() + " \"${@:2}\"; return" : "return 0"));
             }
         }

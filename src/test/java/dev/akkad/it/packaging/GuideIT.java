@@ -27,13 +27,7 @@ final class GuideIT {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "docs/CLI.md",
-                "docs/CLIENTS.md",
-                "docs/KUBERNETES.md",
-                "docs/SECURITY.md"
-            })
+    @ValueSource(strings = {"docs/CLI.md", "docs/CLIENTS.md", "docs/KUBERNETES.md", "docs/SECURITY.md"})
     @Group.Manual
     void theCommandsOfThePageWork(String page) throws IOException {
         GuideRun.run(page, Files.readAllLines(Program.CHECKOUT.resolve(page)), directory);

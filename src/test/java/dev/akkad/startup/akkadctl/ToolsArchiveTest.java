@@ -105,7 +105,10 @@ final class ToolsArchiveTest {
         assertThat(run("akkad", "", "--make-tools-archive")).isZero();
 
         assertThat(archive).exists();
-        assertThat(Files.readAllLines(calls)).singleElement().asString().contains("dev.akkad.startup.akkadctl.Training");
+        assertThat(Files.readAllLines(calls))
+                .singleElement()
+                .asString()
+                .contains("dev.akkad.startup.akkadctl.Training");
     }
 
     /** The first training blocks while the gate file exists, so that all other commands run during it. */

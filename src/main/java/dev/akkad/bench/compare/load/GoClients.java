@@ -111,7 +111,8 @@ public final class GoClients {
         /** A failed call fails the comparison, but the trial goes on. */
         public GoLoad.Outcome run(double seconds, Probe probe) throws IOException, InterruptedException {
             GoLoad.Outcome outcome = execute(seconds, probe);
-            if (!(mayBeRefused && outcome.report().errors().keySet().equals(Set.of(GrpcCode.RESOURCE_EXHAUSTED.number())))) {
+            if (!(mayBeRefused
+                    && outcome.report().errors().keySet().equals(Set.of(GrpcCode.RESOURCE_EXHAUSTED.number())))) {
                 output.failOnErrors(outcome.report());
             }
             return outcome;

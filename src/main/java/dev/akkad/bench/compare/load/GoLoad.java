@@ -71,7 +71,8 @@ public final class GoLoad implements LoadGenerator {
     }
 
     /** @param seconds the longest that the command should take */
-    public static Outcome run(List<String> command, double seconds, Probe probe) throws IOException, InterruptedException {
+    public static Outcome run(List<String> command, double seconds, Probe probe)
+            throws IOException, InterruptedException {
         Process process = Cleanup.start(new ProcessBuilder(command).redirectErrorStream(true));
         long limit = (long) seconds + GRACE_SECONDS;
         CompletableFuture<Process> ended = process.onExit().orTimeout(limit, TimeUnit.SECONDS);

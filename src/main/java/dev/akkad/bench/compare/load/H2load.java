@@ -110,7 +110,9 @@ public final class H2load {
                 succeeded,
                 succeeded / Double.parseDouble(rate.group(1)),
                 new Report.Latency(millis(time, 5), 0, 0, 0, millis(time, 3)),
-                failed == 0 ? Map.of() : Map.of(GrpcCode.UNKNOWN.number(), new ErrorCount(failed, "reported by h2load")),
+                failed == 0
+                        ? Map.of()
+                        : Map.of(GrpcCode.UNKNOWN.number(), new ErrorCount(failed, "reported by h2load")),
                 0,
                 0);
     }

@@ -13,7 +13,8 @@ import java.util.List;
  *
  * @param liveHeapMebibytes not a number for etcd
  */
-public record Starts(double readySeconds, double storeOpenSeconds, double anonymousMebibytes, double liveHeapMebibytes) {
+public record Starts(
+        double readySeconds, double storeOpenSeconds, double anonymousMebibytes, double liveHeapMebibytes) {
     public static Starts measure(Cluster cluster, int count) throws IOException, InterruptedException {
         double[] ready = new double[count];
         double[] open = new double[count];

@@ -49,7 +49,8 @@ final class Chart {
     }
 
     static String svg(List<Line> lines) {
-        int longest = lines.stream().mapToInt(line -> label(line).length()).max().orElse(0);
+        int longest =
+                lines.stream().mapToInt(line -> label(line).length()).max().orElse(0);
         return new Chart(Math.max(LABEL_WIDTH_MIN, longest * CHARACTER_WIDTH)).draw(lines);
     }
 

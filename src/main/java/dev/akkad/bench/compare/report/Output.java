@@ -58,7 +58,8 @@ public final class Output {
 
     public void progress(String text) {
         long seconds = (System.nanoTime() - beginNanos) / 1_000_000_000;
-        err.printf(Locale.ROOT, "%d:%02d %s%n", seconds / 60, seconds % 60, text).flush();
+        err.printf(Locale.ROOT, "%d:%02d %s%n", seconds / 60, seconds % 60, text)
+                .flush();
     }
 
     public void failOnErrors(Report report) {

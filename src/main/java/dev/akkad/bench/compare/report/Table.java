@@ -33,7 +33,9 @@ public final class Table {
 
     /** Prints the pending figures in one line for each title: both values of the first figure, and all ratios. */
     public void printSummary(List<String> headings, List<String> figures) {
-        printHead(List.of("load"), Stream.concat(Stream.of("akkad/s", "etcd/s"), headings.stream()).toList());
+        printHead(
+                List.of("load"),
+                Stream.concat(Stream.of("akkad/s", "etcd/s"), headings.stream()).toList());
         pendingByTitle.forEach((title, samples) -> {
             List<Line> lines = figures.stream()
                     .map(name -> line(title, Figure.neutral(name, Double.NaN), samples))

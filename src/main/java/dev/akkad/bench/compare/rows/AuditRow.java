@@ -54,7 +54,8 @@ public final class AuditRow {
             for (Variant variant : variants) {
                 Report puts = puts(trial, variant.cluster(), options.number("seconds", SECONDS));
                 trial.add(
-                        "audit", variant.cluster().product(),
+                        "audit",
+                        variant.cluster().product(),
                         1,
                         options.count("value-size") + " bytes",
                         List.of(Figure.throughput(variant.figure(), puts.perSecond())));
@@ -65,8 +66,7 @@ public final class AuditRow {
         }
     }
 
-    private static Report puts(Trial trial, Cluster cluster, double seconds)
-            throws IOException, InterruptedException {
+    private static Report puts(Trial trial, Cluster cluster, double seconds) throws IOException, InterruptedException {
         Options options = trial.options();
         // Rounds may be shorter than the time between two compactions, and then none would ever come.
         return trial.load(cluster, options.count("value-size"))

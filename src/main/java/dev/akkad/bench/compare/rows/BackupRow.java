@@ -81,7 +81,12 @@ public final class BackupRow {
         String what = options.smallValue() + " bytes, " + Figure.text(options.number("rate", RATE)) + " puts/s";
         for (int round = 0; round < options.count("rounds", ROUNDS); round++) {
             Window without = puts(options.number("seconds", SECONDS), () -> {}, () -> false);
-            trial.add("backup", cluster.product(), MEMBERS, what, withBackup(options.number("seconds", SECONDS), without));
+            trial.add(
+                    "backup",
+                    cluster.product(),
+                    MEMBERS,
+                    what,
+                    withBackup(options.number("seconds", SECONDS), without));
         }
     }
 
@@ -119,7 +124,8 @@ public final class BackupRow {
                 ? List.of()
                 : List.of(
                         Figure.throughput("puts a second", with.putsPerSecond()),
-                        Figure.cost("processor time of the members without the backup, ms/s", without.millisPerSecond()),
+                        Figure.cost(
+                                "processor time of the members without the backup, ms/s", without.millisPerSecond()),
                         Figure.cost("processor time of the members with the backup, ms/s", with.millisPerSecond()),
                         Figure.cost(
                                 "the same, against the followers', % of that without",

@@ -107,7 +107,8 @@ public final class FloodRow {
     }
 
     private Figure beside(String what, GoClients.Run run) throws IOException, InterruptedException {
-        try (BackgroundLoad flood = new BackgroundLoad(run, leadSeconds() + options.number("seconds", SECONDS) + TRAIL_SECONDS)) {
+        try (BackgroundLoad flood =
+                new BackgroundLoad(run, leadSeconds() + options.number("seconds", SECONDS) + TRAIL_SECONDS)) {
             Figure figure = steady("beside a flood of " + what);
             Report report = flood.report();
             if (report.count() == 0) {

@@ -65,7 +65,12 @@ public final class FollowRows {
         List<Figure> figures = new ArrayList<>();
         replayBacklog(trial, pair, figures);
         pair.checkEqual();
-        trial.add("follow-into-etcd", trial.locations().etcd(), members, trial.options().count("value-size") + " bytes", figures);
+        trial.add(
+                "follow-into-etcd",
+                trial.locations().etcd(),
+                members,
+                trial.options().count("value-size") + " bytes",
+                figures);
     }
 
     public static void delete(Trial trial) throws IOException, InterruptedException {
@@ -83,7 +88,9 @@ public final class FollowRows {
         long keys = Members.deleteAll(pair.sourceLeader(), Tool.SECONDS_MAX);
         double seconds = pair.catchUp(replicator);
         pair.checkEqual();
-        trial.add("follow-delete", target,
+        trial.add(
+                "follow-delete",
+                target,
                 members,
                 keys + " keys",
                 List.of(Figure.cost("from the delete until the target has it, s", seconds)));
@@ -98,8 +105,8 @@ public final class FollowRows {
         Tool replicator = pair.follow();
         pair.catchUp(replicator);
         figures.add(Figure.neutral("revisions a second that the source writes alone", alone.perSecond()));
-        figures.add(
-                Figure.throughput("revisions a second replayed, with the replicator's start", backlog / replicator.ageSeconds()));
+        figures.add(Figure.throughput(
+                "revisions a second replayed, with the replicator's start", backlog / replicator.ageSeconds()));
         return replicator;
     }
 
@@ -114,6 +121,9 @@ public final class FollowRows {
     private static FollowedPair start(Trial trial, Product target, int members)
             throws IOException, InterruptedException {
         return FollowedPair.start(
-                trial, target.isAkkad() ? trial.locations().etcd() : trial.locations().akkad(), target, members);
+                trial,
+                target.isAkkad() ? trial.locations().etcd() : trial.locations().akkad(),
+                target,
+                members);
     }
 }

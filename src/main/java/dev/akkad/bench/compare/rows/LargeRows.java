@@ -161,14 +161,31 @@ public final class LargeRows {
     private void speed(Speeds empty) throws IOException, InterruptedException {
         String row = "large-speed";
         Report hot = gets(load.of("range", hotKeys).with("key-stride", keys / hotKeys), Probe.NONE);
-        line(row, Figure.throughput("gets a second of " + hotKeys + " cached keys; empty store", hot.perSecond()), empty.gets().perSecond());
+        line(
+                row,
+                Figure.throughput("gets a second of " + hotKeys + " cached keys; empty store", hot.perSecond()),
+                empty.gets().perSecond());
         DiskProbe disk = new DiskProbe(cluster);
         Report all = gets(load.of("range", keys), disk);
-        line(row, Figure.throughput("gets a second of all keys; empty store", all.perSecond()), empty.gets().perSecond());
-        line(row, Figure.cost("bytes read from disk for a byte of these", disk.readBytes() / all.count() / options.largeValue()), NONE);
+        line(
+                row,
+                Figure.throughput("gets a second of all keys; empty store", all.perSecond()),
+                empty.gets().perSecond());
+        line(
+                row,
+                Figure.cost(
+                        "bytes read from disk for a byte of these",
+                        disk.readBytes() / all.count() / options.largeValue()),
+                NONE);
         Report puts = overwrite();
-        line(row, Figure.throughput("puts a second; empty store", puts.perSecond()), empty.puts().perSecond());
-        line(row, Figure.cost("slowest put, ms; empty store", puts.latency().max()), empty.puts().latency().max());
+        line(
+                row,
+                Figure.throughput("puts a second; empty store", puts.perSecond()),
+                empty.puts().perSecond());
+        line(
+                row,
+                Figure.cost("slowest put, ms; empty store", puts.latency().max()),
+                empty.puts().latency().max());
     }
 
     private GoClients.Run mixed() {
@@ -191,9 +208,24 @@ public final class LargeRows {
         for (String maintenance : List.of("compaction", "defragmentation")) {
             Report report = mixed().warmUp(lead).during(maintenance);
             line(row, Figure.cost(maintenance + ", s", report.seconds()), NONE);
-            line(row, Figure.cost("median during " + maintenance + ", ms; without", report.latency().p50()), without.p50());
-            line(row, Figure.cost("99th percentile during " + maintenance + ", ms; without", report.latency().p99()), without.p99());
-            line(row, Figure.cost("slowest call during " + maintenance + ", ms; without", report.latency().max()), without.max());
+            line(
+                    row,
+                    Figure.cost(
+                            "median during " + maintenance + ", ms; without",
+                            report.latency().p50()),
+                    without.p50());
+            line(
+                    row,
+                    Figure.cost(
+                            "99th percentile during " + maintenance + ", ms; without",
+                            report.latency().p99()),
+                    without.p99());
+            line(
+                    row,
+                    Figure.cost(
+                            "slowest call during " + maintenance + ", ms; without",
+                            report.latency().max()),
+                    without.max());
         }
         line(row, Figure.cost("store afterwards, MiB; before", storeMebibytes()), before);
     }

@@ -26,8 +26,7 @@ record Measurement(
     private static final String LEADER = "processor time each, leader, us";
     private static final String READY = "start to ready, s";
 
-    static Measurement of(Report report, ProcessorProbe probe, int leader, Cluster cluster)
-            throws IOException {
+    static Measurement of(Report report, ProcessorProbe probe, int leader, Cluster cluster) throws IOException {
         double micros = report.count() == 0 ? 0 : 1e6 / report.count();
         int followers = cluster.pids().size() - 1;
         return new Measurement(

@@ -95,7 +95,8 @@ public final class NumberedRows {
             int round = number;
             trial.forEachServer(names + ", round " + round, (inner, server) -> {
                 List<Load> missing = shared.stream()
-                        .filter(load -> kept.of(title(members, load), server.name()).size() < round)
+                        .filter(load ->
+                                kept.of(title(members, load), server.name()).size() < round)
                         .toList();
                 if (!missing.isEmpty()) {
                     round(inner, "round " + round, inner.start(server, members), missing);

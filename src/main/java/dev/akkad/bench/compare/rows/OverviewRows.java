@@ -74,15 +74,18 @@ final class OverviewRows {
 
     List<Figure> steady(Cluster cluster) throws IOException, InterruptedException {
         pause(options.number("age") - cluster.ageSeconds());
-        String load = Figure.text(options.number("rate")) + " puts/s, from " + Figure.text(options.number("age")) + " s: ";
-        return stream(cluster, load, even(leader(cluster), options.number("steady-seconds"), options.number("rate")), puts());
+        String load =
+                Figure.text(options.number("rate")) + " puts/s, from " + Figure.text(options.number("age")) + " s: ";
+        return stream(
+                cluster, load, even(leader(cluster), options.number("steady-seconds"), options.number("rate")), puts());
     }
 
     /** An API server connects to every member. */
     List<Figure> apiServer(Cluster cluster) throws IOException, InterruptedException {
         return stream(
                 cluster,
-                options.count("objects") + " objects, " + Figure.text(options.number("apiserver-rate")) + " operations/s: ",
+                options.count("objects") + " objects, " + Figure.text(options.number("apiserver-rate"))
+                        + " operations/s: ",
                 even(cluster.endpoints(), options.number("apiserver-seconds"), options.number("apiserver-rate")),
                 new MixLoad(options.count("objects"), MixLoad.OBJECT_BYTES));
     }
@@ -117,8 +120,8 @@ final class OverviewRows {
         List<Target> leader = leader(cluster);
         Workload watch = new WatchLoad(new KeySpace(1, LISTED.keyLength()), EVENT_BYTES, 1, false);
         BesideLists load = new BesideLists(watch, leader.get(0), LISTED, READERS);
-        try (LoadRun run = LoadRun.connect(
-                new LoadSettings(leader, STREAM_CLIENTS, 1, 1, 0, 0, options.number("young-seconds"), EVENTS_PER_SECOND))) {
+        try (LoadRun run = LoadRun.connect(new LoadSettings(
+                leader, STREAM_CLIENTS, 1, 1, 0, 0, options.number("young-seconds"), EVENTS_PER_SECOND))) {
             run.fill(LISTED, LISTED_VALUE_BYTES);
             Report report = run.run(load, Probe.NONE);
             return figures(

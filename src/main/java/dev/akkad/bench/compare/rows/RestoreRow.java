@@ -131,7 +131,8 @@ public final class RestoreRow {
     }
 
     /** Requires a restored snapshot to have the hash that its cluster had. */
-    static void checkRestored(Trial trial, Path snapshot, String expectedHash) throws IOException, InterruptedException {
+    static void checkRestored(Trial trial, Path snapshot, String expectedHash)
+            throws IOException, InterruptedException {
         String found = trial.tool(trial.program("akkadutl"), "", List.of("hashkv", snapshot.toString()))
                 .finish();
         if (found.lines().noneMatch(expectedHash::equals)) {

@@ -103,8 +103,7 @@ public final class StorageRows {
         }
     }
 
-    private void sustained(Cluster cluster, GoClients load, int valueLength)
-            throws IOException, InterruptedException {
+    private void sustained(Cluster cluster, GoClients load, int valueLength) throws IOException, InterruptedException {
         GoClients.Run run = load.of("put", options.space().keys()).warmUp(options.number("warmup-seconds"));
         add(
                 "sustained",

@@ -71,8 +71,8 @@ public final class Locations {
     /** Creates this process's directory, which is removed at the exit. */
     public Path createDirectory() throws IOException, InterruptedException {
         Path base = Files.createDirectories(find("dir", null, "target/bench")).toAbsolutePath();
-        return Cleanup.createDirectories(
-                Cleanup.deleteAtExit(base.resolve("run-" + ProcessHandle.current().pid())));
+        return Cleanup.createDirectories(Cleanup.deleteAtExit(
+                base.resolve("run-" + ProcessHandle.current().pid())));
     }
 
     private Path find(String flag, @Nullable String variable, String usual) {

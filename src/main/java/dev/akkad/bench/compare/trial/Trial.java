@@ -146,7 +146,8 @@ public final class Trial {
     }
 
     /** Starts a program. */
-    public Tool tool(Path program, String javaOptions, List<String> arguments) throws IOException, InterruptedException {
+    public Tool tool(Path program, String javaOptions, List<String> arguments)
+            throws IOException, InterruptedException {
         Tool tool = Tool.start(program, javaOptions, arguments, file("tool" + tools.size()));
         tools.add(tool);
         return tool;

@@ -61,7 +61,8 @@ public final class EndpointCommands {
         return addresses(session, true);
     }
 
-    public static List<Address> addresses(Session session, boolean isLinearizable) throws Failure, InterruptedException {
+    public static List<Address> addresses(Session session, boolean isLinearizable)
+            throws Failure, InterruptedException {
         if (!session.flags().isSet("cluster")) {
             return session.client().settings().addresses();
         }

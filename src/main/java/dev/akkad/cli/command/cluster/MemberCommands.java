@@ -193,7 +193,8 @@ public final class MemberCommands {
         session.printer().memberList(members(session, !isSerializable));
     }
 
-    public static MemberListResponse members(Session session, boolean isLinearizable) throws Failure, InterruptedException {
+    public static MemberListResponse members(Session session, boolean isLinearizable)
+            throws Failure, InterruptedException {
         return session.call(
                 ClusterCalls.LIST,
                 MemberListRequest.newBuilder().setLinearizable(isLinearizable).build());

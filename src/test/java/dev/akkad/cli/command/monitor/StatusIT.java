@@ -65,7 +65,9 @@ final class StatusIT {
         try {
             int exit = Akkadctl.run(
                     "akkadctl",
-                    List.of(arguments), environment, new Io(InputStream.nullInputStream(), both, both, false));
+                    List.of(arguments),
+                    environment,
+                    new Io(InputStream.nullInputStream(), both, both, false));
             return new Shell.Result(List.of(arguments), exit, out.toString(StandardCharsets.UTF_8), "", Duration.ZERO);
         } catch (InterruptedException e) {
             throw new AssertionError(e);
