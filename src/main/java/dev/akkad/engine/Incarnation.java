@@ -155,7 +155,7 @@ final class Incarnation {
         }
         if (!written.isDone()) {
             LOG.warn(
-                    "the apply barrier was not written within {} s; after a restart this member may need a majority to serve",
+                    "no apply barrier within {} s; after a restart this member may need a majority to serve",
                     BARRIER_LIMIT.toSeconds());
         }
     }
