@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Every flag of etcd 3.4 to 3.7 and akkad's own, in the order of the help text. */
 public final class Flags {
@@ -70,6 +71,10 @@ public final class Flags {
     }
 
     private static List<Flag> member() {
+        return Stream.concat(basics().stream(), serving().stream()).toList();
+    }
+
+    private static List<Flag> basics() {
         return List.of(
                 honoured("name", TEXT, "default", "Name of this member."),
                 honoured("data-dir", TEXT, "", "Where the member keeps its data; ${name}.etcd if empty."),
@@ -109,7 +114,11 @@ public final class Flags {
                 ignored("backend-bbolt-freelist-type", TEXT, "map", "There is no bbolt.")
                         .orExperimental(),
                 ignored("backend-batch-interval", DURATION, "0s", "The store is written once a second."),
-                ignored("backend-batch-limit", INT, "0", "The store is written once a second."),
+                ignored("backend-batch-limit", INT, "0", "The store is written once a second."));
+    }
+
+    private static List<Flag> serving() {
+        return List.of(
                 honoured("max-txn-ops", UINT, "128", "Operations allowed in one transaction."),
                 honoured("max-request-bytes", UINT, "1572864", "Bytes allowed in one request."),
                 honoured(
