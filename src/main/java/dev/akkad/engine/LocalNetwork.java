@@ -2,7 +2,6 @@ package dev.akkad.engine;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.SizeLimits;
-import dev.akkad.bench.Lane;
 import dev.akkad.member.Clock;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport;

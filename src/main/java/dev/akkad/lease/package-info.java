@@ -3,7 +3,7 @@
  *
  * <p>Start with {@link dev.akkad.lease.LeaseClock}, which decides when a lease expires. {@link dev.akkad.lease.Leases}
  * is the replicated part: ids, TTLs and attached keys. {@link dev.akkad.lease.CheckpointPlan} decides which remaining
- * TTLs a leader writes to the log. {@code member.keyspace.LeaseManager} drives the clock and the plan.
+ * TTLs a leader writes to the log. {@code member.lease.LeaseManager} drives the clock and the plan.
  *
  * <p>Rules:
  *

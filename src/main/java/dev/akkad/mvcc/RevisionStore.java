@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Stores the bytes of each revision.
  *
  * <p>One thread writes; any thread may read. A put is visible immediately and becomes durable later (see
- * {@code machine.MachineStore}). Values are encoded by {@link KeyValueCodec}, exactly as in etcd, so that hashes and
+ * {@code MachineStore}). Values are encoded by {@link KeyValueCodec}, exactly as in etcd, so that hashes and
  * snapshots match etcd's.
  */
 public interface RevisionStore {
