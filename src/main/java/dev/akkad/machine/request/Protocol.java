@@ -64,6 +64,15 @@ public enum Protocol {
         return ordinal() + 1;
     }
 
+    /** The name in log lines. A protocol that earlier releases could record keeps the name that they printed. */
+    public String displayName() {
+        return switch (this) {
+            case STANDBY -> "SIXTH";
+            case ABORTING_MODE -> "NINTH";
+            default -> name();
+        };
+    }
+
     /** The value of {@link #RECORD}. */
     public Bytes encode() {
         return Bytes.utf8(Integer.toString(number()));

@@ -192,7 +192,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
             logged = now;
             LOG.atInfo()
                     .addKeyValue("cluster-version", now.version())
-                    .addKeyValue("protocol", now.protocol())
+                    .addKeyValue("protocol", now.protocol().displayName())
                     .log("updated cluster version of all members");
         }
     }
