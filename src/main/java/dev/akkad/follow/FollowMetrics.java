@@ -48,7 +48,7 @@ final class FollowMetrics {
 
     synchronized String text() {
         Number revisions = lag.isKnown() ? (Number) lag.revisions() : (Number) Double.NaN;
-        MetricFamilies page = new MetricFamilies();
+        MetricFamilies page = MetricFamilies.withPlainIntegers();
         page.gauge("akkad_follow_revision", "The target's revision.", lag.targetRevision());
         page.gauge(
                 "akkad_follow_lag_revisions",

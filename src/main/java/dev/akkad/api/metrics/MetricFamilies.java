@@ -4,6 +4,7 @@ import dev.akkad.member.meter.Distribution;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The page of one scrape, in Prometheus text format 0.0.4. Families are sorted by name and series by labels; a family
@@ -20,9 +21,24 @@ public final class MetricFamilies {
     static final double UNSCALED = 1;
 
     private final SortedMap<String, Family> families = new TreeMap<>();
+    private final Function<Number, String> format;
+
+    /** Spells values as etcd does, with an exponent from a million up. */
+    MetricFamilies() {
+        this(value -> TextFormat.number(value.doubleValue()));
+    }
+
+    private MetricFamilies(Function<Number, String> format) {
+        this.format = format;
+    }
+
+    /** Spells integers with all their digits, so that a shell script can compare revisions and timestamps. */
+    public static MetricFamilies withPlainIntegers() {
+        return new MetricFamilies(Object::toString);
+    }
 
     /** The series under one name. Labels are passed as name, value, name, value. */
-    static final class Family {
+    final class Family {
         private final String name;
         private final String head;
         private final SortedMap<String, String> linesByLabels = new TreeMap<>();
@@ -60,7 +76,7 @@ public final class MetricFamilies {
 
         private String line(String suffix, String labels, Number value) {
             String braces = labels.isEmpty() ? "" : "{" + labels + "}";
-            return name + suffix + braces + " " + TextFormat.number(value.doubleValue()) + "\n";
+            return name + suffix + braces + " " + format.apply(value) + "\n";
         }
     }
 

@@ -61,7 +61,7 @@ final class BackupMetrics {
     }
 
     synchronized String text() {
-        MetricFamilies page = new MetricFamilies();
+        MetricFamilies page = MetricFamilies.withPlainIntegers();
         Instant snapshot = catalog.newest(Name.Kind.SNAPSHOT).map(Name::time).orElse(Instant.EPOCH);
         Instant verified = catalog.newest(Name.Kind.VERIFIED).map(Name::marked).orElse(Instant.EPOCH);
         page.gauge(

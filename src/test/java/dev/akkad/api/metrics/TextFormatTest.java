@@ -80,6 +80,16 @@ class TextFormatTest {
             """);
     }
 
+    @Test
+    void plainIntegersHaveNoExponent() {
+        MetricFamilies plain = MetricFamilies.withPlainIntegers();
+        plain.gauge("revision", "R.", 1_800_000_001L);
+        plain.gauge("seconds", "S.", 60.0);
+        plain.gauge("lag", "L.", Double.NaN);
+
+        assertThat(plain.text().lines()).contains("revision 1800000001", "seconds 60.0", "lag NaN");
+    }
+
     private String page() {
         return families.text();
     }

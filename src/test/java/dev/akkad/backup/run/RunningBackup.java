@@ -104,7 +104,7 @@ public final class RunningBackup implements AutoCloseable {
                 .text()
                 .lines()
                 .filter(line -> line.startsWith(start))
-                .mapToLong(line -> (long) Double.parseDouble(line.substring(start.length())))
+                .mapToLong(line -> Long.parseLong(line.substring(start.length())))
                 .sum();
     }
 
