@@ -42,7 +42,7 @@ class BenchCompareIT {
                         "| one member, range, linearizable, 10 in flight | per second | ",
                         "| one member, fill, then restart, 1000 keys | per second | ");
         assertThat(first.out().lines().filter(line -> line.contains("errors, in all rounds")))
-                .allMatch(line -> line.endsWith(" | errors, in all rounds | 0 | 0 | - |"))
+                .containsOnly("|  | errors, in all rounds | 0 | 0 |  |")
                 .hasSize(3);
         // One cluster of each server has served two rows: both became ready in the same time.
         List<String> measurements = Files.readAllLines(kept);
@@ -128,7 +128,7 @@ class BenchCompareIT {
                 .filteredOn(line -> line.matches(".* \\| processor time each, leader, us" + ratio))
                 .hasSize(6);
         assertThat(lines)
-                .filteredOn(line -> line.endsWith(" | errors, in all rounds | 0 | 0 | - |"))
+                .filteredOn("|  | errors, in all rounds | 0 | 0 |  |"::equals)
                 .hasSize(6);
         assertThat(directory).isEmptyDirectory();
     }
@@ -150,7 +150,7 @@ class BenchCompareIT {
 
         assertThat(ran.exitCode()).isEqualTo(BenchProgram.FAILED);
         assertThat(ran.err()).contains("etcdserver: request is too large");
-        assertThat(ran.out()).containsPattern("errors, in all rounds . - . [1-9]");
+        assertThat(ran.out()).containsPattern("errors, in all rounds . [1-9]");
     }
 
     @Test

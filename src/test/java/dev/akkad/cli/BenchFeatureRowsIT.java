@@ -71,7 +71,7 @@ final class BenchFeatureRowsIT {
         String out =
                 succeeds("--rows=follow,follow-into-etcd,follow-delete --members=1 --seconds=0.2 --stored-keys=100");
 
-        String replayed = "revisions a second replayed, with the replicator's start";
+        String replayed = "revisions a second replayed, with the follower's start";
         String behind = "from the delete until the target has it, s";
         assertThat(out)
                 .containsPattern(line("`follow`, one member, 256 bytes", replayed, POSITIVE, NONE))

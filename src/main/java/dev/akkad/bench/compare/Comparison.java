@@ -61,10 +61,14 @@ final class Comparison {
 
     private void measure(Trial whole) throws IOException, InterruptedException {
         for (Trial.Body body : rows.list().stream().map(Row::body).distinct().toList()) {
+            Rows together = rows.filter(row -> row.body().equals(body));
             try {
-                whole.nested(rows.filter(row -> row.body().equals(body)).toString(), body);
+                whole.nested(together.toString(), body);
             } finally {
                 output.flush();
+            }
+            if (together.has(STORAGE)) {
+                output.table().end();
             }
         }
     }

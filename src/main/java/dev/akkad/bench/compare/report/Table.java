@@ -13,6 +13,7 @@ public final class Table {
     private final PrintWriter out;
     private final Map<String, List<Sample>> pendingByTitle = new LinkedHashMap<>();
     private final List<Line> printed = new ArrayList<>();
+    private boolean hasHead;
 
     private record Sample(String column, Figure figure) {}
 
@@ -31,21 +32,17 @@ public final class Table {
         figures.forEach(figure -> samples.add(new Sample(column, figure)));
     }
 
-    /** Prints the pending figures in one line for each title: both values of the first figure, and all ratios. */
-    public void printSummary(List<String> headings, List<String> figures) {
-        printHead(
-                List.of("load"),
-                Stream.concat(Stream.of("akkad/s", "etcd/s"), headings.stream()).toList());
-        pendingByTitle.forEach((title, samples) -> {
-            List<Line> lines = figures.stream()
-                    .map(name -> line(title, Figure.neutral(name, Double.NaN), samples))
-                    .toList();
-            Line main = lines.get(0);
-            printCells(Stream.concat(
-                    Stream.of(title, Figure.text(main.first()), Figure.text(main.second())),
-                    lines.stream().map(Line::ratio)));
-        });
-        out.println();
+    /** Prints {@code markdown} in place of the pending figures, which remain in the chart. */
+    public void flushAs(String markdown) {
+        out.print(markdown);
+        printed.addAll(pending());
+        pendingByTitle.clear();
+        out.flush();
+    }
+
+    /** The next line begins another table, even if it has the same columns. */
+    public void end() {
+        hasHead = false;
     }
 
     /** Prints the pending figures, which must have had all their rounds. */
@@ -89,7 +86,7 @@ public final class Table {
                 .filter(each -> each.name().equals(figure.name()))
                 .mapToDouble(Figure::value)
                 .toArray();
-        return has(samples, column) ? figure.statistic().of(rounds) : Double.NaN;
+        return figure.statistic().of(rounds);
     }
 
     private static boolean has(List<Sample> samples, String column) {
@@ -98,20 +95,17 @@ public final class Table {
 
     private void print(Line line) {
         Line.Columns columns = line.columns();
-        if (printed.isEmpty() || !printed.get(printed.size() - 1).columns().equals(columns)) {
+        if (!hasHead || !printed.get(printed.size() - 1).columns().equals(columns)) {
             if (!printed.isEmpty()) {
                 out.println();
             }
-            printHead(List.of("row", "figure"), List.of(columns.first(), columns.second(), "ratio"));
+            printCells(Stream.of("row", "figure", columns.first(), columns.second(), "ratio"));
+            out.println("|---|---|--:|--:|--:|");
+            hasHead = true;
         }
         printed.add(line);
         printCells(Stream.of(
                 line.title(), line.figure(), Figure.text(line.first()), Figure.text(line.second()), line.ratio()));
-    }
-
-    private void printHead(List<String> texts, List<String> numbers) {
-        printCells(Stream.concat(texts.stream(), numbers.stream()));
-        out.println("|" + "---|".repeat(texts.size()) + "--:|".repeat(numbers.size()));
     }
 
     private void printCells(Stream<String> cells) {

@@ -106,7 +106,7 @@ public final class FollowRows {
         pair.catchUp(replicator);
         figures.add(Figure.neutral("revisions a second that the source writes alone", alone.perSecond()));
         figures.add(Figure.throughput(
-                "revisions a second replayed, with the replicator's start", backlog / replicator.ageSeconds()));
+                "revisions a second replayed, with the follower's start", backlog / replicator.ageSeconds()));
         return replicator;
     }
 

@@ -34,6 +34,7 @@ public final class NumberedRows {
     private final LoadGenerator generator;
     private final KeptMeasurements.Conditions conditions;
     private final KeptMeasurements kept;
+    private final NumberedTable table;
 
     private NumberedRows(Trial trial) throws IOException, InterruptedException {
         options = trial.options();
@@ -49,6 +50,8 @@ public final class NumberedRows {
                 options.flags().isSet("together"),
                 options.goLoad(),
                 options.number("compact-seconds"));
+        table = new NumberedTable(
+                trial.locations().servers().stream().map(Product::name).toList(), options.goLoad());
         kept = KeptMeasurements.open(options.path("keep"), conditions);
         if (kept.hasErrors()) {
             output.fail("calls have failed in the measurements of --keep");
@@ -58,22 +61,27 @@ public final class NumberedRows {
     public static void run(Trial trial) throws IOException, InterruptedException {
         NumberedRows rows = new NumberedRows(trial);
         List<Load> loads = trial.options().rows().stream().map(Load::parse).toList();
-        for (int members : trial.options().sizes()) {
-            rows.addKept(trial.locations().servers(), members, loads);
-            for (List<Load> shared : rows.byCluster(loads)) {
-                rows.rounds(trial, members, shared);
+        try {
+            for (int members : trial.options().sizes()) {
+                rows.addKept(trial.locations().servers(), members, loads);
+                for (List<Load> shared : rows.byCluster(loads)) {
+                    rows.rounds(trial, members, shared);
+                }
             }
+        } finally {
+            trial.output().table().flushAs(rows.table.summary() + "\n" + rows.table.markdown());
         }
-        Measurement.printSummary(trial.output().table());
     }
 
     private void addKept(List<Product> servers, int members, List<Load> loads) {
         for (Load load : loads) {
             String title = title(members, load);
+            table.reserve(title);
             output.table().reserve(title);
             for (Product server : servers) {
                 for (Measurement earlier : kept.of(title, server.name())) {
-                    output.table().add(title, server.name(), earlier.figures(options.goLoad()));
+                    table.add(title, server.name(), earlier);
+                    output.table().add(title, server.name(), table.figures(earlier));
                 }
             }
         }
@@ -112,7 +120,8 @@ public final class NumberedRows {
             String title = title(cluster.pids().size(), load);
             trial.attempt(title + ", " + step + ", " + server, () -> {
                 Measurement measurement = measure(cluster, load, load.equals(loads.get(0)));
-                output.add(title, step, server, measurement.figures(options.goLoad()));
+                table.add(title, server, measurement);
+                output.add(title, step, server, table.figures(measurement));
                 kept.add(title, server, measurement);
             });
         }

@@ -31,7 +31,7 @@ class TableTest {
     }
 
     @Test
-    void onlyOtherColumnsBeginAnotherTable() {
+    void otherColumnsBeginAnotherTable() {
         for (String column : List.of("akkad", "etcd", "measured")) {
             table.add("a", column, List.of(Figure.cost("s", 1)));
             table.flush();
@@ -47,6 +47,17 @@ class TableTest {
                 |---|---|--:|--:|--:|
                 | a | s | 1 | - | - |
                 """);
+    }
+
+    @Test
+    void theHeadIsRepeatedAfterTheEndOfATable() {
+        for (String title : List.of("a", "b")) {
+            table.add(title, "akkad", List.of(Figure.cost("s", 1)));
+            table.flush();
+            table.end();
+        }
+
+        assertThat(out.toString()).contains("| a | s | 1 | - | - |\n\n| row | figure |");
     }
 
     @Test
