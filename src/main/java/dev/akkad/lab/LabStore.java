@@ -3,6 +3,7 @@ package dev.akkad.lab;
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.records.CheckpointStore;
 import dev.akkad.store.records.LogOverflow;
@@ -146,6 +147,11 @@ final class LabStore implements CheckpointStore {
     @Override
     public void scanHeads(long fromMain, long toMain, Predicate<RevisionHead> visitor) {
         real.scanHeads(fromMain, toMain, visitor);
+    }
+
+    @Override
+    public void scanChecksums(long fromMain, long toMain, Predicate<RevisionChecksum> visitor) {
+        real.scanChecksums(fromMain, toMain, visitor);
     }
 
     @Override

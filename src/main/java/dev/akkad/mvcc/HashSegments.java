@@ -31,14 +31,14 @@ final class HashSegments {
      * meanwhile, or the result must be discarded.
      */
     HashSegments next(KeyIndex index, Bumps bumps, RevisionStore store, long compacted, long nextSeenAt) {
-        Builder next = new Builder(store, new HiddenRevisions(index, bumps, compacted, nextSeenAt));
+        HiddenRevisions hidden = new HiddenRevisions(index, bumps, compacted, nextSeenAt);
+        Builder next = new Builder(store, hidden);
         // Otherwise a revision that is hashed here may be gone from the index, and its segment would look unchanged.
         boolean isReusable = toMain <= compacted + 1 && compacted <= seenAt && seenAt <= nextSeenAt;
         if (isReusable) {
-            HiddenRevisions hidden = new HiddenRevisions(index, bumps, compacted, nextSeenAt);
             for (Segment segment : segments) {
+                next.scanTo(segment.fromMain());
                 if (!hidden.anyWithin(segment.fromMain(), segment.toMain())) {
-                    next.scanTo(segment.fromMain());
                     next.reuse(segment);
                 }
             }
@@ -68,19 +68,19 @@ final class HashSegments {
 
         void scanTo(long toMain) {
             if (nextMain < toMain) {
-                store.scanHeads(nextMain, toMain, this::add);
+                store.scanChecksums(nextMain, toMain, this::add);
                 nextMain = toMain;
             }
         }
 
-        private boolean add(RevisionHead head) {
-            if (!head.tombstone() && !hidden.contains(head.revision())) {
-                if (revisions >= REVISIONS_PER_SEGMENT && head.revision().main() >= nextMain) {
+        private boolean add(RevisionChecksum stored) {
+            if (!stored.tombstone() && !hidden.contains(stored.revision())) {
+                if (revisions >= REVISIONS_PER_SEGMENT && stored.revision().main() >= nextMain) {
                     endSegment();
                 }
-                crc.add(head);
+                crc.add(stored);
                 revisions++;
-                nextMain = head.revision().main() + 1;
+                nextMain = stored.revision().main() + 1;
             }
             return true;
         }

@@ -12,6 +12,10 @@ import java.util.zip.CRC32C;
 public final class JoinedCrc {
     private static final int POLYNOMIAL = 0x82f63b78;
     private static final int ONE = 1 << 31;
+    private static final long EVERY_FOURTH_BIT = 0x1111_1111_1111_1111L;
+
+    /** Each lowest byte times x^8. */
+    private static final int[] REMAINDERS = remainders();
 
     /** {@code SHIFTS[place][digit]} is x^(8 · digit · 256^place). */
     private static final int[][] SHIFTS = shifts();
@@ -25,8 +29,8 @@ public final class JoinedCrc {
         add((int) crc.getValue(), piece.length());
     }
 
-    public void add(RevisionHead head) {
-        add(head.checksum(), head.length());
+    public void add(RevisionChecksum stored) {
+        add(stored.checksum(), stored.length());
     }
 
     void add(int checksum, long bytes) {
@@ -60,12 +64,35 @@ public final class JoinedCrc {
         return shifts;
     }
 
+    private static int[] remainders() {
+        int[] remainders = new int[256];
+        for (int low = 0; low < remainders.length; low++) {
+            int term = low;
+            for (int bit = 0; bit < Byte.SIZE; bit++) {
+                term = (term >>> 1) ^ (POLYNOMIAL & -(term & 1));
+            }
+            remainders[low] = term;
+        }
+        return remainders;
+    }
+
     private static int times(int a, int b) {
-        int product = 0;
-        int term = b;
-        for (int bits = a; bits != 0; bits <<= 1) {
-            product ^= term & (bits >> 31);
-            term = (term >>> 1) ^ (POLYNOMIAL & -(term & 1));
+        long product = carrylessProduct(Integer.toUnsignedLong(a), Integer.toUnsignedLong(b)) << 1;
+        int excess = (int) product; // x^32 and above
+        for (int i = 0; i < Integer.BYTES; i++) {
+            excess = (excess >>> Byte.SIZE) ^ REMAINDERS[excess & 0xff];
+        }
+        return (int) (product >>> Integer.SIZE) ^ excess;
+    }
+
+    /** Multiplies every fourth bit at a time, so that the carries stay in the three bits between, and are dropped. */
+    private static long carrylessProduct(long a, long b) {
+        long product = 0;
+        for (int i = 0; i < 4; i++) {
+            for (int j = 0; j < 4; j++) {
+                long part = (a & (EVERY_FOURTH_BIT << i)) * (b & (EVERY_FOURTH_BIT << j));
+                product ^= part & (EVERY_FOURTH_BIT << (i + j));
+            }
         }
         return product;
     }

@@ -4,8 +4,8 @@ import dev.akkad.base.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes etcd's HashKV from the heads of the revisions; it reads no value. Up to the compact revision only visible
- * puts count, because the rest may already be deleted; after it, every revision. Any thread may call it.
+ * Computes etcd's HashKV from the checksums of the revisions; it reads no value. Up to the compact revision only
+ * visible puts count, because the rest may already be deleted; after it, every revision. Any thread may call it.
  */
 final class KeyspaceHasher {
     private static final Bytes BUCKET = Bytes.utf8("key");
@@ -57,8 +57,8 @@ final class KeyspaceHasher {
 
     private boolean isAnyDeletedAt(long revision) {
         boolean[] found = new boolean[1];
-        store.scanHeads(revision, revision + 1, head -> {
-            found[0] = head.tombstone();
+        store.scanChecksums(revision, revision + 1, stored -> {
+            found[0] = stored.tombstone();
             return !found[0];
         });
         return found[0];
@@ -69,8 +69,8 @@ final class KeyspaceHasher {
         crc.add(BUCKET);
         upToCompacted.addTo(crc);
         if (compacted < revision) {
-            store.scanHeads(compacted + 1, revision + 1, head -> {
-                crc.add(head);
+            store.scanChecksums(compacted + 1, revision + 1, stored -> {
+                crc.add(stored);
                 return true;
             });
         }

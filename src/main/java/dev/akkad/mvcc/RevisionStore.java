@@ -48,6 +48,14 @@ public interface RevisionStore {
                 fromMain, toMain, (at, tombstone, encoded) -> visitor.test(RevisionHead.of(at, tombstone, encoded)));
     }
 
+    /**
+     * Like {@link #scanHeads}, without the keys. After scattered writes, a compaction's hash scans nearly all
+     * revisions, so a store on disk answers this from memory.
+     */
+    default void scanChecksums(long fromMain, long toMain, Predicate<RevisionChecksum> visitor) {
+        scanHeads(fromMain, toMain, head -> visitor.test(RevisionChecksum.of(head)));
+    }
+
     /** Receives one stored revision. */
     @FunctionalInterface
     interface RevisionVisitor {

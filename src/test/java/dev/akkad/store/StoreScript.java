@@ -7,6 +7,7 @@ import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
@@ -59,7 +60,7 @@ public record StoreScript(int valueBytes, int leaseBytes) {
                 new Row(new Revision(index, 1), true, KeyValueCodec.encodeTombstone(key)));
     }
 
-    /** Asserts by scan, by get and by heads that the store is exactly at its applied index, which it returns. */
+    /** Asserts by scan, get, heads and checksums that the store is exactly at its applied index, which it returns. */
     public long check(CheckpointStore store) {
         long index = store.appliedIndex();
         List<Row> expected = LongStream.rangeClosed(1, index)
@@ -81,6 +82,10 @@ public record StoreScript(int valueBytes, int leaseBytes) {
                 .isEqualTo(expected.stream()
                         .map(row -> RevisionHead.of(row.revision, row.tombstone, row.value))
                         .toList());
+
+        List<RevisionChecksum> checksums = new ArrayList<>();
+        store.scanChecksums(0, Long.MAX_VALUE, checksums::add);
+        assertThat(checksums).isEqualTo(heads.stream().map(RevisionChecksum::of).toList());
 
         List<Bytes> leases = new ArrayList<>();
         store.scan(Bucket.LEASE, (key, value) -> leases.add(value));

@@ -3,6 +3,7 @@ package dev.akkad.machine.storage;
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -95,5 +96,10 @@ public record HashedStore(MachineStore store, StateHashes hashes) implements Mac
     @Override
     public void scanHeads(long fromMain, long toMain, Predicate<RevisionHead> visitor) {
         store.scanHeads(fromMain, toMain, visitor);
+    }
+
+    @Override
+    public void scanChecksums(long fromMain, long toMain, Predicate<RevisionChecksum> visitor) {
+        store.scanChecksums(fromMain, toMain, visitor);
     }
 }

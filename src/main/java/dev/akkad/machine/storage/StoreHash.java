@@ -31,8 +31,8 @@ public final class StoreHash {
     }
 
     private void addRevisions(MachineStore store) {
-        store.scanHeads(0, Long.MAX_VALUE, head -> {
-            crc.add(head);
+        store.scanChecksums(0, Long.MAX_VALUE, stored -> {
+            crc.add(stored);
             return true;
         });
     }

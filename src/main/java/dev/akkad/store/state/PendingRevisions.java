@@ -30,7 +30,7 @@ final class PendingRevisions {
         TableCursor<T> between(Revision from, Revision to) throws IOException;
     }
 
-    /** What a scan visits: whole records, or their heads. */
+    /** What a scan visits: whole records, their heads or their checksums. */
     record Form<T>(Durable<T> durable, Function<T, Revision> revision, Function<Row, T> ofPending) {}
 
     private static final Comparator<Row> BY_REVISION = Comparator.comparing(Row::revision);

@@ -5,6 +5,7 @@ import static dev.akkad.base.Checks.check;
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.level.NoSpaceException;
@@ -184,6 +185,13 @@ public final class TableStore implements CheckpointStore {
     @Override
     public void scanHeads(long fromMain, long toMain, Predicate<RevisionHead> visitor) {
         scan(new PendingRevisions.Form<>(tables::heads, RevisionHead::revision, Row::head), fromMain, toMain, visitor);
+    }
+
+    @Override
+    public void scanChecksums(long fromMain, long toMain, Predicate<RevisionChecksum> visitor) {
+        PendingRevisions.Form<RevisionChecksum> form = new PendingRevisions.Form<>(
+                tables::checksums, RevisionChecksum::revision, row -> RevisionChecksum.of(row.head()));
+        scan(form, fromMain, toMain, visitor);
     }
 
     private <T> void scan(PendingRevisions.Form<T> form, long fromMain, long toMain, Predicate<T> visitor) {

@@ -1,6 +1,7 @@
 package dev.akkad.store.table;
 
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import java.io.IOException;
 import java.util.Arrays;
@@ -41,7 +42,7 @@ record Table(
             IndexEntries index = readIndex(file, listing.bytes());
             for (int at = 0, next; at < index.length; at = next) {
                 next = TableFormat.nextEntry(index.bytes, at);
-                slots.add(TableFormat.revision(index.bytes, at), TableFormat.blockBytes(index.bytes, next));
+                slots.add(TableFormat.checksum(index.bytes, at, next), TableFormat.blockBytes(index.bytes, next));
             }
             slots.trim();
         } else {
@@ -200,6 +201,16 @@ record Table(
             }
             position.slot++;
             position.offset = next;
+        }
+        return end;
+    }
+
+    /** The same for their checksums. */
+    int checksums(int from, int to, Collection<RevisionChecksum> checksums) {
+        int end = Math.min(to, from + HEADS_AT_ONCE);
+        for (int slot = from; slot < end; slot = removed.nextClearBit(slot + 1)) {
+            checksums.add(new RevisionChecksum(
+                    slots.revision(slot), slots.isTombstone(slot), slots.checksum(slot), recordBytes(slot)));
         }
         return end;
     }

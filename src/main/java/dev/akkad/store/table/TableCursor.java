@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The live records of a range of revisions at one commit, in ascending order, for one reader. Until it is closed, the
  * tables that it reads keep their disk space.
  *
- * @param <T> a whole record, or its head
+ * @param <T> a whole record, its head or its checksum
  */
 public final class TableCursor<T> implements AutoCloseable {
     /** Reads live records from slot {@code from}, which is live, and before {@code to}. Returns the next slot. */

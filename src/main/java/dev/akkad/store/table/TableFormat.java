@@ -2,6 +2,7 @@ package dev.akkad.store.table;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.level.LogScan;
 import java.lang.invoke.MethodHandles;
@@ -180,10 +181,15 @@ final class TableFormat {
     }
 
     static RevisionHead head(byte[] index, int at, int next) {
-        return new RevisionHead(
+        RevisionChecksum stored = checksum(index, at, next);
+        Bytes withoutValue = copy(index, at + HEAD_AT, next - HANDLE_BYTES - Long.BYTES);
+        return new RevisionHead(stored.revision(), stored.tombstone(), withoutValue, stored.checksum(), stored.length());
+    }
+
+    static RevisionChecksum checksum(byte[] index, int at, int next) {
+        return new RevisionChecksum(
                 revision(index, at),
                 index[at + KIND_AT] == 't',
-                copy(index, at + HEAD_AT, next - HANDLE_BYTES - Long.BYTES),
                 (int) INT.get(index, at + KIND_AT + 1),
                 blockBytes(index, next) - BLOCK_OVERHEAD_BYTES);
     }

@@ -2,6 +2,7 @@ package dev.akkad.store.table;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.level.Directories;
 import java.io.Closeable;
@@ -270,6 +271,15 @@ public final class Tables implements Closeable {
     /** Like {@link #rows}, but reads only the tables' indexes. */
     public TableCursor<RevisionHead> heads(Revision from, Revision to) throws IOException {
         return new TableCursor<>(retain(state -> state.between(from, to)), from, to, TableCursor.HEADS);
+    }
+
+    /** Like {@link #rows}, but reads no file. */
+    public TableCursor<RevisionChecksum> checksums(Revision from, Revision to) throws IOException {
+        return new TableCursor<>(
+                retain(state -> state.between(from, to)),
+                from,
+                to,
+                (table, first, end, buffer, into) -> table.checksums(first, end, into));
     }
 
     public View view() throws IOException {
