@@ -183,7 +183,8 @@ final class TableFormat {
     static RevisionHead head(byte[] index, int at, int next) {
         RevisionChecksum stored = checksum(index, at, next);
         Bytes withoutValue = copy(index, at + HEAD_AT, next - HANDLE_BYTES - Long.BYTES);
-        return new RevisionHead(stored.revision(), stored.tombstone(), withoutValue, stored.checksum(), stored.length());
+        return new RevisionHead(
+                stored.revision(), stored.tombstone(), withoutValue, stored.checksum(), stored.length());
     }
 
     static RevisionChecksum checksum(byte[] index, int at, int next) {
