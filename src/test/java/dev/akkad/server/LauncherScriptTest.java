@@ -165,10 +165,10 @@ class LauncherScriptTest {
         Path script = echoingLauncher();
 
         environment.put("AKKAD_JAVA_OPTS", "-Xmx2g -XX:+UseContainerSupport -XX:+DisableExplicitGC");
-        assertThat(run(script, 0)).contains("-XX:+UseG1GC", "-XX:MaxNewSize=128m");
+        assertThat(run(script, 0)).contains("-XX:+UseG1GC", "-XX:MaxNewSize=128m", "-XX:G1NewSizePercent=1");
         for (String own : List.of("-Xmn200m", "-XX:NewRatio=1", "-XX:-UseG1GC", "-XX:+UseParallelGC")) {
             environment.put("AKKAD_JAVA_OPTS", "-Xmx2g " + own);
-            assertThat(run(script, 0)).contains(own).doesNotContain("-XX:MaxNewSize");
+            assertThat(run(script, 0)).contains(own).doesNotContain("NewSize");
         }
         assertThat(run(script, 0)).doesNotContain("G1", "GCTimeRatio");
     }
