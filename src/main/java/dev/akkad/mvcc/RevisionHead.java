@@ -4,7 +4,7 @@ import dev.akkad.base.Bytes;
 import java.util.zip.CRC32C;
 
 /**
- * A stored revision without its value: all that the index and the hashes need of it.
+ * A stored revision without its value: all that the index needs of it, and its checksum.
  *
  * @param withoutValue as {@link KeyValueCodec#withoutValue} leaves it
  * @param checksum as in {@link RevisionChecksum}, and so is the length
