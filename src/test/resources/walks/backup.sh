@@ -1,5 +1,6 @@
 # The secure cluster that docs/BACKUP.md, undo.md and restore.md assume, laid out as in docs/SECURITY.md.
 # Needs hosts.sh.
+# shellcheck shell=bash
 unset -f akkad akkadctl # these pages' commands run as written, and must work at the first attempt
 export ETCDCTL_DIAL_TIMEOUT=60s ETCDCTL_COMMAND_TIMEOUT=60s # for a busy machine
 new_key=(-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes)

@@ -1,4 +1,5 @@
 # The three members of etcd that docs/MIGRATION.md assumes. Needs hosts.sh.
+# shellcheck shell=bash
 unset -f akkadctl # this page's commands must work at the first attempt
 export ETCDCTL_DIAL_TIMEOUT=60s ETCDCTL_COMMAND_TIMEOUT=60s
 old=http://10.0.0.1:2379,http://10.0.0.2:2379,http://10.0.0.3:2379
