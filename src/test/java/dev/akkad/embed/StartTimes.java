@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Prints how long embedded clusters take to start in a new JVM: the table of docs/BENCHMARKS.md. */
+/** Prints how long embedded clusters take to start in a new JVM. */
 public final class StartTimes {
     private static final int STARTS = 20;
 
