@@ -61,6 +61,7 @@ public final class Judges {
 
     /** The directory with etcd and etcdutl 3.5 or 3.6. */
     public static Path olderEtcd(String version) {
+        requireListed("older-etcd");
         String given = System.getenv().getOrDefault("AKKAD_OLDER_ETCD", "");
         Path directory = (given.isEmpty() ? FETCHED.getParent() : Path.of(given)).resolve("etcd-" + version);
         assertThat(directory.resolve("etcd"))
@@ -76,21 +77,25 @@ public final class Judges {
 
     /** Python with the clients that the tests drive. */
     public static Path python() {
+        requireListed("python");
         return find("AKKAD_PYTHON", "python3");
     }
 
     /** Node with the clients that the tests drive. */
     public static Path node() {
+        requireListed("node");
         return find("AKKAD_NODE", "node");
     }
 
     /** The browser for the page. */
     public static Path chromium() {
+        requireListed("chromium");
         return find("AKKAD_CHROMIUM", "chromium");
     }
 
     /** Verifies systemd units; systemd's other tools are in the same directory. */
     public static Path systemdAnalyze() {
+        requireListed("systemd-analyze");
         Path installed = Path.of("/usr/bin/systemd-analyze");
         boolean own = System.getenv("AKKAD_SYSTEMD_ANALYZE") == null && Files.isExecutable(installed);
         return own ? installed : find("AKKAD_SYSTEMD_ANALYZE", "systemd-analyze");
@@ -103,16 +108,19 @@ public final class Judges {
 
     /** Installs the chart. */
     public static Path helm() {
+        requireListed("helm");
         return find("AKKAD_HELM", "helm");
     }
 
     /** SeaweedFS, an S3 server. */
     public static Path weed() {
+        requireListed("seaweedfs");
         return find("AKKAD_WEED", "weed");
     }
 
     /** The directory with MinIO, another S3 server, and its client {@code mc}. */
     public static Path minio() {
+        requireListed("minio");
         String given = System.getenv().getOrDefault("AKKAD_MINIO", "");
         Path directory = given.isEmpty() ? FETCHED.resolveSibling("minio/bin") : Path.of(given);
         assertThat(directory)
@@ -123,6 +131,7 @@ public final class Judges {
 
     /** The reference implementation of the encryption of backups. */
     public static Path age() {
+        requireListed("age");
         return findAnywhere("AKKAD_AGE", "age");
     }
 
@@ -133,6 +142,7 @@ public final class Judges {
 
     /** Builds the Kotlin sample. */
     public static Path gradle() {
+        requireListed("gradle");
         String given = System.getenv().getOrDefault("AKKAD_GRADLE", "");
         Path program = given.isEmpty() ? FETCHED.resolveSibling("gradle/bin/gradle") : Path.of(given);
         assertThat(program)
@@ -143,6 +153,7 @@ public final class Judges {
 
     /** The directory with the programs of a Kubernetes control plane. */
     public static Path kubernetes() {
+        requireListed("kubernetes");
         String given = System.getenv().getOrDefault("AKKAD_KUBERNETES", "");
         Path directory = given.isEmpty() ? FETCHED.resolveSibling("kubernetes/bin") : Path.of(given);
         assertThat(directory)
@@ -153,11 +164,22 @@ public final class Judges {
 
     /** The files of a minimal Debian. */
     public static Path debian() {
+        requireListed("debian");
         Path root = FETCHED.resolveSibling("debian");
         assertThat(root.resolve("etc/passwd"))
                 .as("run 'bin/check --tools' once")
                 .exists();
         return root;
+    }
+
+    /** Without this check, a group that omits a tool would pass wherever another group has fetched it before. */
+    private static void requireListed(String tool) {
+        String listed = System.getenv("AKKAD_CHECK_NEEDS");
+        if (listed != null) {
+            assertThat(listed.split(" ", -1))
+                    .as("the needs of this test's group in src/test/groups")
+                    .contains(tool);
+        }
     }
 
     /** Finds a program that most machines have, and that bin/check fetches otherwise. */
