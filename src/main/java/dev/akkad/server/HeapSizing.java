@@ -5,6 +5,7 @@ import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.VMOption;
 import dev.akkad.base.DaemonThreads;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -134,6 +135,7 @@ public final class HeapSizing {
 
         private final HotSpotDiagnosticMXBean options =
                 ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        private final MachineLoad machine = new MachineLoad(Path.of("/proc/stat"));
 
         boolean isOurs() {
             try {
@@ -170,8 +172,10 @@ public final class HeapSizing {
 
         @Override
         public double machineLoad() {
-            return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+            // Java's figure covers a container that has used up its own limit, and systems other than Linux.
+            double own = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
                     .getCpuLoad();
+            return Math.max(own, machine.sample());
         }
 
         @Override
