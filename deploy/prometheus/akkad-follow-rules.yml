@@ -1,4 +1,4 @@
-# Alerts for `akkadctl follow --listen-metrics-url`. Remove them after a cut-over, when the follower exits.
+# Alerts for `akkadctl follow --listen-metrics-url`. Remove them after a cut-over, when that command exits.
 groups:
   - name: akkad-follow
     rules:
@@ -15,7 +15,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "a follower is down: once the source compacts past it, its target must be restored again"
+          summary: "akkadctl follow is down: once the source compacts past it, its target must be restored again"
       - alert: FollowerUnverified
         expr: >-
           time() - akkad_follow_hashes_equal_timestamp_seconds{job="akkad-follow"}

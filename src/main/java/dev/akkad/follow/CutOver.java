@@ -83,7 +83,7 @@ final class CutOver {
                             Failure.ERROR, "cannot replay: a cluster fails, or another cut-over holds the target");
                 }
             }
-            return handOver(replicator, checks);
+            return switchOver(replicator, checks);
         }
     }
 
@@ -134,7 +134,7 @@ final class CutOver {
                 .withHint("akkadctl: cut over when there are fewer writes, or raise --max-lag");
     }
 
-    private Optional<Replicator.Drained> handOver(Replicator replicator, Checks checks)
+    private Optional<Replicator.Drained> switchOver(Replicator replicator, Checks checks)
             throws Refusal, Failure, InterruptedException {
         long began = System.nanoTime();
         Optional<Replicator.Drained> drained = Optional.empty();

@@ -89,7 +89,7 @@ public final class Takeovers {
         try {
             steps.run();
         } catch (Refusal | InterruptedException e) {
-            stage.expect("the hand-over is not refused: " + e, false);
+            stage.expect("the cut-over is not refused: " + e, false);
         }
         pause(PAUSE_MILLIS_MAX);
         areClientsUp = false;
