@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** What docs/ARCHITECTURE.md says about the code. */
 record ArchitecturePage(String text) {
     private static final Pattern PACKAGE_ROW = Pattern.compile("(?m)^\\| (\\d+) \\| `([a-z0-9.]+)` \\|");
-    private static final Pattern CODE_NAME = Pattern.compile("`([A-Z][a-z]\\w*(?:\\.\\w+)?)`");
+    private static final Pattern CODE_NAME = Pattern.compile("`(?!java)(?:[a-z]+\\.)*([A-Z][a-z]\\w*(?:\\.\\w+)?)`");
 
     static ArchitecturePage read() {
         try {
@@ -29,7 +29,7 @@ record ArchitecturePage(String text) {
         return layers;
     }
 
-    /** Every {@code Type} and {@code Type.member} between backticks. */
+    /** Every {@code Type} and {@code Type.member} between backticks, without its package. */
     List<String> codeNames() {
         return CODE_NAME
                 .matcher(text)
