@@ -374,7 +374,7 @@ final class ObserveIT {
     }
 
     @Test
-    void aMemberWhoseDirectoryIsRemovedLogsItAndExits() {
+    void aMemberWhoseDirectoryIsRemovedLogsItAndExits() throws IOException {
         try (TestCluster cluster = TestCluster.of(1)) {
             ClusterMember member = cluster.member(0);
             // A snapshot waits for the store. A write that is already under way would fail with another text.
@@ -382,7 +382,8 @@ final class ObserveIT {
                     .patient()
                     .run("snapshot", "save", directory.resolve("snapshot.db").toString())
                     .ok();
-            FileTree.delete(member.dataDirectory());
+            // In one step: while files are deleted one by one, the member may create its reserve file again.
+            FileTree.delete(Files.move(member.dataDirectory(), directory.resolve("removed")));
             cluster.etcdctl().run(Duration.ofSeconds(30), "put", "a", "b", "--command-timeout=15s");
 
             assertThat(member.awaitEnd(LIMIT)).isEqualTo(ExitCode.DISK);
