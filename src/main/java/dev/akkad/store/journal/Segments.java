@@ -109,10 +109,14 @@ public final class Segments {
         SegmentKeeper.Open current = Objects.requireNonNull(open);
         List<ChainedRecord> all = new ArrayList<>(carried);
         all.addAll(records);
+        long batchBytes = 0;
+        for (ChainedRecord record : all) {
+            batchBytes += record.bytes();
+        }
         Span span = spans.removeLast();
         try {
             deleteFrom(span.first()); // those whose only write failed
-            current.db().write(batch -> {
+            current.db().write(batchBytes, batch -> {
                 all.forEach(record -> batch.put(
                         JournalFormat.key(record), record.record().payload().unsafeArray()));
                 batch.put(JournalFormat.markKey(), JournalFormat.encode(mark));
@@ -123,10 +127,7 @@ public final class Segments {
             throw NoSpaceException.ifFull(e);
         }
         long first = Math.min(span.first(), all.get(0).sequence());
-        long bytes = span.bytes();
-        for (ChainedRecord record : all) {
-            bytes += record.bytes();
-        }
+        long bytes = span.bytes() + batchBytes;
         carried.clear();
         deleteFrom(first); // the one that was carried over
         spans.add(new Span(span.segment(), first, mark.last(), bytes));

@@ -56,8 +56,8 @@ public final class LevelDb implements Closeable {
         }
     }
 
-    /** Writes one batch. It is on disk on return, unless the settings disable syncing. */
-    public void write(Consumer<WriteBatch> fill) throws IOException {
+    /** Writes one batch of about so many bytes. It is on disk on return, unless the settings disable syncing. */
+    public void write(long bytes, Consumer<WriteBatch> fill) throws IOException {
         try (WriteBatch batch = db.createWriteBatch()) {
             fill.accept(batch);
             db.write(batch, writeOptions);
@@ -65,7 +65,7 @@ public final class LevelDb implements Closeable {
             throw failed("write", directory, e);
         }
         if (pages != null) {
-            pages.afterWrite();
+            pages.afterWrite(bytes);
         }
     }
 

@@ -19,18 +19,30 @@ final class LogPages implements Closeable {
     private static final int EXTENSION_BYTES_MAX = 1024 * 1024;
     private static final int PIECE_BYTES = 64 * 1024;
 
+    /**
+     * How much is written between two looks at the log's length. After each look, Linux 6.13 and later gives the next
+     * write an exact time stamp, which its sync may have to write too.
+     */
+    private static final int LOOK_BYTES = 8 * 1024;
+
     // Not a channel: an interrupt of the writing thread would close it.
     private final RandomAccessFile log;
     private final byte[] piece = new byte[PIECE_BYTES];
     private long length;
     private long writes;
+    private long unseenBytes;
 
     LogPages(Path log) throws IOException {
         this.log = new RandomAccessFile(log.toFile(), "r");
     }
 
-    void afterWrite() throws IOException {
+    void afterWrite(long bytes) throws IOException {
         writes++;
+        unseenBytes += bytes;
+        if (unseenBytes < LOOK_BYTES) {
+            return;
+        }
+        unseenBytes = 0;
         long extended = log.length();
         if (extended == length) {
             return;

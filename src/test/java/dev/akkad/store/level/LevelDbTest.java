@@ -27,7 +27,7 @@ final class LevelDbTest {
                 root.resolve(driver.name()), LevelSettings.journal().withDriver(driver))) {
             long before = writtenBytes();
             for (int i = 0; i < 250; i++) {
-                db.write(batch -> batch.put(new byte[1], value));
+                db.write(value.length, batch -> batch.put(new byte[1], value));
             }
             return writtenBytes() - before;
         }
