@@ -105,6 +105,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         EmptyFrames.install(handler.decoder());
         handler.connection().addListener(connection.new StreamEnds());
         context.pipeline().addAfter(context.name(), null, connection.new SocketEvents());
+        context.pipeline().addBefore(context.name(), null, new DelayedPingAck());
         context.pipeline()
                 .addBefore(context.name(), null, new Farewell(handler.connection(), () -> connection.isClosing));
         context.pipeline().addBefore(context.name(), null, connection.closing);
