@@ -8,6 +8,9 @@ public interface EventLoop {
     /** Runs {@code task} once the loop has read its sockets. */
     void afterReading(Runnable task);
 
+    /** From any thread: runs a long computation where it holds up no call. */
+    void offload(Runnable task);
+
     /** @return the timer's id, which is not negative */
     long after(long millis, Runnable task);
 

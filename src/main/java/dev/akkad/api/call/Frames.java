@@ -3,7 +3,6 @@ package dev.akkad.api.call;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,27 +17,15 @@ public final class Frames {
         return Unpooled.wrappedBuffer(encode(message));
     }
 
-    /** In memory that the socket can read, which spares a long message two copies. */
-    public static ByteBuf direct(ByteBufAllocator allocator, MessageLite message) {
-        int size = message.getSerializedSize();
-        ByteBuf frame = allocator.directBuffer(PREFIX_BYTES + size).writeByte(0).writeInt(size);
-        write(message, CodedOutputStream.newInstance(frame.nioBuffer(PREFIX_BYTES, size)));
-        return frame.writerIndex(PREFIX_BYTES + size);
-    }
-
     public static byte[] encode(MessageLite message) {
         int size = message.getSerializedSize();
         byte[] frame = allocate(size);
-        write(message, CodedOutputStream.newInstance(frame, PREFIX_BYTES, size));
-        return frame;
-    }
-
-    private static void write(MessageLite message, CodedOutputStream out) {
         try {
-            message.writeTo(out);
+            message.writeTo(CodedOutputStream.newInstance(frame, PREFIX_BYTES, size));
         } catch (IOException e) {
-            throw new UncheckedIOException("memory has no I/O", e);
+            throw new UncheckedIOException("an array has no I/O", e);
         }
+        return frame;
     }
 
     /** A frame with its prefix, and room for a message of {@code size} bytes. */

@@ -4,7 +4,7 @@ import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.usage.UsageTable;
 import dev.akkad.member.Member;
 
-/** What the calls of one event loop share. Everything but {@link #inbox} is used on that loop only. */
+/** What the calls of one event loop share. Other threads may use only {@link #inbox} and {@link #offload}. */
 public final class Loop {
     private final EventLoop thread;
     private final Member member;
@@ -49,6 +49,10 @@ public final class Loop {
     /** @return whether the timer was still pending */
     public boolean cancel(long timer) {
         return thread.cancel(timer);
+    }
+
+    public void offload(Runnable task) {
+        thread.offload(task);
     }
 
     public Member member() {

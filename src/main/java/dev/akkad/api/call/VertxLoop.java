@@ -2,6 +2,7 @@ package dev.akkad.api.call;
 
 import io.vertx.core.Context;
 import io.vertx.core.internal.ContextInternal;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** An event loop of Vert.x. */
@@ -18,8 +19,14 @@ public record VertxLoop(Context context) implements EventLoop {
     }
 
     @Override
+    public void offload(Runnable task) {
+        var unused = context.executeBlocking(Executors.callable(task), false);
+    }
+
+    /** On this context: Vert.x would otherwise create one for the deadline of each call. */
+    @Override
     public long after(long millis, Runnable task) {
-        return context.owner().setTimer(millis, id -> task.run());
+        return ((ContextInternal) context).setTimer(millis, id -> task.run());
     }
 
     @Override

@@ -41,11 +41,6 @@ final class GrpcExchange implements Transport {
     private static final Http2Headers HEAD =
             ReadOnlyHttp2Headers.serverHeaders(false, OK, CONTENT_TYPE, APPLICATION_GRPC);
 
-    /** The range of a snapshot's messages. Shorter ones share a buffer; longer ones could exhaust direct memory. */
-    private static final int DIRECT_BYTES_MIN = 16 << 10;
-
-    private static final int DIRECT_BYTES_MAX = 64 << 10;
-
     private final GrpcConnection connection;
     private final Http2Stream stream;
     private final Http2Headers headers;
@@ -236,12 +231,7 @@ final class GrpcExchange implements Transport {
 
     @Override
     public void send(MessageLite message) {
-        int size = message.getSerializedSize();
-        if (size >= DIRECT_BYTES_MIN && size <= DIRECT_BYTES_MAX) {
-            send(Frames.direct(connection.context().alloc(), message));
-        } else {
-            send(Frames.encode(message), message.getParserForType());
-        }
+        send(Frames.encode(message), message.getParserForType());
     }
 
     @Override

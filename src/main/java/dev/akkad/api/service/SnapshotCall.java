@@ -11,20 +11,28 @@ import dev.akkad.store.Sha256Stream;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code Maintenance/Snapshot}: the store as an etcd database file, in blobs of at most 32 KiB, then its SHA-256. The
- * next few pieces are read while one is sent, and no more, so the client sets the pace.
+ * {@code Maintenance/Snapshot}: the store as an etcd database file, in blobs, then its SHA-256. The next few pieces are
+ * read and hashed while one is sent, and no more, so the client sets the pace.
  */
 public final class SnapshotCall implements SnapshotStreamListener {
-    static final int BLOB_BYTES_MAX = 32 * 1024;
+    /**
+     * With its other fields, a message fits one frame of HTTP/2. Go's client would copy a longer one, and takes a
+     * buffer of 1 MiB for each that exceeds 32 KiB, as etcd's own do.
+     */
+    static final int BLOB_BYTES_MAX = 16_320;
 
-    private static final int PIECES_AHEAD = 4;
+    private static final int PIECES_AHEAD = 8;
 
     private final GrpcCall call;
-    /** Used by the thread that reads, and after the last piece by the loop. */
+    /** Used by {@link #hashed}, and after the last piece by the loop. */
     private final Sha256Stream sha = new Sha256Stream();
+
+    /** The hashing of all pieces so far, in their order. It takes longer than reading them, so it runs beside that. */
+    private CompletableFuture<Void> hashed = CompletableFuture.completedFuture(null);
 
     private @Nullable SnapshotStream export;
     private String version = "";
@@ -34,8 +42,9 @@ public final class SnapshotCall implements SnapshotStreamListener {
 
     private long unread;
     private boolean isReading;
+    private int unhashed;
 
-    /** Read and not yet sent. While there are any, the call is sending, or waits until it can. */
+    /** Hashed and not yet sent. While there are any, the call is sending, or waits until it can. */
     private final Deque<ByteString> pieces = new ArrayDeque<>();
 
     private SnapshotCall(GrpcCall call) {
@@ -61,12 +70,20 @@ public final class SnapshotCall implements SnapshotStreamListener {
 
     @Override
     public void onPiece(Bytes read) {
-        sha.write(read.unsafeArray(), 0, read.length());
         call.loop().inbox().execute(() -> {
             isReading = false;
             unread -= read.length();
-            pieces.add(UnsafeByteOperations.unsafeWrap(read.unsafeArray()));
+            unhashed++;
             readAhead();
+        });
+        hashed = hashed.thenRunAsync(() -> hash(read), call.loop()::offload);
+    }
+
+    private void hash(Bytes piece) {
+        sha.write(piece.unsafeArray(), 0, piece.length());
+        call.loop().inbox().execute(() -> {
+            unhashed--;
+            pieces.add(UnsafeByteOperations.unsafeWrap(piece.unsafeArray()));
             if (pieces.size() == 1) {
                 sendPieces();
             }
@@ -79,7 +96,7 @@ public final class SnapshotCall implements SnapshotStreamListener {
     }
 
     private void readAhead() {
-        if (export != null && !call.isEnded() && !isReading && unread > 0 && pieces.size() < PIECES_AHEAD) {
+        if (export != null && !call.isEnded() && !isReading && unread > 0 && unhashed + pieces.size() < PIECES_AHEAD) {
             isReading = true;
             export.next();
         }

@@ -103,6 +103,12 @@ final class WorldPorts {
             execute(task);
         }
 
+        /** A computation takes no simulated time. */
+        @Override
+        public void offload(Runnable task) {
+            task.run();
+        }
+
         @Override
         public long after(long millis, Runnable task) {
             long timer = timers++;

@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand> {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
     private static final int RECORDS_AT_ONCE = 4096;
-    private static final int PIECE_BYTES = 256 * 1024;
+
+    /** Sixteen messages to the client. */
+    private static final int PIECE_BYTES = 255 * 1024;
 
     private enum Look implements SnapshotStreamCommand.Internal {
         INSTANCE

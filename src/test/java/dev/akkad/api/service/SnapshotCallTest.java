@@ -8,6 +8,7 @@ import dev.akkad.api.FakeExport;
 import dev.akkad.api.FakeMember;
 import dev.akkad.api.GrpcClient;
 import dev.akkad.api.PortFixture;
+import dev.akkad.api.call.Frames;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotRequest;
@@ -71,6 +72,7 @@ final class SnapshotCallTest {
         ByteArrayOutputStream received = new ByteArrayOutputStream();
         for (SnapshotResponse response : responses.subList(0, responses.size() - 1)) {
             assertThat(response.getBlob().size()).isBetween(1, 32 * 1024);
+            assertThat(Frames.encode(response)).as("one frame of HTTP/2").hasSizeLessThanOrEqualTo(16_384);
             response.getBlob().writeTo(received);
             assertThat(response.getRemainingBytes()).isEqualTo(copy.length() - received.size());
             assertThat(response.getVersion()).isEqualTo("3.7.0");
@@ -136,17 +138,17 @@ final class SnapshotCallTest {
 
     @Test
     void theGatewayStreamsTheSameBytes() throws InterruptedException {
-        Bytes copy = copy(40_000);
+        Bytes copy = copy(SnapshotCall.BLOB_BYTES_MAX + 7232);
         try (RawHttp http = new RawHttp(fixture.number())) {
             http.post("/v3/maintenance/snapshot", "{}");
-            export().serve(copy, 40_000, "3.7.0");
+            export().serve(copy, copy.length(), "3.7.0");
 
             assertThat(http.head().status()).isEqualTo(200);
             assertThat(http.line().orElseThrow())
                     .contains("\"remaining_bytes\":\"7232\"")
-                    .contains(base64(copy, 0, 32 * 1024))
+                    .contains(base64(copy, 0, SnapshotCall.BLOB_BYTES_MAX))
                     .contains("\"version\":\"3.7.0\"");
-            assertThat(http.line().orElseThrow()).contains(base64(copy, 32 * 1024, 40_000));
+            assertThat(http.line().orElseThrow()).contains(base64(copy, SnapshotCall.BLOB_BYTES_MAX, copy.length()));
             assertThat(http.line().orElseThrow()).contains("\"blob\"");
             assertThat(http.line()).isEmpty();
         }
