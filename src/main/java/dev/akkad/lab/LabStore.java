@@ -1,9 +1,9 @@
 package dev.akkad.lab;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.ChecksumVisitor;
 import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.records.CheckpointStore;
 import dev.akkad.store.records.LogOverflow;
@@ -150,7 +150,7 @@ final class LabStore implements CheckpointStore {
     }
 
     @Override
-    public void scanChecksums(long fromMain, long toMain, Predicate<RevisionChecksum> visitor) {
+    public void scanChecksums(long fromMain, long toMain, ChecksumVisitor visitor) {
         real.scanChecksums(fromMain, toMain, visitor);
     }
 

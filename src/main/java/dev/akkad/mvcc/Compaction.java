@@ -1,6 +1,6 @@
 package dev.akkad.mvcc;
 
-import java.util.Iterator;
+import java.util.PrimitiveIterator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,14 +15,14 @@ final class Compaction {
     private static final int KEYS_PER_REVISION = 8;
 
     /** The obsolete revisions of one key; {@code left} is at the next one to delete. */
-    private record Obsolete(KeyHistory history, int count, KeyHistory.Prefix left) {}
+    private record Obsolete(int handle, int count, KeyHistory.Prefix left) {}
 
     private final KeyIndex index;
     private final RevisionStore store;
     private final long revision;
-    private final Iterator<KeyHistory> changed;
+
     /** Keys that first change during the pass have nothing to drop, and could keep it from ending. */
-    private long keysLeft;
+    private final PrimitiveIterator.OfInt handles;
 
     private @Nullable Obsolete obsolete;
     private long removed;
@@ -31,8 +31,7 @@ final class Compaction {
         this.index = index;
         this.store = store;
         this.revision = revision;
-        this.changed = index.changed();
-        this.keysLeft = index.changedCount();
+        this.handles = index.unsettled().handles().stream().iterator();
     }
 
     long revision() {
@@ -51,9 +50,8 @@ final class Compaction {
             if (obsolete != null) {
                 removeNext(obsolete);
                 budget -= KEYS_PER_REVISION;
-            } else if (keysLeft > 0) {
-                keysLeft--;
-                examine(changed.next());
+            } else if (handles.hasNext()) {
+                examine(handles.nextInt());
                 budget--;
             } else {
                 return false;
@@ -62,16 +60,17 @@ final class Compaction {
         return true;
     }
 
-    private void examine(KeyHistory history) {
+    private void examine(int handle) {
+        KeyHistory history = index.unsettled().require(handle);
         int count = history.droppable(revision);
-        obsolete = count == 0 ? null : new Obsolete(history, count, history.prefix(count));
+        obsolete = count == 0 ? null : new Obsolete(handle, count, history.prefix(count));
     }
 
     private void removeNext(Obsolete of) {
         store.deleteRevision(of.left().first(), of.left().isFirstTombstone());
         removed++;
         if (!of.left().advance()) {
-            index.dropFirst(of.history(), of.count(), changed);
+            index.dropFirst(of.handle(), of.count());
             obsolete = null;
         }
     }

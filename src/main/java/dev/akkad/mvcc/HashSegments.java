@@ -73,16 +73,15 @@ final class HashSegments {
             }
         }
 
-        private boolean add(RevisionChecksum stored) {
-            if (!stored.tombstone() && !hidden.contains(stored.revision())) {
-                if (revisions >= REVISIONS_PER_SEGMENT && stored.revision().main() >= nextMain) {
+        private void add(long main, long sub, boolean tombstone, int checksum, int length) {
+            if (!tombstone && !hidden.contains(main, sub)) {
+                if (revisions >= REVISIONS_PER_SEGMENT && main >= nextMain) {
                     endSegment();
                 }
-                crc.add(stored);
+                crc.add(checksum, length);
                 revisions++;
-                nextMain = stored.revision().main() + 1;
+                nextMain = main + 1;
             }
-            return true;
         }
 
         void reuse(Segment segment) {

@@ -29,8 +29,9 @@ public final class JoinedCrc {
         add((int) crc.getValue(), piece.length());
     }
 
-    public void add(RevisionChecksum stored) {
-        add(stored.checksum(), stored.length());
+    /** A {@link ChecksumVisitor}. */
+    public void addRevision(long main, long sub, boolean tombstone, int checksum, int length) {
+        add(checksum, length);
     }
 
     void add(int checksum, long bytes) {

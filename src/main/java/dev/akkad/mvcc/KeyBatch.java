@@ -1,21 +1,18 @@
 package dev.akkad.mvcc;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Collects histories and sorts them by key, while the index is rebuilt. Single puts are held in a few arrays that are
+ * Collects pieces and sorts them by key, while the index is rebuilt. They are held in a few arrays that are
  * used again and again, because the garbage collector would copy objects several times before they are packed.
  */
 final class KeyBatch {
-    /** Of a single put: main, sub, create revision, version and size. Of a longer history: 0 and its position. */
+    /** Of a single put: main, sub, create revision, version and size. Of a longer history: 0 and its handle. */
     private static final int NUMBERS = 5;
 
     private static final int FIRST_CAPACITY = 64;
 
-    private final List<KeyHistory> longer = new ArrayList<>();
     private byte[] keys = new byte[FIRST_CAPACITY];
 
     /** Key i is from {@code bounds[i]} to {@code bounds[i + 1]}. */
@@ -24,23 +21,20 @@ final class KeyBatch {
     private long[] numbers = new long[FIRST_CAPACITY * NUMBERS];
     private int count;
 
-    void add(KeyHistory history) {
-        byte[] key = history.keyBytes();
-        makeRoom(key.length);
-        System.arraycopy(key, 0, keys, bounds[count], key.length);
-        bounds[count + 1] = bounds[count] + key.length;
-
+    void add(KeyPiece piece) {
+        makeRoom(piece.keyLength);
+        System.arraycopy(piece.key, 0, keys, bounds[count], piece.keyLength);
+        bounds[count + 1] = bounds[count] + piece.keyLength;
         int at = NUMBERS * count++;
-        if (history.isSinglePut()) {
-            numbers[at] = history.firstMain();
-            numbers[at + 1] = history.firstSub();
-            numbers[at + 2] = history.firstCreate();
-            numbers[at + 3] = history.firstVersion();
-            numbers[at + 4] = history.liveBytes();
+        if (piece.isPut()) {
+            numbers[at] = piece.main;
+            numbers[at + 1] = piece.sub;
+            numbers[at + 2] = piece.create;
+            numbers[at + 3] = piece.version;
+            numbers[at + 4] = piece.size;
         } else {
             numbers[at] = 0;
-            numbers[at + 1] = longer.size();
-            longer.add(history);
+            numbers[at + 1] = piece.handle;
         }
     }
 
@@ -58,22 +52,23 @@ final class KeyBatch {
         return bounds[count] + (long) count * NUMBERS * Long.BYTES;
     }
 
-    /** Passes on all histories by key, those of one key in the order of their arrival, and is empty afterwards. */
-    void drain(Consumer<KeyHistory> sink) {
+    /** Passes on all pieces by key, those of one key in the order of their arrival, and is empty afterwards. */
+    void drain(Consumer<KeyPiece> sink) {
+        KeyPiece piece = new KeyPiece();
         for (int index : KeySort.order(keys, bounds, count)) {
-            sink.accept(history(index));
+            read(index, piece);
+            sink.accept(piece);
         }
         count = 0;
-        longer.clear();
     }
 
-    private KeyHistory history(int index) {
+    private void read(int index, KeyPiece into) {
         int at = NUMBERS * index;
+        into.setKey(0, keys, bounds[index], bounds[index + 1]);
         if (numbers[at] == 0) {
-            return longer.get((int) numbers[at + 1]);
+            into.handle = (int) numbers[at + 1];
+        } else {
+            into.setPut(numbers[at], numbers[at + 1], numbers[at + 2], numbers[at + 3], (int) numbers[at + 4]);
         }
-        byte[] key = Arrays.copyOfRange(keys, bounds[index], bounds[index + 1]);
-        return KeyHistory.ofPut(
-                key, numbers[at], numbers[at + 1], numbers[at + 2], numbers[at + 3], (int) numbers[at + 4]);
     }
 }

@@ -154,12 +154,25 @@ final class KeyHistory {
         return liveBytes() - before;
     }
 
+    /** What {@link #liveBytes} returns for a version of this size. */
+    static int asKept(int bytes) {
+        return expanded(rounded(bytes));
+    }
+
+    private static int expanded(long rounded) {
+        return (int) Float.intBitsToFloat((int) rounded << DROPPED_SIZE_BITS);
+    }
+
     private static long rounded(int bytes) {
         return (long) Float.floatToRawIntBits((float) bytes) >>> DROPPED_SIZE_BITS;
     }
 
     long firstMain() {
         return main(cells, 0);
+    }
+
+    long lastMain() {
+        return main(cells, size - 1);
     }
 
     long firstSub() {
@@ -175,7 +188,7 @@ final class KeyHistory {
     }
 
     long liveBytes() {
-        return (long) Float.intBitsToFloat((int) (cells[1] >>> VERSION_BITS) << DROPPED_SIZE_BITS);
+        return expanded(cells[1] >>> VERSION_BITS);
     }
 
     boolean isEmpty() {

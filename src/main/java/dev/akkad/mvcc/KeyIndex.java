@@ -1,10 +1,7 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -16,23 +13,16 @@ import org.jspecify.annotations.Nullable;
  * matter whether the scan sees them.
  */
 final class KeyIndex {
-    /**
-     * The histories that are more than a single put, and so not settled. Compactions and hashes visit only these, so
-     * their cost follows the writes and not the number of keys.
-     */
-    private final Queue<KeyHistory> changed = new ConcurrentLinkedQueue<>();
-
+    private final UnsettledKeys unsettled;
     private final KeyTree tree;
     private final AtomicLong size = new AtomicLong();
-    /** Writer thread only. */
-    private long changedCount;
 
     /** @param leaves in key order */
-    KeyIndex(List<KeyLeaf> leaves) {
-        this.tree = KeyTree.of(leaves);
+    KeyIndex(List<KeyLeaf> leaves, UnsettledKeys unsettled) {
+        this.unsettled = unsettled;
+        this.tree = new KeyTree(leaves, unsettled);
         for (KeyLeaf leaf : leaves) {
             size.addAndGet(leaf.size());
-            leaf.forEachUnsettled(this::addChanged);
         }
     }
 
@@ -55,42 +45,24 @@ final class KeyIndex {
 
     /** @param history as {@link #find} has returned it since the last change of the index */
     void append(KeyHistory history, Revision revision, boolean tombstone) {
-        if (history.isSinglePut()) {
-            tree.attach(history);
-            addChanged(history);
-        }
-        history.append(revision, tombstone);
+        tree.append(history, revision, tombstone);
     }
 
-    private void addChanged(KeyHistory history) {
-        changed.add(history);
-        changedCount++;
-    }
-
-    /** Drops a key's oldest revisions. @param position of {@link #changed}, which has just returned the history */
-    void dropFirst(KeyHistory history, int count, Iterator<KeyHistory> position) {
+    /** Drops the oldest revisions of the history with this handle. */
+    void dropFirst(int handle, int count) {
+        KeyHistory history = unsettled.require(handle);
         history.dropFirst(count);
         if (history.isEmpty()) {
-            tree.remove(history.key());
+            tree.remove(handle);
             size.decrementAndGet();
         } else if (history.isSinglePut()) {
-            tree.settle(history);
-        }
-        if (history.isEmpty() || history.isSinglePut()) {
-            position.remove();
-            changedCount--;
+            tree.settle(handle);
         }
     }
 
-    /**
-     * The histories that are more than a single put, later additions last; it may see those that are added meanwhile.
-     */
-    Iterator<KeyHistory> changed() {
-        return changed.iterator();
-    }
-
-    long changedCount() {
-        return changedCount;
+    /** Only for reading. */
+    UnsettledKeys unsettled() {
+        return unsettled;
     }
 
     /** Visits what a reader at {@code atMain} sees of {@code range}, in key order, until the visitor returns false. */

@@ -4,24 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Packs sorted histories into as many leaves as they need. Only leaves that are never searched may repeat a key. */
+/** Packs sorted keys into as many leaves as they need. Only leaves that are never searched may repeat a key. */
 final class KeyLeaves {
     private final List<KeyLeaf> leaves = new ArrayList<>();
+    private final UnsettledKeys unsettled;
     private KeyLeaf.@Nullable Builder open;
 
-    static List<KeyLeaf> of(KeyHistory... ascending) {
-        KeyLeaves leaves = new KeyLeaves();
-        for (KeyHistory history : ascending) {
-            leaves.add(history);
-        }
-        return leaves.finish();
+    KeyLeaves(UnsettledKeys unsettled) {
+        this.unsettled = unsettled;
     }
 
-    void add(KeyHistory history) {
+    void add(KeyPiece piece) {
         if (open == null) {
-            open = new KeyLeaf.Builder();
+            open = new KeyLeaf.Builder(unsettled);
         }
-        open.add(history);
+        open.add(piece);
         if (open.isFull()) {
             close();
         }

@@ -2,8 +2,6 @@ package dev.akkad.mvcc;
 
 import dev.akkad.base.Checks;
 import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -13,51 +11,53 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sorts more histories than would fit into the heap as objects. Each run of them is sorted and packed, and at the end
  * the runs are merged. A key may come in several pieces, which must be added in the order of their revisions.
+ * Only the last may be more than one put.
  */
 final class KeyRuns {
     /** It lets go of each leaf that it has read, so that merging needs little more memory than its result. */
     private static final class Run implements Comparable<Run> {
         private final int number;
         private final Queue<KeyLeaf> leaves;
-        private Iterator<KeyHistory> leaf;
-        private KeyHistory head;
+        private final KeyPiece head = new KeyPiece();
+        private PackedKeys.Cursor leaf;
 
         Run(int number, List<KeyLeaf> ascending) {
             this.number = number;
             this.leaves = new ArrayDeque<>(ascending);
-            this.leaf = leaves.remove().histories().iterator();
-            this.head = leaf.next();
+            this.leaf = leaves.remove().cursor();
+            advance();
         }
 
         /** Returns false at the end. */
         boolean advance() {
-            if (!leaf.hasNext()) {
+            while (!leaf.nextInto(head)) {
                 if (leaves.isEmpty()) {
                     return false;
                 }
-                leaf = leaves.remove().histories().iterator();
+                leaf = leaves.remove().cursor();
             }
-            head = leaf.next();
             return true;
         }
 
         @Override
         public int compareTo(Run other) {
-            int byKey = Arrays.compareUnsigned(head.keyBytes(), other.head.keyBytes());
+            int byKey = head.compareKeys(other.head);
             return byKey != 0 ? byKey : Integer.compare(number, other.number);
         }
     }
 
     private final long runBytes;
+    private final UnsettledKeys unsettled;
     private final KeyBatch batch = new KeyBatch();
     private final Queue<Run> runs = new PriorityQueue<>();
 
     /** @param runBytes the memory in which one run is sorted */
-    KeyRuns(long runBytes) {
+    KeyRuns(long runBytes, UnsettledKeys unsettled) {
+        this.unsettled = unsettled;
         this.runBytes = runBytes;
     }
 
-    void add(KeyHistory piece) {
+    void add(KeyPiece piece) {
         batch.add(piece);
         if (batch.bytes() >= runBytes) {
             endRun();
@@ -65,7 +65,7 @@ final class KeyRuns {
     }
 
     private void endRun() {
-        KeyLeaves leaves = new KeyLeaves();
+        KeyLeaves leaves = new KeyLeaves(unsettled);
         batch.drain(leaves::add);
         List<KeyLeaf> ascending = leaves.finish();
         if (!ascending.isEmpty()) {
@@ -74,22 +74,35 @@ final class KeyRuns {
     }
 
     /** Passes on the whole history of each key, in key order. */
-    void merge(Consumer<KeyHistory> sink) {
+    void merge(Consumer<KeyPiece> sink) {
         endRun();
-        KeyHistory history = null;
-        for (Run run = runs.poll(); run != null; run = lowestAfter(run)) {
-            if (history == null) {
-                history = run.head;
-            } else if (!Arrays.equals(history.keyBytes(), run.head.keyBytes())) {
-                sink.accept(history);
-                history = run.head;
-            } else if (!history.extend(run.head)) {
+        KeyPiece whole = new KeyPiece();
+        for (Run run = runs.poll(); run != null; ) {
+            run = join(run, whole);
+            sink.accept(whole);
+        }
+    }
+
+    /** Takes all pieces of the lowest key, and returns the run that has the next key. */
+    private @Nullable Run join(Run lowest, KeyPiece whole) {
+        whole.copyFrom(lowest.head);
+        Run run = lowestAfter(lowest);
+        if (run == null || whole.compareKeys(run.head) != 0) {
+            return run;
+        }
+        KeyHistory history = whole.history(unsettled);
+        for (; run != null && whole.compareKeys(run.head) == 0; run = lowestAfter(run)) {
+            if (!history.extend(run.head.history(unsettled))) {
                 throw Checks.violation("a stored version of %s does not follow the one before", history.key());
             }
+            whole.handle = run.head.handle;
         }
-        if (history != null) {
-            sink.accept(history);
+        if (whole.isPut()) {
+            whole.handle = unsettled.add(history);
+        } else {
+            unsettled.replace(whole.handle, history);
         }
+        return run;
     }
 
     /** Keys that were written together are often neighbours, so a run stays out of the queue while it is the lowest. */

@@ -14,8 +14,8 @@ import java.util.Arrays;
  * </pre>
  */
 final class KeySort {
-    /** Below this size a plain comparison sort is as fast. */
-    private static final int FEW = 5;
+    /** Below this size an insertion sort is as fast. */
+    private static final int FEW = 12;
 
     /** Bounds the recursion for adversarial keys that share one more chunk at each level. */
     private static final int DEPTH_MAX = 64;
@@ -42,10 +42,11 @@ final class KeySort {
     }
 
     private void sort(int from, int to, int depth) {
-        if (to - from < 2) {
+        if (to - from < FEW) {
+            sortByInsertion(from, to);
             return;
         }
-        if (to - from < FEW || depth == DEPTH_MAX) {
+        if (depth == DEPTH_MAX) {
             sortByComparison(from, to);
             return;
         }
@@ -66,12 +67,25 @@ final class KeySort {
         sort(from + begin, to, begin == 0 ? DEPTH_MAX : depth + 1);
     }
 
+    private void sortByInsertion(int from, int to) {
+        for (int next = from + 1; next < to; next++) {
+            int key = order[next];
+            int at = next;
+            for (; at > from && compare(order[at - 1], key) > 0; at--) {
+                order[at] = order[at - 1];
+            }
+            order[at] = key;
+        }
+    }
+
+    private int compare(int a, int b) {
+        return Arrays.compareUnsigned(keys, bounds[a], bounds[a + 1], keys, bounds[b], bounds[b + 1]);
+    }
+
     private void sortByComparison(int from, int to) {
         Integer[] indexes = new Integer[to - from];
         Arrays.setAll(indexes, i -> order[from + i]);
-        Arrays.sort(
-                indexes,
-                (a, b) -> Arrays.compareUnsigned(keys, bounds[a], bounds[a + 1], keys, bounds[b], bounds[b + 1]));
+        Arrays.sort(indexes, this::compare);
         for (int i = 0; i < indexes.length; i++) {
             order[from + i] = indexes[i];
         }

@@ -39,9 +39,9 @@ final class KeyTree {
 
     sealed interface Node permits KeyLeaf, Inner {
         /** Returns what takes its place once the key is settled with this put, whether or not the key was there. */
-        Grown with(KeyHistory settled);
+        Grown with(KeyHistory settled, UnsettledKeys unsettled);
 
-        /** Returns what takes its place without the key, or null if that would be empty. */
+        /** Returns what takes its place without a deleted key, or null if that would be empty. */
         @Nullable
         Node without(Bytes key);
 
@@ -65,9 +65,9 @@ final class KeyTree {
         }
 
         @Override
-        public Grown with(KeyHistory settled) {
+        public Grown with(KeyHistory settled, UnsettledKeys unsettled) {
             int at = separators.childFor(settled.key());
-            Grown grown = children[at].with(settled);
+            Grown grown = children[at].with(settled, unsettled);
             Sibling right = grown.right();
             if (right == null) {
                 return new Grown(replace(at, grown.left()), null);
@@ -119,12 +119,14 @@ final class KeyTree {
         }
     }
 
+    private final UnsettledKeys unsettled;
+
     /** Null = empty. */
     private volatile @Nullable Node root;
 
-    /** Bulk-loads a tree. */
-    static KeyTree of(List<KeyLeaf> ascending) {
-        KeyTree tree = new KeyTree();
+    /** Bulk-loads a tree. @param unsettled the histories whose handles are in the leaves */
+    KeyTree(List<KeyLeaf> ascending, UnsettledKeys unsettled) {
+        this.unsettled = unsettled;
         Sibling[] level = new Sibling[ascending.size()];
         Arrays.setAll(
                 level,
@@ -134,8 +136,7 @@ final class KeyTree {
         while (level.length > 1) {
             level = parents(level);
         }
-        tree.root = level.length == 0 ? null : level[0].node();
-        return tree;
+        this.root = level.length == 0 ? null : level[0].node();
     }
 
     /** Divides the nodes evenly among the fewest parents of at most {@link #FILL}. */
@@ -152,11 +153,21 @@ final class KeyTree {
         return parents;
     }
 
-    /** Of a settled key, a copy: changing it changes nothing until it is {@linkplain #attach attached}. */
+    /** Of a settled key, a copy; only {@link #append} makes a change of it take effect. */
     @Nullable
     KeyHistory find(Bytes key) {
         KeyLeaf leaf = leafFor(key);
-        return leaf == null ? null : leaf.find(key);
+        return leaf == null ? null : leaf.find(key, this);
+    }
+
+    /**
+     * The history of a key that a leaf shows as attached. A handle is freed only when the tree no longer has it, so a
+     * reader that comes too late for it finds the key's present state from the root.
+     */
+    @Nullable
+    KeyHistory resolve(int handle, byte[] key) {
+        KeyHistory history = unsettled.get(handle);
+        return history != null && Arrays.equals(history.keyBytes(), key) ? history : find(Bytes.wrap(key));
     }
 
     private @Nullable KeyLeaf leafFor(Bytes key) {
@@ -167,44 +178,59 @@ final class KeyTree {
         return (KeyLeaf) node;
     }
 
-    /** Makes this the history of a key that was settled. */
-    void attach(KeyHistory history) {
-        Objects.requireNonNull(leafFor(history.key())).attach(history);
+    private KeyLeaf leafOf(KeyHistory history) {
+        return Objects.requireNonNull(leafFor(history.key()));
     }
 
-    /** Packs an attached history that is one put again. */
-    void settle(KeyHistory history) {
-        if (!Objects.requireNonNull(leafFor(history.key())).settleInPlace(history)) {
+    /** @param history as {@link #find} has returned it since the last change of the tree */
+    void append(KeyHistory history, Revision revision, boolean tombstone) {
+        if (history.isSinglePut()) {
+            leafOf(history).attach(history.key(), unsettled.add(history));
+        }
+        if (tombstone == history.isLive()) {
+            leafOf(history).recount(revision.main(), tombstone);
+        }
+        history.append(revision, tombstone);
+    }
+
+    /** Packs the history with this handle, which is one put again. */
+    void settle(int handle) {
+        KeyHistory history = unsettled.require(handle);
+        if (!leafOf(history).settleInPlace(history)) {
             put(history);
         }
+        unsettled.remove(handle);
     }
 
     /** Packs a history of one put, whether or not its key is there. */
     void put(KeyHistory history) {
         Node before = root;
         if (before == null) {
-            root = KeyLeaves.of(history).get(0);
+            KeyLeaf.Builder first = new KeyLeaf.Builder(unsettled);
+            first.add(KeyPiece.ofPut(history));
+            root = first.build();
             return;
         }
-        Grown grown = before.with(history);
+        Grown grown = before.with(history, unsettled);
         Sibling right = grown.right();
         root = right == null ? grown.left() : new Inner(new byte[][] {right.separator()}, grown.left(), right.node());
     }
 
-    /** Removes the history of a key that is in the tree. */
-    void remove(Bytes key) {
-        Node before = root;
-        Node rest = before == null ? null : before.without(key);
+    /** Removes the deleted key whose history has this handle. */
+    void remove(int handle) {
+        Node rest =
+                Objects.requireNonNull(root).without(unsettled.require(handle).key());
         while (rest instanceof Inner inner && inner.children.length == 1) {
             rest = inner.children[0];
         }
         root = rest;
+        unsettled.remove(handle);
     }
 
     /** Visits [from, to) in key order until the visitor returns false; {@code to} null = to the end. */
     boolean visit(Bytes from, @Nullable Bytes to, Predicate<KeyHistory> visitor) {
         Node node = root;
-        return node == null || node.visit(from, to, (leaf, begin, end) -> leaf.visitKeys(begin, end, visitor));
+        return node == null || node.visit(from, to, (leaf, begin, end) -> leaf.visitKeys(begin, end, this, visitor));
     }
 
     /** The keys of [from, to) that exist at this revision. */
@@ -213,7 +239,7 @@ final class KeyTree {
         Node node = root;
         if (node != null) {
             node.visit(from, to, (leaf, begin, end) -> {
-                count[0] += leaf.countKeys(begin, end, atMain);
+                count[0] += leaf.countKeys(begin, end, this, atMain);
                 return true;
             });
         }

@@ -335,7 +335,7 @@ public final class Keyspace {
 
     /** Those that are objects, and that a compaction must visit. */
     long unsettledKeys() {
-        return index.changedCount();
+        return index.unsettled().size();
     }
 
     /** The number of revisions that {@link #compactSome} has deleted so far. */

@@ -57,10 +57,7 @@ final class KeyspaceHasher {
 
     private boolean isAnyDeletedAt(long revision) {
         boolean[] found = new boolean[1];
-        store.scanChecksums(revision, revision + 1, stored -> {
-            found[0] = stored.tombstone();
-            return !found[0];
-        });
+        store.scanChecksums(revision, revision + 1, (main, sub, tombstone, checksum, length) -> found[0] |= tombstone);
         return found[0];
     }
 
@@ -69,10 +66,7 @@ final class KeyspaceHasher {
         crc.add(BUCKET);
         upToCompacted.addTo(crc);
         if (compacted < revision) {
-            store.scanChecksums(compacted + 1, revision + 1, stored -> {
-                crc.add(stored);
-                return true;
-            });
+            store.scanChecksums(compacted + 1, revision + 1, crc::addRevision);
         }
         return new KeyspaceHash(crc.value(), compacted, revision);
     }

@@ -1,6 +1,7 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Checks;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rebuilds the index in one scan of the revisions' heads, and verifies that they are consistent.
@@ -17,8 +18,10 @@ final class KeyspaceLoader {
     private final Keyspace.Compacted compacted;
     private final LoadListener loaded;
     private final Bumps bumps = new Bumps();
+    private final UnsettledKeys unsettled = new UnsettledKeys();
     private final KeyRuns runs;
     private final HistoryTable changed = new HistoryTable();
+    private final KeyPiece put = new KeyPiece();
     private long revision = Keyspace.EMPTY_REVISION;
     private long liveKeys;
     private long liveBytes;
@@ -27,30 +30,31 @@ final class KeyspaceLoader {
         this.store = store;
         this.compacted = compacted;
         this.loaded = loaded;
-        this.runs = new KeyRuns(runBytes);
+        this.runs = new KeyRuns(runBytes, unsettled);
     }
 
     Keyspace load() {
         store.scanHeads(0, Long.MAX_VALUE, this::add);
-        changed.drain(runs::add);
-        KeyLeaves leaves = new KeyLeaves();
-        runs.merge(history -> {
-            count(history);
-            leaves.add(history);
+        changed.drain(history -> runs.add(KeyPiece.of(history, unsettled)));
+        KeyLeaves leaves = new KeyLeaves(unsettled);
+        runs.merge(whole -> {
+            count(whole);
+            leaves.add(whole);
         });
-        KeyIndex index = new KeyIndex(leaves.finish());
+        KeyIndex index = new KeyIndex(leaves.finish(), unsettled);
         long current = Math.max(revision, compacted.revision());
         return new Keyspace(store, index, bumps, current, liveKeys, liveBytes, compacted);
     }
 
-    private void count(KeyHistory history) {
-        liveKeys += history.isLive() ? 1 : 0;
-        liveBytes += history.liveBytes();
+    private void count(KeyPiece whole) {
+        KeyHistory history = whole.isPut() ? null : unsettled.require(whole.handle);
+        liveKeys += history == null || history.isLive() ? 1 : 0;
+        liveBytes += history == null ? whole.size : history.liveBytes();
     }
 
     private boolean add(RevisionHead head) {
         Revision at = head.revision();
-        boolean tombstone = head.tombstone();
+
         revision = at.main();
         if (KeyValueCodec.isBlank(head.withoutValue())) {
             bumps.add(at.main());
@@ -59,28 +63,42 @@ final class KeyspaceLoader {
 
         KeyValue kv = KeyValueCodec.decodeWithoutValue(head.withoutValue());
         KeyHistory known = changed.find(kv.key());
-        KeyHistory history =
-                known != null ? known : KeyHistory.restored(kv.key(), at, tombstone, kv.createRevision(), kv.version());
-        if (known != null) {
-            known.append(at, tombstone);
+        // Only such a revision is sure to follow another. A wrong guess costs time, as the pieces are joined anyway.
+        boolean isChange = head.tombstone() || kv.version() > 1 && at.main() > compacted.finishedRevision();
+        if (known != null || isChange) {
+            addChange(head, kv, known);
+        } else {
+            addPut(head, kv);
         }
-        if (!tombstone) {
-            checkFits(history.newest(), kv, at);
-        }
-        history.resize(tombstone ? 0 : head.length());
-        loaded.loaded(history.key(), kv.lease());
-
-        if (known == null) {
-            // Only such a revision is sure to follow another. A wrong guess costs time, as the pieces are joined
-            // anyway.
-            boolean isChange = tombstone || kv.version() > 1 && at.main() > compacted.finishedRevision();
-            if (isChange) {
-                changed.add(history);
-            } else {
-                runs.add(history);
-            }
-        }
+        loaded.loaded(known != null ? known.key() : kv.key(), kv.lease());
         return true;
+    }
+
+    private void addPut(RevisionHead head, KeyValue kv) {
+        Revision at = head.revision();
+        checkFits(
+                new KeyVersion(
+                        kv.key(), at, kv.version() > 1 ? kv.createRevision() : at.main(), Math.max(1, kv.version())),
+                kv,
+                at);
+        put.setKey(0, kv.key().unsafeArray(), 0, kv.key().length());
+        put.setPut(at.main(), at.sub(), kv.createRevision(), kv.version(), KeyHistory.asKept(head.length()));
+        runs.add(put);
+    }
+
+    private void addChange(RevisionHead head, KeyValue kv, @Nullable KeyHistory known) {
+        KeyHistory history = known;
+        if (history == null) {
+            history =
+                    KeyHistory.restored(kv.key(), head.revision(), head.tombstone(), kv.createRevision(), kv.version());
+            changed.add(history);
+        } else {
+            history.append(head.revision(), head.tombstone());
+        }
+        if (!head.tombstone()) {
+            checkFits(history.newest(), kv, head.revision());
+        }
+        history.resize(head.tombstone() ? 0 : head.length());
     }
 
     /** If a version does not follow from its predecessors, some of them are missing. */

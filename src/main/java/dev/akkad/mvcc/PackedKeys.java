@@ -1,6 +1,8 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
 /**
@@ -8,23 +10,37 @@ import java.util.Arrays;
  * rest:
  *
  * <pre>
- * {bytes shared with the key before, length of the suffix, suffix, length of the put, put}
+ * {bytes shared with the key before, length of the suffix, suffix, length of the put, handle, put}
  * put = {main, sub, main − create revision, version, size, padding}
  * </pre>
  *
- * <p>All numbers are varints. An entry shares as much as it can, which lets a search skip most entries unread.
+ * <p>The length of the put is one byte. If its top bit is set, the put is out of date, and the four bytes of the handle
+ * name the key's history in {@link UnsettledKeys}. All other numbers are varints. An entry shares as much as it can,
+ * which lets a search skip most entries unread.
  */
 final class PackedKeys {
     private static final byte[] NOTHING = {};
     private static final int VARINT_BYTES_MAX = 10;
 
-    /** The seven numbers of an entry, and the length of its put. */
-    private static final int NUMBERS_BYTES_MAX = 7 * VARINT_BYTES_MAX + 1;
+    private static final int ATTACHED = 0x80;
+    private static final VarHandle BYTE = MethodHandles.arrayElementVarHandle(byte[].class);
+
+    /** The length of the put, and the handle. */
+    private static final int PUT_AT = 1 + Integer.BYTES;
+
+    /** All of an entry but its suffix. */
+    private static final int NUMBERS_BYTES_MAX = 7 * VARINT_BYTES_MAX + PUT_AT;
 
     /** Nearly every later put of the key fits into this many bytes, and so can be written over the earlier one. */
     private static final int PUT_BYTES_MIN = 14;
 
     private PackedKeys() {}
+
+    private static void setHandle(byte[] packed, int suffixEnd, int handle) {
+        for (int i = 0; i < Integer.BYTES; i++) {
+            packed[suffixEnd + 1 + i] = (byte) (handle >>> Byte.SIZE * i);
+        }
+    }
 
     /** Reads the entries in order. It begins before the first. */
     static final class Cursor {
@@ -56,6 +72,33 @@ final class PackedKeys {
             return true;
         }
 
+        /**
+         * Like {@link #next}, without any allocation. Only for the writer.
+         *
+         * @param piece holds the key of the entry before, and is filled with this one
+         */
+        boolean nextInto(KeyPiece piece) {
+            if (!nextKeyInto(piece)) {
+                return false;
+            }
+            if ((packed[suffixEnd] & ATTACHED) != 0) {
+                piece.handle = handle();
+            } else {
+                long main = main();
+                piece.setPut(main, varint(), main - varint(), varint(), (int) varint());
+            }
+            return true;
+        }
+
+        /** The same for the key alone. */
+        boolean nextKeyInto(KeyPiece piece) {
+            if (!skip()) {
+                return false;
+            }
+            piece.setKey(shared, packed, suffixBegin, suffixEnd);
+            return true;
+        }
+
         /** Moves a new cursor to the first entry that is not below this key. Returns whether that is the key's. */
         boolean seek(Bytes sought) {
             byte[] target = sought.unsafeArray();
@@ -64,15 +107,19 @@ final class PackedKeys {
                     continue; // it differs from the target where the entry before does, and so is below it too
                 }
                 if (shared == matched) {
-                    int same = Arrays.mismatch(packed, suffixBegin, suffixEnd, target, matched, target.length);
-                    if (same < 0) {
+                    int at = suffixBegin;
+                    int same = matched;
+                    // Most suffixes differ within a few bytes, for which a loop is quicker than Arrays.mismatch.
+                    while (at < suffixEnd && same < target.length && packed[at] == target[same]) {
+                        at++;
+                        same++;
+                    }
+                    if (at == suffixEnd && same == target.length) {
                         key = target; // never part of a larger array, so a history may keep it
                         return true;
                     }
-                    if (Arrays.compareUnsigned(
-                                    packed, suffixBegin + same, suffixEnd, target, matched + same, target.length)
-                            < 0) {
-                        matched += same;
+                    if (at == suffixEnd || same < target.length && Byte.compareUnsigned(packed[at], target[same]) < 0) {
+                        matched = same;
                         continue;
                     }
                 }
@@ -83,7 +130,7 @@ final class PackedKeys {
         }
 
         /** Like {@link #next}, but it loses track of the keys. */
-        boolean skip() {
+        private boolean skip() {
             index++;
             begin = end;
             if (isAtEnd()) {
@@ -94,7 +141,7 @@ final class PackedKeys {
             int suffixLength = (int) varint();
             suffixBegin = position;
             suffixEnd = suffixBegin + suffixLength;
-            end = suffixEnd + 1 + packed[suffixEnd];
+            end = suffixEnd + PUT_AT + (packed[suffixEnd] & ATTACHED - 1);
             return true;
         }
 
@@ -114,30 +161,50 @@ final class PackedKeys {
             return index;
         }
 
-        Bytes key() {
-            return Bytes.wrap(key);
+        /** Must not be changed. */
+        byte[] key() {
+            return key;
         }
 
-        /** Of the entry's put. */
-        long main() {
-            position = suffixEnd + 1;
+        /** Whether the key has a history in place of its put. */
+        boolean isAttached() {
+            return ((byte) BYTE.getAcquire(packed, suffixEnd) & ATTACHED) != 0;
+        }
+
+        /** Of an attached key. It may be any number if the writer has settled the key since. */
+        int handle() {
+            int handle = 0;
+            for (int i = 0; i < Integer.BYTES; i++) {
+                handle |= (packed[suffixEnd + 1 + i] & 0xff) << Byte.SIZE * i;
+            }
+            return handle;
+        }
+
+        void attach(int handle) {
+            setHandle(packed, suffixEnd, handle);
+            BYTE.setRelease(packed, suffixEnd, (byte) (packed[suffixEnd] | ATTACHED));
+        }
+
+        private long main() {
+            position = suffixEnd + PUT_AT;
             return varint();
         }
 
         /** A new history of the entry's put. */
         KeyHistory history() {
-            position = suffixEnd + 1;
-            long main = varint();
+            long main = main();
             return KeyHistory.ofPut(key, main, varint(), main - varint(), varint(), (int) varint());
         }
 
         /** @param put from {@link Writer#putOf} */
         boolean hasRoomFor(byte[] put) {
-            return put.length <= end - suffixEnd - 1;
+            return put.length <= end - suffixEnd - PUT_AT;
         }
 
-        void overwrite(byte[] put) {
-            System.arraycopy(put, 0, packed, suffixEnd + 1, put.length);
+        /** Overwrites the put, and then detaches the history. */
+        void settle(byte[] put) {
+            System.arraycopy(put, 0, packed, suffixEnd + PUT_AT, put.length);
+            BYTE.setRelease(packed, suffixEnd, (byte) (packed[suffixEnd] & ~ATTACHED));
         }
 
         /** A put that is being overwritten reads as nonsense, but must not throw: its reader will try again. */
@@ -158,7 +225,9 @@ final class PackedKeys {
     static final class Writer {
         private byte[] bytes;
         private int length;
-        private byte[] lastKey = NOTHING;
+
+        /** Only its key is used. */
+        private final KeyPiece last = new KeyPiece();
 
         /** Of the array that it continues. They are copied at the end, when the length is known. */
         private int keptBytes;
@@ -172,40 +241,43 @@ final class PackedKeys {
             Writer writer = new Writer(sought.length() + 2 * NUMBERS_BYTES_MAX);
             writer.keptBytes = at.begin;
             // Of the last key it needs only the part that sought has too: keys from sought on cannot share more.
-            writer.lastKey = Arrays.copyOf(sought.unsafeArray(), at.matched);
+            writer.last.setKey(0, sought.unsafeArray(), 0, at.matched);
             return writer;
         }
 
         static byte[] putOf(KeyHistory singlePut) {
             Writer writer = new Writer(NUMBERS_BYTES_MAX);
-            writer.addPut(singlePut);
+            writer.addPut(KeyPiece.ofPut(singlePut));
             return writer.finish();
         }
 
-        /** Of a history that is more than one put, it writes only the key and the padding. */
-        void add(KeyHistory history) {
-            addKey(history.keyBytes());
-            int putAt = ++length;
-            if (history.isSinglePut()) {
-                addPut(history);
+        void add(KeyPiece piece) {
+            addKey(piece.key, piece.keyLength);
+            int suffixEnd = length;
+            int putAt = suffixEnd + PUT_AT;
+            length = putAt;
+            if (piece.isPut()) {
+                addPut(piece);
+            } else {
+                setHandle(bytes, suffixEnd, piece.handle);
             }
             length = Math.max(length, putAt + PUT_BYTES_MIN);
-            bytes[putAt - 1] = (byte) (length - putAt);
+            bytes[suffixEnd] = (byte) (length - putAt | (piece.isPut() ? 0 : ATTACHED));
         }
 
-        private void addPut(KeyHistory history) {
-            varint(history.firstMain());
-            varint(history.firstSub());
-            varint(history.firstMain() - history.firstCreate());
-            varint(history.firstVersion());
-            varint(history.liveBytes());
+        private void addPut(KeyPiece put) {
+            varint(put.main);
+            varint(put.sub);
+            varint(put.main - put.create);
+            varint(put.version);
+            varint(put.size);
         }
 
         /** Ends with the entries from the cursor's on. Only the first of them gets another neighbour. */
         byte[] finishWith(Cursor rest) {
             int tailBytes = 0;
             if (!rest.isAtEnd()) {
-                addKey(rest.key);
+                addKey(rest.key, rest.key.length);
                 tailBytes = rest.packed.length - rest.suffixEnd;
             }
             byte[] whole = Arrays.copyOf(rest.packed, keptBytes + length + tailBytes);
@@ -222,15 +294,15 @@ final class PackedKeys {
             return length;
         }
 
-        private void addKey(byte[] key) {
-            int mismatch = Arrays.mismatch(lastKey, key);
-            int shared = mismatch < 0 ? key.length : mismatch;
-            makeRoom(key.length - shared + NUMBERS_BYTES_MAX);
+        private void addKey(byte[] key, int keyLength) {
+            int mismatch = Arrays.mismatch(last.key, 0, last.keyLength, key, 0, keyLength);
+            int shared = mismatch < 0 ? keyLength : mismatch;
+            makeRoom(keyLength - shared + NUMBERS_BYTES_MAX);
             varint(shared);
-            varint(key.length - shared);
-            System.arraycopy(key, shared, bytes, length, key.length - shared);
-            length += key.length - shared;
-            lastKey = key;
+            varint(keyLength - shared);
+            System.arraycopy(key, shared, bytes, length, keyLength - shared);
+            length += keyLength - shared;
+            last.setKey(shared, key, shared, keyLength);
         }
 
         private void makeRoom(int more) {

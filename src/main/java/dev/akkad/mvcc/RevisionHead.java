@@ -7,7 +7,8 @@ import java.util.zip.CRC32C;
  * A stored revision without its value: all that the index needs of it, and its checksum.
  *
  * @param withoutValue as {@link KeyValueCodec#withoutValue} leaves it
- * @param checksum as in {@link RevisionChecksum}, and so is the length
+ * @param checksum CRC-32C of what HashKV reads: the revision by {@link RevisionCodec}, then the whole key-value
+ * @param length of what HashKV reads
  */
 public record RevisionHead(Revision revision, boolean tombstone, Bytes withoutValue, int checksum, int length) {
     public static RevisionHead of(Revision revision, boolean tombstone, Bytes encodedKeyValue) {

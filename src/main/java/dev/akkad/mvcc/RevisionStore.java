@@ -52,8 +52,11 @@ public interface RevisionStore {
      * Like {@link #scanHeads}, without the keys. After scattered writes, a compaction's hash scans nearly all
      * revisions, so a store on disk answers this from memory.
      */
-    default void scanChecksums(long fromMain, long toMain, Predicate<RevisionChecksum> visitor) {
-        scanHeads(fromMain, toMain, head -> visitor.test(RevisionChecksum.of(head)));
+    default void scanChecksums(long fromMain, long toMain, ChecksumVisitor visitor) {
+        scanHeads(fromMain, toMain, head -> {
+            visitor.visit(head);
+            return true;
+        });
     }
 
     /** Receives one stored revision. */

@@ -6,11 +6,13 @@ import dev.akkad.base.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyIndexTest {
     private static final Bytes OPEN = KeyRange.OPEN_END;
 
-    private final KeyIndex index = new KeyIndex(List.of());
+    private final KeyIndex index = new KeyIndex(List.of(), new UnsettledKeys());
 
     KeyIndexTest() {
         put("a", 2);
@@ -62,6 +64,32 @@ class KeyIndexTest {
         assertThat(visible(Bytes.of(0), OPEN, 1)).isEmpty();
         assertThat(visible(Bytes.of(0), OPEN, 4)).containsExactly("a", "ab", "b");
         assertThat(visible(Bytes.of(0), OPEN, 6)).containsExactly("a", "ab", "c");
+    }
+
+    /** The visitor plays the writer, so the rest of the walk reads a leaf that was replaced. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aWalkIsNotMisledByHandlesThatWereFreedMeanwhile(boolean areUsedAgain) {
+        overwrite("c", 8);
+        List<String> seen = new ArrayList<>();
+
+        index.visit(new KeyRange(Bytes.of(0), OPEN), 8, version -> {
+            if (seen.isEmpty()) {
+                index.dropFirst(0, 2); // removes b
+                index.dropFirst(1, 1); // settles c
+                if (areUsedAgain) {
+                    overwrite("a", 9);
+                    overwrite("ab", 10);
+                }
+            }
+            return seen.add(version.key() + "@" + version.modRevision());
+        });
+
+        assertThat(seen).containsExactly("a@2", "ab@3", "c@8", "\\xff\\xff@7");
+    }
+
+    private void overwrite(String key, long main) {
+        index.append(index.find(Bytes.utf8(key)), new Revision(main, 0), false);
     }
 
     @Test

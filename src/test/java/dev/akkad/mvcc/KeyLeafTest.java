@@ -3,6 +3,7 @@ package dev.akkad.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,15 @@ final class KeyLeafTest {
     private static final KeyVersion USUAL = new KeyVersion(KEY, new Revision(200_000_000, 100), 2, 10_000);
     private static final KeyVersion LONG = new KeyVersion(KEY, new Revision(1L << 60, 1 << 30), 2, 1L << 40);
 
-    private final KeyLeaf leaf = KeyLeaves.of(history(SHORT)).get(0);
+    private final UnsettledKeys unsettled = new UnsettledKeys();
+    private final KeyLeaf leaf = leafOf(SHORT);
+    private final KeyTree tree = new KeyTree(List.of(leaf), unsettled);
+
+    private KeyLeaf leafOf(KeyVersion put) {
+        KeyLeaf.Builder builder = new KeyLeaf.Builder(unsettled);
+        builder.add(KeyPiece.ofPut(history(put)));
+        return builder.build();
+    }
 
     private static KeyHistory history(KeyVersion put) {
         KeyHistory history = KeyHistory.restored(KEY, put.revision(), false, put.createRevision(), put.version());
@@ -26,31 +35,30 @@ final class KeyLeafTest {
         return history;
     }
 
-    private boolean replaceBy(KeyVersion put) {
-        KeyHistory history = history(put);
-        leaf.attach(history);
-        return leaf.settleInPlace(history);
+    private void replaceBy(KeyVersion put) {
+        int handle = unsettled.add(history(put));
+        leaf.attach(KEY, handle);
+        tree.settle(handle);
     }
 
     @Test
     void aUsualPutTakesThePlaceOfTheShortest() {
-        assertThat(replaceBy(USUAL)).isTrue();
+        replaceBy(USUAL);
 
-        assertThat(leaf.find(KEY).versionAt(NEWEST)).isEqualTo(USUAL);
-        assertThat(leaf.find(KEY)).as("packed, and so a copy").isNotSameAs(leaf.find(KEY));
-        assertThat(leaf.countKeys(null, null, USUAL.modRevision())).isOne();
-        assertThat(leaf.countKeys(null, null, USUAL.modRevision() - 1)).isZero();
+        PackedKeys.Cursor at = leaf.cursor();
+        assertThat(at.next() && !at.isAttached()).as("settled in this leaf").isTrue();
+
+        assertThat(leaf.find(KEY, tree).versionAt(NEWEST)).isEqualTo(USUAL);
+        assertThat(leaf.find(KEY, tree)).as("packed, and so a copy").isNotSameAs(leaf.find(KEY, tree));
+        assertThat(leaf.countKeys(null, null, tree, USUAL.modRevision())).isOne();
+        assertThat(leaf.countKeys(null, null, tree, USUAL.modRevision() - 1)).isZero();
     }
 
     @Test
     void aPutThatDoesNotFitGetsANewLeaf() {
-        KeyTree tree = KeyTree.of(KeyLeaves.of(history(SHORT)));
-        KeyHistory history = history(LONG);
-        tree.attach(history);
+        replaceBy(LONG);
 
-        tree.settle(history);
-
-        assertThat(tree.find(KEY)).isNotSameAs(history);
+        assertThat(tree.find(KEY)).isNotSameAs(tree.find(KEY));
         assertThat(tree.find(KEY).versionAt(NEWEST)).isEqualTo(LONG);
     }
 
@@ -60,7 +68,7 @@ final class KeyLeafTest {
         CompletableFuture<Void> reader = CompletableFuture.runAsync(
                 () -> {
                     while (rounds.get() < 1_000_000) {
-                        KeyVersion seen = leaf.find(KEY).versionAt(NEWEST);
+                        KeyVersion seen = leaf.find(KEY, tree).versionAt(NEWEST);
                         if (!SHORT.equals(seen) && !USUAL.equals(seen)) {
                             throw new AssertionError("read " + seen);
                         }

@@ -27,9 +27,10 @@ class KeySortTest {
 
     private static List<KeyHistory> drained(Stream<KeyHistory> histories) {
         KeyBatch batch = new KeyBatch();
-        histories.forEach(batch::add);
+        UnsettledKeys unsettled = new UnsettledKeys();
+        histories.forEach(history -> batch.add(KeyPiece.of(history, unsettled)));
         List<KeyHistory> sorted = new ArrayList<>();
-        batch.drain(sorted::add);
+        batch.drain(piece -> sorted.add(piece.history(unsettled)));
         return sorted;
     }
 

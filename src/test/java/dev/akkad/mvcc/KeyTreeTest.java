@@ -14,7 +14,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyTreeTest {
-    private KeyTree tree = new KeyTree();
+    private final UnsettledKeys unsettled = new UnsettledKeys();
+    private KeyTree tree = new KeyTree(List.of(), unsettled);
+
+    /** No other key is unsettled, so it gets the first handle. */
+    private void remove(Bytes key) {
+        tree.append(tree.find(key), new Revision(3, 0), true);
+        tree.remove(0);
+    }
 
     private void add(Bytes key) {
         tree.put(KeyHistory.createdAt(key, new Revision(2, 0)));
@@ -54,13 +61,13 @@ class KeyTreeTest {
             } else if (!grow && !model.isEmpty()) {
                 Bytes gone = model.ceiling(key) == null ? model.last() : model.ceiling(key);
                 model.remove(gone);
-                tree.remove(gone);
+                remove(gone);
             }
             if (step % 150 == 0) {
                 compare(model, key(random), key(random));
             }
         }
-        model.forEach(tree::remove);
+        model.forEach(this::remove);
         assertThat(visited(Bytes.EMPTY, null)).isEmpty();
     }
 
@@ -74,9 +81,9 @@ class KeyTreeTest {
             model.add(key(random));
         }
 
-        tree = KeyTree.of(KeyLeaves.of(model.stream()
-                .map(key -> KeyHistory.createdAt(key, new Revision(2, 0)))
-                .toArray(KeyHistory[]::new)));
+        KeyLeaves leaves = new KeyLeaves(unsettled);
+        model.forEach(key -> leaves.add(KeyPiece.ofPut(KeyHistory.createdAt(key, new Revision(2, 0)))));
+        tree = new KeyTree(leaves.finish(), unsettled);
 
         compare(model, key(random), key(random));
         for (int i = 0; i < 500; i++) {
@@ -86,7 +93,7 @@ class KeyTreeTest {
             }
         }
         compare(model, key(random), key(random));
-        model.forEach(tree::remove);
+        model.forEach(this::remove);
         assertThat(visited(Bytes.EMPTY, null)).isEmpty();
     }
 
@@ -96,6 +103,7 @@ class KeyTreeTest {
         Bytes from = a.compareTo(b) <= 0 ? a : b;
         Bytes to = a.compareTo(b) <= 0 ? b : a;
         assertThat(visited(from, to)).isEqualTo(List.copyOf(model.subSet(from, to)));
+        assertThat(tree.count(from, to, 3)).isEqualTo(model.subSet(from, to).size());
         assertThat(tree.find(a) != null).isEqualTo(model.contains(a));
         for (Bytes key : model) {
             assertThat(tree.find(key).key()).isEqualTo(key);
@@ -111,7 +119,7 @@ class KeyTreeTest {
         List<Bytes> walked = new ArrayList<>();
         tree.visit(Bytes.EMPTY, null, history -> {
             for (int i = 0; walked.isEmpty() && i < 1_000; i += 2) {
-                tree.remove(Bytes.utf8("k%04d".formatted(i)));
+                remove(Bytes.utf8("k%04d".formatted(i)));
                 add(Bytes.utf8("n%04d".formatted(i)));
             }
             return walked.add(history.key());

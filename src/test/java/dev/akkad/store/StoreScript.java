@@ -7,7 +7,6 @@ import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
@@ -83,9 +82,7 @@ public record StoreScript(int valueBytes, int leaseBytes) {
                         .map(row -> RevisionHead.of(row.revision, row.tombstone, row.value))
                         .toList());
 
-        List<RevisionChecksum> checksums = new ArrayList<>();
-        store.scanChecksums(0, Long.MAX_VALUE, checksums::add);
-        assertThat(checksums).isEqualTo(heads.stream().map(RevisionChecksum::of).toList());
+        ScannedChecksums.assertAreOf(heads, visitor -> store.scanChecksums(0, Long.MAX_VALUE, visitor));
 
         List<Bytes> leases = new ArrayList<>();
         store.scan(Bucket.LEASE, (key, value) -> leases.add(value));

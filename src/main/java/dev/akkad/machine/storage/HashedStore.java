@@ -1,9 +1,9 @@
 package dev.akkad.machine.storage;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.ChecksumVisitor;
 import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +99,7 @@ public record HashedStore(MachineStore store, StateHashes hashes) implements Mac
     }
 
     @Override
-    public void scanChecksums(long fromMain, long toMain, Predicate<RevisionChecksum> visitor) {
+    public void scanChecksums(long fromMain, long toMain, ChecksumVisitor visitor) {
         store.scanChecksums(fromMain, toMain, visitor);
     }
 }

@@ -31,10 +31,7 @@ public final class StoreHash {
     }
 
     private void addRevisions(MachineStore store) {
-        store.scanChecksums(0, Long.MAX_VALUE, stored -> {
-            crc.add(stored);
-            return true;
-        });
+        store.scanChecksums(0, Long.MAX_VALUE, crc::addRevision);
     }
 
     private void addRecords(MachineStore store, Bucket bucket) {

@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
 final class SharedEvent {
     private final Event event;
     private final Function<Event, @Nullable KeyValue> prevKvs;
-    private final List<WatchEvent> plain;
+
+    /** Made on demand, because each young collection copies the recent events. */
+    private @Nullable List<WatchEvent> plain;
+
     private @Nullable List<WatchEvent> withPrevKv;
 
     SharedEvent(Event event, Function<Event, @Nullable KeyValue> prevKvs) {
         this.event = event;
         this.prevKvs = prevKvs;
-        this.plain = List.of(new WatchEvent(event, null));
     }
 
     Event event() {
@@ -33,12 +35,15 @@ final class SharedEvent {
 
     /** The event with as much as has been loaded; looks nothing up. */
     WatchEvent retained() {
-        return (withPrevKv == null ? plain : withPrevKv).get(0);
+        return withPrevKv == null ? new WatchEvent(event, null) : withPrevKv.get(0);
     }
 
     /** The event as a singleton list, the same instance for all watchers. */
     List<WatchEvent> asList(boolean prevKv) {
         if (!prevKv || event.isCreate()) {
+            if (plain == null) {
+                plain = List.of(new WatchEvent(event, null));
+            }
             return plain;
         }
         if (withPrevKv == null) {

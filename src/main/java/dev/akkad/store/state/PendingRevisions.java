@@ -1,9 +1,11 @@
 package dev.akkad.store.state;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.ChecksumVisitor;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.table.Row;
 import dev.akkad.store.table.TableCursor;
+import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,7 +32,7 @@ final class PendingRevisions {
         TableCursor<T> between(Revision from, Revision to) throws IOException;
     }
 
-    /** What a scan visits: whole records, their heads or their checksums. */
+    /** What a scan visits: whole records or their heads. */
     record Form<T>(Durable<T> durable, Function<T, Revision> revision, Function<Row, T> ofPending) {}
 
     private static final Comparator<Row> BY_REVISION = Comparator.comparing(Row::revision);
@@ -74,27 +76,48 @@ final class PendingRevisions {
         durable.removed.forEach(removed::remove);
     }
 
-    /** Visits {@code fromMain} ≤ main &lt; {@code toMain}, durable and then pending, in ascending order. */
-    <T> void scan(Form<T> form, long fromMain, long toMain, Predicate<T> visitor) throws IOException {
+    /** The changes to a range of revisions at one moment. Those on disk count up to {@code firstPending}. */
+    private record Overlay(Revision from, Revision firstPending, Set<Revision> hidden, List<Row> rows) {}
+
+    private Overlay overlay(long fromMain, long toMain) {
         Revision from = new Revision(Math.max(fromMain, 0), 0);
-        Revision to = new Revision(toMain, 0);
-        if (toMain <= from.main()) {
-            return;
-        }
+        Revision to = new Revision(Math.max(toMain, from.main()), 0);
         Set<Revision> hidden = new HashSet<>(removed.subSet(from, to));
         List<Row> pending = between(from, to);
         Revision firstPending = pending.isEmpty() ? to : pending.get(0).revision();
-        try (TableCursor<T> cursor = form.durable.between(from, firstPending)) {
+        pending.removeIf(row -> hidden.contains(row.revision()));
+        return new Overlay(from, firstPending, hidden, pending);
+    }
+
+    /** Visits {@code fromMain} ≤ main &lt; {@code toMain}, durable and then pending, in ascending order. */
+    <T> void scan(Form<T> form, long fromMain, long toMain, Predicate<T> visitor) throws IOException {
+        if (toMain <= fromMain) {
+            return;
+        }
+        Overlay overlay = overlay(fromMain, toMain);
+        try (TableCursor<T> cursor = form.durable.between(overlay.from, overlay.firstPending)) {
             for (T record = cursor.next(); record != null; record = cursor.next()) {
-                if (!hidden.contains(form.revision.apply(record)) && !visitor.test(record)) {
+                if (!overlay.hidden.contains(form.revision.apply(record)) && !visitor.test(record)) {
                     return;
                 }
             }
         }
-        for (Row row : pending) {
-            if (!hidden.contains(row.revision()) && !visitor.test(form.ofPending.apply(row))) {
+        for (Row row : overlay.rows) {
+            if (!visitor.test(form.ofPending.apply(row))) {
                 return;
             }
         }
+    }
+
+    /** The same for their checksums. */
+    void scanChecksums(Tables durable, long fromMain, long toMain, ChecksumVisitor visitor) {
+        Overlay overlay = overlay(fromMain, toMain);
+        ChecksumVisitor unlessHidden = (main, sub, tombstone, checksum, length) -> {
+            if (!overlay.hidden.contains(new Revision(main, sub))) {
+                visitor.visit(main, sub, tombstone, checksum, length);
+            }
+        };
+        durable.checksums(overlay.from, overlay.firstPending, overlay.hidden.isEmpty() ? visitor : unlessHidden);
+        overlay.rows.forEach(row -> visitor.visit(row.head()));
     }
 }

@@ -3,9 +3,9 @@ package dev.akkad.store.state;
 import static dev.akkad.base.Checks.check;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.ChecksumVisitor;
 import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.level.NoSpaceException;
@@ -188,10 +188,13 @@ public final class TableStore implements CheckpointStore {
     }
 
     @Override
-    public void scanChecksums(long fromMain, long toMain, Predicate<RevisionChecksum> visitor) {
-        PendingRevisions.Form<RevisionChecksum> form = new PendingRevisions.Form<>(
-                tables::checksums, RevisionChecksum::revision, row -> RevisionChecksum.of(row.head()));
-        scan(form, fromMain, toMain, visitor);
+    public void scanChecksums(long fromMain, long toMain, ChecksumVisitor visitor) {
+        revisions.scanChecksums(tables, fromMain, toMain, visitor);
+        try {
+            tables.requireWhole(this);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private <T> void scan(PendingRevisions.Form<T> form, long fromMain, long toMain, Predicate<T> visitor) {

@@ -2,7 +2,6 @@ package dev.akkad.store.table;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +46,7 @@ final class IndexEntries {
 
     private IndexEntries plus(RevisionHead head, int blockBytes, Slots slots) {
         byte[] entry = TableFormat.entry(head, slots.begin(slots.count()), blockBytes);
-        slots.add(RevisionChecksum.of(head), blockBytes);
+        slots.add(head.revision().main(), head.revision().sub(), head.tombstone(), head.checksum(), blockBytes);
         byte[] longer = bytes.length - length >= entry.length ? bytes : Arrays.copyOf(bytes, 2 * length + entry.length);
         System.arraycopy(entry, 0, longer, length, entry.length);
         return new IndexEntries(longer, length + entry.length);

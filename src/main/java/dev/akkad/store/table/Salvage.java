@@ -42,7 +42,7 @@ public final class Salvage {
     /** Without a usable index it reads the blocks, which have all that the index has. */
     Table open(TableFile file, Catalog.Listing listing) throws IOException {
         try {
-            return Table.open(file, listing);
+            return Table.open(file, listing, new TableCursor.Buffer());
         } catch (DamagedException e) {
             return scan(file, listing);
         }

@@ -1,7 +1,6 @@
 package dev.akkad.store.table;
 
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionChecksum;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -38,25 +37,24 @@ final class Slots {
         return fork;
     }
 
-    void add(RevisionChecksum record, int blockBytes) {
-        Revision revision = record.revision();
-        if (revision.sub() != (int) revision.sub() || count > 0 && compare(count - 1, revision) >= 0) {
-            throw outOfOrder(revision);
+    void add(long main, long sub, boolean tombstone, int checksum, int blockBytes) {
+        if (sub != (int) sub || count > 0 && compare(count - 1, main, sub) >= 0) {
+            throw outOfOrder(new Revision(main, sub));
         }
         if (count == ends.length) {
             resize(Math.max(64, 2 * count));
         }
-        int upperMain = (int) (revision.main() >>> Integer.SIZE);
+        int upperMain = (int) (main >>> Integer.SIZE);
         if (upperMain != 0 && upperMains == null) {
             upperMains = new int[ends.length];
         }
         if (upperMains != null) {
             upperMains[count] = upperMain;
         }
-        lowerMains[count] = (int) revision.main();
-        subs[count] = (int) revision.sub();
-        ends[count] = (begin(count) + blockBytes) | (record.tombstone() ? TOMBSTONE : 0);
-        checksums[count] = record.checksum();
+        lowerMains[count] = (int) main;
+        subs[count] = (int) sub;
+        ends[count] = (begin(count) + blockBytes) | (tombstone ? TOMBSTONE : 0);
+        checksums[count] = checksum;
         count++;
     }
 
@@ -93,7 +91,11 @@ final class Slots {
         return checksums[slot];
     }
 
-    private long main(int slot) {
+    int sub(int slot) {
+        return subs[slot];
+    }
+
+    long main(int slot) {
         long lower = Integer.toUnsignedLong(lowerMains[slot]);
         return upperMains == null ? lower : ((long) upperMains[slot] << Integer.SIZE) | lower;
     }
@@ -103,8 +105,12 @@ final class Slots {
     }
 
     int compare(int slot, Revision revision) {
-        int byMain = Long.compare(main(slot), revision.main());
-        return byMain != 0 ? byMain : Long.compare(subs[slot], revision.sub());
+        return compare(slot, revision.main(), revision.sub());
+    }
+
+    private int compare(int slot, long main, long sub) {
+        int byMain = Long.compare(main(slot), main);
+        return byMain != 0 ? byMain : Long.compare(subs[slot], sub);
     }
 
     /** The first slot at or after {@code revision}; {@link #count} if there is none. */

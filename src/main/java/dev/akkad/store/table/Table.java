@@ -1,7 +1,7 @@
 package dev.akkad.store.table;
 
+import dev.akkad.mvcc.ChecksumVisitor;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import java.io.IOException;
 import java.util.Arrays;
@@ -35,14 +35,13 @@ record Table(
     }
 
     /** Reads and verifies the index of a sealed table, or all records of the open one. */
-    static Table open(TableFile file, Catalog.Listing listing) throws IOException {
+    static Table open(TableFile file, Catalog.Listing listing, TableCursor.Buffer buffer) throws IOException {
         Slots slots = new Slots();
         IndexEntries entries = null;
         if (listing.isSealed()) {
-            IndexEntries index = readIndex(file, listing.bytes());
-            for (int at = 0, next; at < index.length; at = next) {
-                next = TableFormat.nextEntry(index.bytes, at);
-                slots.add(TableFormat.checksum(index.bytes, at, next), TableFormat.blockBytes(index.bytes, next));
+            IndexEntries index = readIndex(file, listing.bytes(), buffer);
+            for (int at = 0; at < index.length; ) {
+                at = TableFormat.addSlot(index.bytes, at, slots);
             }
             slots.trim();
         } else {
@@ -79,7 +78,8 @@ record Table(
                 .without(listing.removed());
     }
 
-    private static IndexEntries readIndex(TableFile file, int recordBytes) throws IOException {
+    private static IndexEntries readIndex(TableFile file, int recordBytes, TableCursor.Buffer buffer)
+            throws IOException {
         long at = (long) recordBytes + TableFormat.TRAILER_BYTES;
         long length = file.length() - at;
         if (length < TableFormat.TRAILER_BYTES + TableFormat.FOOTER_BYTES || length != (int) length) {
@@ -91,7 +91,7 @@ record Table(
         if (!Arrays.equals(footer, file.read(at + footerAt, footer.length, new byte[footer.length]))) {
             throw file.damaged("its footer or its length is wrong");
         }
-        byte[] block = file.read(at, footerAt, new byte[footerAt]);
+        byte[] block = file.read(at, footerAt, buffer.forIndex(footerAt));
         if (!TableFormat.isIntact(block, 0, footerAt)) {
             throw file.damaged("bad index");
         }
@@ -184,9 +184,9 @@ record Table(
         return next;
     }
 
-    /** The index entries, from the start of the array. */
-    byte[] index() throws IOException {
-        return (entries == null ? readIndex(file, bytes()) : entries).bytes;
+    /** The index entries, from the start of the array. They are valid until the buffer's next use for an index. */
+    byte[] index(TableCursor.Buffer buffer) throws IOException {
+        return (entries == null ? readIndex(file, bytes(), buffer) : entries).bytes;
     }
 
     /** Adds the heads of some live records from slot {@code from} on. Returns the slot to go on from. */
@@ -205,13 +205,18 @@ record Table(
         return end;
     }
 
-    /** The same for their checksums. */
-    int checksums(int from, int to, Collection<RevisionChecksum> checksums) {
-        int end = Math.min(to, from + HEADS_AT_ONCE);
-        for (int slot = from; slot < end; slot = removed.nextClearBit(slot + 1)) {
-            checksums.add(new RevisionChecksum(
-                    slots.revision(slot), slots.isTombstone(slot), slots.checksum(slot), recordBytes(slot)));
+    /** Visits the live records before {@code to}; reads no file. */
+    void checksums(Revision from, Revision to, ChecksumVisitor visitor) {
+        int end = slots.ceiling(to);
+        for (int slot = slots.ceiling(from); slot < end; slot++) {
+            if (!removed.get(slot)) {
+                visitor.visit(
+                        slots.main(slot),
+                        slots.sub(slot),
+                        slots.isTombstone(slot),
+                        slots.checksum(slot),
+                        recordBytes(slot));
+            }
         }
-        return end;
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The live records of a range of revisions at one commit, in ascending order, for one reader. Until it is closed, the
  * tables that it reads keep their disk space.
  *
- * @param <T> a whole record, its head or its checksum
+ * @param <T> a whole record or its head
  */
 public final class TableCursor<T> implements AutoCloseable {
     /** Reads live records from slot {@code from}, which is live, and before {@code to}. Returns the next slot. */
@@ -25,14 +25,24 @@ public final class TableCursor<T> implements AutoCloseable {
     /** Reused from read to read, unless a record is larger than they are. */
     static final class Buffer {
         private byte[] bytes = new byte[0];
+        private byte[] index = new byte[0];
         private @Nullable IndexPosition position;
 
         /** At this slot of the table's index, or before it. */
         IndexPosition inIndex(Table table, int slot) throws IOException {
             if (position == null || position.file != table.file() || position.slot > slot) {
-                position = new IndexPosition(table.file(), table.index());
+                position = new IndexPosition(table.file(), table.index(this));
             }
             return position;
+        }
+
+        /** Indexes are about equally long, and a new array of megabytes costs more than reading into it. */
+        byte[] forIndex(int length) {
+            position = null;
+            if (index.length < length) {
+                index = new byte[Math.max(length, length + length / 16)];
+            }
+            return index;
         }
 
         byte[] ofAtLeast(int length) {

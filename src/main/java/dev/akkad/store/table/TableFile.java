@@ -10,6 +10,9 @@ import org.slf4j.LoggerFactory;
 
 /** A table's file, open for reading until the store and its last reader have released it, even if it is deleted. */
 final class TableFile {
+    /** The JDK reads through native memory of the same length. This much stays in the processor's cache. */
+    private static final int PIECE_BYTES = 120 << 10;
+
     final Path path;
     final long number;
     // Not a channel: an interrupt of one reader would close it for all.
@@ -36,7 +39,10 @@ final class TableFile {
     synchronized byte[] read(long offset, int length, byte[] into) throws IOException {
         try {
             file.seek(offset);
-            file.readFully(into, 0, length);
+            for (int at = 0, part; at < length; at += part) {
+                part = Math.min(length - at, PIECE_BYTES);
+                file.readFully(into, at, part);
+            }
             return into;
         } catch (EOFException e) {
             throw damaged("it ends before byte " + (offset + length));

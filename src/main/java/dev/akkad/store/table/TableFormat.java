@@ -2,13 +2,9 @@ package dev.akkad.store.table;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.level.LogScan;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +34,8 @@ final class TableFormat {
     private static final int HANDLE_BYTES = 2 * VARINT_BYTES;
     private static final int KEY_AT = 2 + VARINT_BYTES;
     private static final int KEY_BYTES = 17;
+    private static final int MAIN_AT = KEY_AT + 1;
+    private static final int SUB_AT = MAIN_AT + Long.BYTES;
     private static final int KIND_AT = KEY_AT + KEY_BYTES;
     private static final int HEAD_AT = KIND_AT + 1 + Integer.BYTES;
     /** A handle's length leaves out the compression type and the checksum. */
@@ -46,9 +44,6 @@ final class TableFormat {
     private static final long TAG = Long.reverseBytes(1);
 
     private static final long MAGIC = Long.reverseBytes(0xdb4775248b80fb57L);
-
-    private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private TableFormat() {}
 
@@ -73,7 +68,7 @@ final class TableFormat {
     static boolean isIntact(byte[] bytes, int begin, int end) {
         CRC32C crc = new CRC32C();
         crc.update(bytes, begin, end - begin - Integer.BYTES);
-        return Integer.reverseBytes((int) INT.get(bytes, end - Integer.BYTES)) == LogScan.masked(crc);
+        return Integer.reverseBytes(intAt(bytes, end - Integer.BYTES)) == LogScan.masked(crc);
     }
 
     /**
@@ -181,24 +176,31 @@ final class TableFormat {
     }
 
     static RevisionHead head(byte[] index, int at, int next) {
-        RevisionChecksum stored = checksum(index, at, next);
+
         Bytes withoutValue = copy(index, at + HEAD_AT, next - HANDLE_BYTES - Long.BYTES);
         return new RevisionHead(
-                stored.revision(), stored.tombstone(), withoutValue, stored.checksum(), stored.length());
-    }
-
-    static RevisionChecksum checksum(byte[] index, int at, int next) {
-        return new RevisionChecksum(
                 revision(index, at),
                 index[at + KIND_AT] == 't',
-                (int) INT.get(index, at + KIND_AT + 1),
+                withoutValue,
+                intAt(index, at + KIND_AT + 1),
                 blockBytes(index, next) - BLOCK_OVERHEAD_BYTES);
+    }
+
+    /** Adds the slot of the index entry at {@code at}, and returns where the next entry begins. */
+    static int addSlot(byte[] index, int at, Slots slots) {
+        int next = nextEntry(index, at);
+        slots.add(
+                longAt(index, at + MAIN_AT),
+                longAt(index, at + SUB_AT),
+                index[at + KIND_AT] == 't',
+                intAt(index, at + KIND_AT + 1),
+                blockBytes(index, next));
+        return next;
     }
 
     /** The revision of the block or index entry at {@code at}. */
     static Revision revision(byte[] bytes, int at) {
-        return new Revision(
-                (long) LONG.get(bytes, at + KEY_AT + 1), (long) LONG.get(bytes, at + KEY_AT + 1 + Long.BYTES));
+        return new Revision(longAt(bytes, at + MAIN_AT), longAt(bytes, at + SUB_AT));
     }
 
     /** @param recordBytes of the records' blocks @param entryBytes of the index entries */
@@ -229,6 +231,15 @@ final class TableFormat {
             value |= (bytes[at + i] & 0x7f) << 7 * i;
         }
         return value;
+    }
+
+    /** Not by a VarHandle, which is many times slower in a start's code, before that is optimized. */
+    private static int intAt(byte[] bytes, int at) {
+        return bytes[at] << 24 | (bytes[at + 1] & 0xff) << 16 | (bytes[at + 2] & 0xff) << 8 | bytes[at + 3] & 0xff;
+    }
+
+    private static long longAt(byte[] bytes, int at) {
+        return (long) intAt(bytes, at) << Integer.SIZE | intAt(bytes, at + Integer.BYTES) & 0xffff_ffffL;
     }
 
     private static Bytes copy(byte[] bytes, int begin, int end) {

@@ -116,7 +116,7 @@ public final class TableUpkeep {
     private static int withIndex(Table table, int from, int to, TableCursor.Buffer buffer, Collection<Row> rows)
             throws IOException {
         if (from == table.removed().nextClearBit(0)) {
-            table.index();
+            table.index(buffer);
         }
         return table.rows(from, to, buffer, rows);
     }

@@ -1,8 +1,8 @@
 package dev.akkad.store.table;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.mvcc.ChecksumVisitor;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionChecksum;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.level.Directories;
 import java.io.Closeable;
@@ -82,12 +82,15 @@ public final class Tables implements Closeable {
         this.catalog = catalog;
         List<TableFile> files = new ArrayList<>();
         List<Table> tables = new ArrayList<>();
+        TableCursor.Buffer indexes = new TableCursor.Buffer();
         try {
             for (Map.Entry<Long, Catalog.Listing> listed : state.tables().entrySet()) {
                 TableFile file = directory.open(listed.getKey());
                 files.add(file);
                 tables.add(
-                        salvage == null ? Table.open(file, listed.getValue()) : salvage.open(file, listed.getValue()));
+                        salvage == null
+                                ? Table.open(file, listed.getValue(), indexes)
+                                : salvage.open(file, listed.getValue()));
             }
             tables.sort(Comparator.comparing(Table::first));
             if (salvage != null) {
@@ -274,12 +277,8 @@ public final class Tables implements Closeable {
     }
 
     /** Like {@link #rows}, but reads no file. */
-    public TableCursor<RevisionChecksum> checksums(Revision from, Revision to) throws IOException {
-        return new TableCursor<>(
-                retain(state -> state.between(from, to)),
-                from,
-                to,
-                (table, first, end, buffer, into) -> table.checksums(first, end, into));
+    public void checksums(Revision from, Revision to, ChecksumVisitor visitor) {
+        current.between(from, to).forEach(table -> table.checksums(from, to, visitor));
     }
 
     public View view() throws IOException {

@@ -3,7 +3,6 @@ package dev.akkad.store.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionChecksum;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +17,7 @@ final class SlotsTest {
     @ValueSource(longs = {1, (1L << 31) - 100, (1L << 32) - 100, (1L << 33) - 100, Long.MAX_VALUE - RECORDS})
     void recordsAreFoundAtAnyRevision(long firstMain) {
         for (int i = 0; i < RECORDS; i++) {
-            slots.add(new RevisionChecksum(new Revision(firstMain + i, i), i % 3 == 0, -i, 0), BLOCK_BYTES);
+            slots.add(firstMain + i, i, i % 3 == 0, -i, BLOCK_BYTES);
         }
         slots.trim();
 
@@ -34,11 +33,11 @@ final class SlotsTest {
 
     @Test
     void anAbandonedForkLeavesNoTrace() {
-        slots.add(new RevisionChecksum(new Revision(2, 0), false, 2, 0), BLOCK_BYTES);
-        slots.fork().add(new RevisionChecksum(new Revision(1L << 40, 7), true, 40, 0), BLOCK_BYTES);
+        slots.add(2, 0, false, 2, BLOCK_BYTES);
+        slots.fork().add(1L << 40, 7, true, 40, BLOCK_BYTES);
 
         Slots next = slots.fork();
-        next.add(new RevisionChecksum(new Revision(3, 0), false, 3, 0), BLOCK_BYTES);
+        next.add(3, 0, false, 3, BLOCK_BYTES);
 
         assertThat(next.revision(1)).isEqualTo(new Revision(3, 0));
         assertThat(next.isTombstone(1)).isFalse();

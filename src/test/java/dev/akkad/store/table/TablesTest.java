@@ -7,7 +7,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionChecksum;
+import dev.akkad.store.ScannedChecksums;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.SpaceGuard;
@@ -356,9 +356,8 @@ final class TablesTest {
         assertThat(all(tables.rows(from, to))).isEqualTo(window);
         assertThat(all(tables.heads(from, to)))
                 .isEqualTo(window.stream().map(Row::head).toList());
-        assertThat(all(tables.checksums(from, to)))
-                .isEqualTo(
-                        window.stream().map(Row::head).map(RevisionChecksum::of).toList());
+        ScannedChecksums.assertAreOf(
+                window.stream().map(Row::head).toList(), visitor -> tables.checksums(from, to, visitor));
         for (long at = from.main(); at < to.main(); at++) {
             assertThat(tables.row(new Revision(at, 1))).isEqualTo(model.get(new Revision(at, 1)));
         }
