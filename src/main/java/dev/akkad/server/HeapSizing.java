@@ -4,6 +4,7 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.VMOption;
 import dev.akkad.base.DaemonThreads;
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +17,9 @@ import java.util.stream.Stream;
  * Gives G1 room while the process works, and returns that memory to the system when it rests.
  *
  * <p>G1 resizes the heap only when it has marked it, by the share that is free. No one share suits both cases: a small
- * one makes a loaded member collect all the time, and a large one keeps what a burst has taken.
+ * one makes a loaded member collect all the time, and a large one keeps what a burst has taken. A large one also
+ * grows the heap at each marking, because G1 counts garbage as used until it has copied the rest of its region. So
+ * a working process gets only as much room as its pauses call for.
  */
 public final class HeapSizing {
     /** What this class needs of the JVM. */
@@ -29,6 +32,9 @@ public final class HeapSizing {
         long usedBytes();
 
         long committedBytes();
+
+        /** The sum of all pauses so far. */
+        Duration pauseTime();
 
         /** The share of the processors that all processes have used since the last call; negative if unknown. */
         double machineLoad();
@@ -53,6 +59,17 @@ public final class HeapSizing {
     /** The heap may hold much more at the next marking than now. */
     private static final int ROOM_PERCENT_MAX = 60;
 
+    /** The least that is kept free, and all that a resting process has. */
+    private static final int FREE_PERCENT_MIN = 5;
+
+    /** Pauses may take this percentage of the time. Each further one keeps {@link #FREE_PER_PAUSED} percent free. */
+    private static final double PAUSED_PERCENT_MIN = 1.5;
+
+    private static final int FREE_PER_PAUSED = 20;
+
+    /** A check has this fraction of the weight in the mean of the pauses. */
+    private static final int SMOOTHING = 4;
+
     static final int CHECKS_UNTIL_MARKING = 4;
     static final int CHECKS_UNTIL_COMPACTION = 7;
 
@@ -67,6 +84,8 @@ public final class HeapSizing {
 
     private final Heap heap;
     private Duration processorTime = Duration.ZERO;
+    private Duration pauseTime = Duration.ZERO;
+    private double pausedPercent;
     private long restingChecks;
     private boolean isCompactionDue;
 
@@ -101,17 +120,17 @@ public final class HeapSizing {
         boolean isWorking =
                 total.minus(processorTime).compareTo(WORK_MIN) >= 0 || committed - restingBytes >= GROWTH_BYTES;
         processorTime = total;
+        measurePauses();
         restingBytes = isWorking ? committed : Math.min(restingBytes, committed);
         restingChecks = isWorking ? 0 : restingChecks + 1;
 
         if (isWorking) {
-            int percent = (int) (100 * ROOM_BYTES / (ROOM_BYTES + heap.usedBytes()));
-            int bounded = Math.max(ROOM_PERCENT_MIN, Math.min(ROOM_PERCENT_MAX, percent));
-            heap.keepFree(bounded, bounded + 10);
+            int percent = freePercent();
+            heap.keepFree(percent, percent + 10);
             heap.markPeriodically(false);
             isCompactionDue = false;
         } else if (restingChecks == CHECKS_UNTIL_MARKING) {
-            heap.keepFree(5, 10);
+            heap.keepFree(FREE_PERCENT_MIN, 2 * FREE_PERCENT_MIN);
             heap.markPeriodically(true);
             heap.machineLoad(); // begins the period that the next call measures
         } else if (restingChecks == CHECKS_UNTIL_COMPACTION) {
@@ -125,6 +144,20 @@ public final class HeapSizing {
                 heap.compact();
             }
         }
+    }
+
+    private void measurePauses() {
+        Duration total = heap.pauseTime();
+        double percent = 100.0 * total.minus(pauseTime).toMillis() / INTERVAL.toMillis();
+        pausedPercent += (percent - pausedPercent) / SMOOTHING;
+        pauseTime = total;
+    }
+
+    private int freePercent() {
+        int room = (int) (100 * ROOM_BYTES / (ROOM_BYTES + heap.usedBytes()));
+        int allowed = Math.max(ROOM_PERCENT_MIN, Math.min(ROOM_PERCENT_MAX, room));
+        int needed = (int) Math.round((pausedPercent - PAUSED_PERCENT_MIN) * FREE_PER_PAUSED);
+        return Math.max(FREE_PERCENT_MIN, Math.min(allowed, needed));
     }
 
     /** Uses the options that a JVM lets a program change. */
@@ -168,6 +201,13 @@ public final class HeapSizing {
         @Override
         public long committedBytes() {
             return Runtime.getRuntime().totalMemory();
+        }
+
+        @Override
+        public Duration pauseTime() {
+            return Duration.ofMillis(ManagementFactory.getGarbageCollectorMXBeans().stream()
+                    .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                    .sum());
         }
 
         @Override

@@ -16,6 +16,7 @@ final class HeapSizingTest {
     private static final class FakeHeap implements HeapSizing.Heap {
         long used = 40 << 20;
         long committed;
+        Duration paused = Duration.ZERO;
         List<Integer> free = List.of();
         boolean isMarking;
         double machineLoad;
@@ -42,6 +43,11 @@ final class HeapSizingTest {
         }
 
         @Override
+        public Duration pauseTime() {
+            return paused;
+        }
+
+        @Override
         public double machineLoad() {
             return machineLoad;
         }
@@ -53,6 +59,12 @@ final class HeapSizingTest {
     }
 
     private void work() {
+        work(20);
+    }
+
+    private void work(int pausedPercent) {
+        heap.paused =
+                heap.paused.plus(HeapSizing.INTERVAL.multipliedBy(pausedPercent).dividedBy(100));
         total = total.plus(HeapSizing.WORK_MIN);
         sizing.check(total);
     }
@@ -77,6 +89,17 @@ final class HeapSizingTest {
         assertThat(heap.free).containsExactly(percent, percent + 10);
         assertThat(heap.isMarking).isFalse();
         assertThat(heap.compactions).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 5", "1, 5", "2, 10", "3, 30", "5, 60", "90, 60"})
+    void theRoomFollowsThePauses(int pausedPercent, int freePercent) {
+        work(50);
+        for (int i = 0; i < 30; i++) {
+            work(pausedPercent);
+        }
+
+        assertThat(heap.free).containsExactly(freePercent, freePercent + 10);
     }
 
     @Test

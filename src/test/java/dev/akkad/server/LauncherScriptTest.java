@@ -174,6 +174,19 @@ class LauncherScriptTest {
     }
 
     @Test
+    void theHeapBeginsSmallUnlessThatContradictsTheUser() throws Exception {
+        Path script = echoingLauncher();
+
+        environment.put("AKKAD_JAVA_OPTS", "-Xmx2g");
+        assertThat(run(script, 0)).contains("-XX:InitialHeapSize=128m");
+        for (String own :
+                List.of("-Xmx100m", "-Xms1g", "-Xmn200m", "-XX:MinHeapSize=1g", "-XX:InitialRAMPercentage=50")) {
+            environment.put("AKKAD_JAVA_OPTS", "-Xmx2g " + own);
+            assertThat(run(script, 0)).contains(own).doesNotContain("InitialHeapSize");
+        }
+    }
+
+    @Test
     void theYoungGenerationAndTheRegionsFollowTheHeap() throws Exception {
         Path script = echoingLauncher();
 
