@@ -3,7 +3,6 @@ package dev.akkad.mvcc;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import java.lang.invoke.VarHandle;
-import java.util.Arrays;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +87,7 @@ final class KeyLeaf implements KeyTree.Node {
         while (at.index() < index) {
             at.nextKeyInto(piece);
         }
-        return Bytes.wrap(Arrays.copyOf(piece.key, piece.keyLength));
+        return Bytes.wrap(piece.copyOfKey());
     }
 
     int size() {
@@ -109,11 +108,16 @@ final class KeyLeaf implements KeyTree.Node {
                 return tree.resolve(at.handle(), at.key());
             }
             KeyHistory unpacked = at.history();
-            VarHandle.acquireFence();
-            if (overwrites == before) {
+            if (isUnchanged(before)) {
                 return unpacked;
             }
         }
+    }
+
+    /** Whether the puts that were read since {@link #overwrites} had this value are whole. */
+    private boolean isUnchanged(int before) {
+        VarHandle.acquireFence();
+        return overwrites == before;
     }
 
     /** Gives a key that was settled the history with this handle. */
@@ -202,21 +206,33 @@ final class KeyLeaf implements KeyTree.Node {
 
     /** The keys that exist at this revision. */
     int countKeys(@Nullable Bytes from, @Nullable Bytes to, KeyTree tree, long atMain) {
+        int begin = from == null ? 0 : ceiling(from);
+        int end = to == null ? count : ceiling(to);
         int seen = live; // before liveSince
-        if (atMain >= liveSince) {
-            if (seen == count) {
-                return (to == null ? count : ceiling(to)) - (from == null ? 0 : ceiling(from));
+        if (atMain >= liveSince && (seen == count || end - begin == count)) {
+            return Math.min(seen, end - begin);
+        }
+        // Each page of a list counts the rest at an older revision, so this makes no object for a settled key.
+        int found = 0;
+        KeyPiece key = new KeyPiece();
+        for (PackedKeys.Cursor at = cursor(); at.nextKeyInto(key) && at.index() < end; ) {
+            found += at.index() >= begin && isLiveAt(atMain, at, key, tree) ? 1 : 0;
+        }
+        return found;
+    }
+
+    private boolean isLiveAt(long atMain, PackedKeys.Cursor at, KeyPiece key, KeyTree tree) {
+        while (true) {
+            int before = overwrites;
+            if (at.isAttached()) {
+                KeyHistory history = tree.resolve(at.handle(), key.copyOfKey());
+                return history != null && history.isLiveAt(atMain);
             }
-            if (from == null && to == null) {
-                return seen;
+            long main = at.main();
+            if (isUnchanged(before)) {
+                return main <= atMain;
             }
         }
-        int[] found = {0};
-        visitKeys(from, to, tree, history -> {
-            found[0] += history.isLiveAt(atMain) ? 1 : 0;
-            return true;
-        });
-        return found[0];
     }
 
     private int ceiling(Bytes key) {

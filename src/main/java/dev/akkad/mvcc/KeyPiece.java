@@ -26,7 +26,7 @@ final class KeyPiece {
 
     static KeyPiece ofPut(KeyHistory put) {
         KeyPiece piece = ofKey(put);
-        piece.setPut(put.firstMain(), put.firstSub(), put.firstCreate(), put.firstVersion(), (int) put.liveBytes());
+        piece.setPut(put);
         return piece;
     }
 
@@ -43,7 +43,6 @@ final class KeyPiece {
     private static KeyPiece ofKey(KeyHistory history) {
         KeyPiece piece = new KeyPiece();
         piece.setKey(0, history.keyBytes(), 0, history.keyBytes().length);
-
         return piece;
     }
 
@@ -54,6 +53,10 @@ final class KeyPiece {
             key = Arrays.copyOf(key, keyLength);
         }
         System.arraycopy(rest, from, key, kept, to - from);
+    }
+
+    void setPut(KeyHistory put) {
+        setPut(put.firstMain(), put.firstSub(), put.firstCreate(), put.firstVersion(), (int) put.liveBytes());
     }
 
     void setPut(long main, long sub, long create, long version, int size) {
@@ -71,6 +74,10 @@ final class KeyPiece {
         handle = other.handle;
     }
 
+    byte[] copyOfKey() {
+        return Arrays.copyOf(key, keyLength);
+    }
+
     int compareKeys(KeyPiece other) {
         return Arrays.compareUnsigned(key, 0, keyLength, other.key, 0, other.keyLength);
     }
@@ -81,8 +88,6 @@ final class KeyPiece {
 
     /** Of a put, a new history. */
     KeyHistory history(UnsettledKeys unsettled) {
-        return isPut()
-                ? KeyHistory.ofPut(Arrays.copyOf(key, keyLength), main, sub, create, version, size)
-                : unsettled.require(handle);
+        return isPut() ? KeyHistory.ofPut(copyOfKey(), main, sub, create, version, size) : unsettled.require(handle);
     }
 }

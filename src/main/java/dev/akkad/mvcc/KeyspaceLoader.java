@@ -54,7 +54,6 @@ final class KeyspaceLoader {
 
     private boolean add(RevisionHead head) {
         Revision at = head.revision();
-
         revision = at.main();
         if (KeyValueCodec.isBlank(head.withoutValue())) {
             bumps.add(at.main());
@@ -76,11 +75,9 @@ final class KeyspaceLoader {
 
     private void addPut(RevisionHead head, KeyValue kv) {
         Revision at = head.revision();
-        checkFits(
-                new KeyVersion(
-                        kv.key(), at, kv.version() > 1 ? kv.createRevision() : at.main(), Math.max(1, kv.version())),
-                kv,
-                at);
+        // The first version of a key was created by this put. Of a later one, the rest may be compacted.
+        long create = kv.version() > 1 ? kv.createRevision() : at.main();
+        checkFits(new KeyVersion(kv.key(), at, create, Math.max(1, kv.version())), kv, at);
         put.setKey(0, kv.key().unsafeArray(), 0, kv.key().length());
         put.setPut(at.main(), at.sub(), kv.createRevision(), kv.version(), KeyHistory.asKept(head.length()));
         runs.add(put);

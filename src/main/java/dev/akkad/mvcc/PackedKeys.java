@@ -90,7 +90,7 @@ final class PackedKeys {
             return true;
         }
 
-        /** The same for the key alone. */
+        /** The same for the key alone, and for any thread. */
         boolean nextKeyInto(KeyPiece piece) {
             if (!skip()) {
                 return false;
@@ -185,7 +185,8 @@ final class PackedKeys {
             BYTE.setRelease(packed, suffixEnd, (byte) (packed[suffixEnd] | ATTACHED));
         }
 
-        private long main() {
+        /** Of the entry's put. */
+        long main() {
             position = suffixEnd + PUT_AT;
             return varint();
         }
@@ -247,7 +248,9 @@ final class PackedKeys {
 
         static byte[] putOf(KeyHistory singlePut) {
             Writer writer = new Writer(NUMBERS_BYTES_MAX);
-            writer.addPut(KeyPiece.ofPut(singlePut));
+            KeyPiece put = new KeyPiece();
+            put.setPut(singlePut);
+            writer.addPut(put);
             return writer.finish();
         }
 

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A leaf holds a handle and not a reference. Otherwise each put would make another old leaf point to a young object,
  * and the garbage collector would have to visit all those leaves in its pause. Here the lowest free handle is used
- * first, so the references to young histories lie side by side.
+ * first, so the references to young histories lie side by side. Handles never move, or a hash could miss one, so the
+ * table shrinks only down to the highest in use.
  */
 final class UnsettledKeys {
     static final int NONE = -1;

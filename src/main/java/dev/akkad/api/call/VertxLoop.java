@@ -23,7 +23,7 @@ public record VertxLoop(Context context) implements EventLoop {
         var unused = context.executeBlocking(Executors.callable(task), false);
     }
 
-    /** On this context: Vert.x would otherwise create one for the deadline of each call. */
+    /** Vert.x's own method would create a context for the deadline of each call. An undeploy does not cancel these. */
     @Override
     public long after(long millis, Runnable task) {
         return ((ContextInternal) context).setTimer(millis, id -> task.run());

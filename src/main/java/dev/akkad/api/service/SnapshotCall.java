@@ -13,6 +13,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * {@code Maintenance/Snapshot}: the store as an etcd database file, in blobs, then its SHA-256. The next few pieces are
@@ -25,13 +27,17 @@ public final class SnapshotCall implements SnapshotStreamListener {
      */
     static final int BLOB_BYTES_MAX = 16_320;
 
-    private static final int PIECES_AHEAD = 8;
+    private static final int PIECES_AHEAD = 6;
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotCall.class);
 
     private final GrpcCall call;
     /** Used by {@link #hashed}, and after the last piece by the loop. */
     private final Sha256Stream sha = new Sha256Stream();
 
-    /** The hashing of all pieces so far, in their order. It takes longer than reading them, so it runs beside that. */
+    /**
+     * The hashing of all pieces so far, in their order. It takes longer than reading them, so it runs beside that.
+     * Only {@link #onPiece} uses the field, and its calls never overlap.
+     */
     private CompletableFuture<Void> hashed = CompletableFuture.completedFuture(null);
 
     private @Nullable SnapshotStream export;
@@ -76,7 +82,15 @@ public final class SnapshotCall implements SnapshotStreamListener {
             unhashed++;
             readAhead();
         });
-        hashed = hashed.thenRunAsync(() -> hash(read), call.loop()::offload);
+        hashed = hashed.thenRunAsync(() -> hash(read), call.loop()::offload)
+                .whenComplete((done, failure) -> onHashed(failure));
+    }
+
+    private void onHashed(@Nullable Throwable failure) {
+        if (failure != null && !call.isEnded()) {
+            LOG.warn("cannot hash a snapshot of the store: {}", failure.toString());
+            onFailed(EtcdError.COPY_FAILED);
+        }
     }
 
     private void hash(Bytes piece) {

@@ -176,7 +176,6 @@ final class TableFormat {
     }
 
     static RevisionHead head(byte[] index, int at, int next) {
-
         Bytes withoutValue = copy(index, at + HEAD_AT, next - HANDLE_BYTES - Long.BYTES);
         return new RevisionHead(
                 revision(index, at),

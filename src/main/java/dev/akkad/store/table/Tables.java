@@ -276,7 +276,7 @@ public final class Tables implements Closeable {
         return new TableCursor<>(retain(state -> state.between(from, to)), from, to, TableCursor.HEADS);
     }
 
-    /** Like {@link #rows}, but reads no file. */
+    /** Visits the checksums of those records. It reads no file, so it also works on closed tables. */
     public void checksums(Revision from, Revision to, ChecksumVisitor visitor) {
         current.between(from, to).forEach(table -> table.checksums(from, to, visitor));
     }
