@@ -71,6 +71,8 @@
     <akkad.tags>any() | none()</akkad.tags>
     <akkad.reports>${project.build.directory}/test-reports/any</akkad.reports>
     <akkad.test.jvm />
+    <!-- For integration tests. It leaves the processors to the members under test. -->
+    <akkad.it.jvm>-XX:TieredStopAtLevel=1</akkad.it.jvm>
     <akkad.packages.skip>false</akkad.packages.skip>
     <!-- A property, so that the coverage profile can prepend its agent; the flags start on 17 and silence 25. -->
     <argLine>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
@@ -634,8 +636,7 @@
         <version>3.5.6</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
-          <!-- Leaves the processors to the members under test. -->
-          <argLine>@{argLine} -XX:TieredStopAtLevel=1</argLine>
+          <argLine>@{argLine} ${akkad.it.jvm}</argLine>
           <reportsDirectory>${akkad.reports}</reportsDirectory>
           <summaryFile>${akkad.reports}/failsafe-summary.xml</summaryFile>
           <additionalClasspathElements>

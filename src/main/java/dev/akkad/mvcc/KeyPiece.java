@@ -4,8 +4,7 @@ import java.util.Arrays;
 
 /**
  * A key with one put or with a longer history, on its way into a leaf. One object is filled again for each key, because
- * a start packs every key twice, and would spend most of its time on their objects. Whoever is passed one must copy it
- * to keep it.
+ * a start packs every key twice, which would take six objects for each. Whoever is passed one must copy it to keep it.
  */
 final class KeyPiece {
     private static final byte[] NOTHING = {};

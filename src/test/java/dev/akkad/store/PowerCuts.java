@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32;
 
 /**
  * Cuts the power before every sync of a traced command, and at its end, and has what is left checked. Then, for each
@@ -153,8 +154,9 @@ final class PowerCuts {
         image.forEach((path, entry) -> {
             text.append(root.relativize(path));
             if (entry.bytes() != null) {
-                text.append(": %d bytes, %x"
-                        .formatted(entry.bytes().length(), entry.bytes().hashCode()));
+                CRC32 crc = new CRC32(); // many times as fast as hashCode, for images of tens of megabytes
+                crc.update(entry.bytes().unsafeArray());
+                text.append(": %d bytes, %x".formatted(entry.bytes().length(), crc.getValue()));
             }
             text.append(entry.target() == null ? "\n" : " -> " + entry.target() + "\n");
         });
