@@ -8,6 +8,9 @@ import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -16,10 +19,10 @@ import java.util.stream.Stream;
 /**
  * Gives G1 room while the process works, and returns that memory to the system when it rests.
  *
- * <p>G1 resizes the heap only when it has marked it, by the share that is free. No one share suits both cases: a small
- * one makes a loaded member collect all the time, and a large one keeps what a burst has taken. A large one also
- * grows the heap at each marking, because G1 counts garbage as used until it has copied the rest of its region. So
- * a working process gets only as much room as its pauses call for.
+ * <p>After each marking, G1 resizes the heap by the share that is free. It marks when the heap is nearly full, and
+ * counts garbage as used until it has copied the rest of its region. So any fixed share either grows the heap at every
+ * marking, or leaves so little room that G1 collects all the time. This class derives a size from what is alive, and
+ * changes the shares until the heap has that size.
  */
 public final class HeapSizing {
     /** What this class needs of the JVM. */
@@ -32,6 +35,9 @@ public final class HeapSizing {
         long usedBytes();
 
         long committedBytes();
+
+        /** What the last collection of the old generation has left there, after a marking with garbage; 0 = none yet. */
+        long survivingBytes();
 
         /** The sum of all pauses so far. */
         Duration pauseTime();
@@ -54,18 +60,21 @@ public final class HeapSizing {
     /** For the young generation, and for what it promotes until the next marking. */
     private static final long ROOM_BYTES = 256L << 20;
 
-    private static final int ROOM_PERCENT_MIN = 25;
+    /** What is alive is the least that has survived at this many checks. */
+    static final int SURVIVAL_CHECKS = 6;
 
-    /** The heap may hold much more at the next marking than now. */
-    private static final int ROOM_PERCENT_MAX = 60;
+    /** The launcher has G1 mark when 30 % are free, so these shares change the heap by about a fifth. */
+    static final int GROWING_FREE_PERCENT = 40;
 
-    /** The least that is kept free, and all that a resting process has. */
+    static final int SHRINKING_FREE_PERCENT = 10;
+
+    /** What a resting process keeps free. */
     private static final int FREE_PERCENT_MIN = 5;
 
-    /** Pauses may take this percentage of the time. Each further one keeps {@link #FREE_PER_PAUSED} percent free. */
+    /** A small heap gets more room when pauses exceed the first percentage of the time, and all at the second. */
     private static final double PAUSED_PERCENT_MIN = 1.5;
 
-    private static final int FREE_PER_PAUSED = 20;
+    private static final double PAUSED_PERCENT_MAX = 6;
 
     /** A check has this fraction of the weight in the mean of the pauses. */
     private static final int SMOOTHING = 4;
@@ -83,6 +92,7 @@ public final class HeapSizing {
     static final double MACHINE_LOAD_MAX = 0.9;
 
     private final Heap heap;
+    private final Deque<Long> survived = new ArrayDeque<>();
     private Duration processorTime = Duration.ZERO;
     private Duration pauseTime = Duration.ZERO;
     private double pausedPercent;
@@ -121,12 +131,12 @@ public final class HeapSizing {
                 total.minus(processorTime).compareTo(WORK_MIN) >= 0 || committed - restingBytes >= GROWTH_BYTES;
         processorTime = total;
         measurePauses();
+        measureSurvivors();
         restingBytes = isWorking ? committed : Math.min(restingBytes, committed);
         restingChecks = isWorking ? 0 : restingChecks + 1;
 
         if (isWorking) {
-            int percent = freePercent();
-            heap.keepFree(percent, percent + 10);
+            approach(wantedBytes(), committed);
             heap.markPeriodically(false);
             isCompactionDue = false;
         } else if (restingChecks == CHECKS_UNTIL_MARKING) {
@@ -153,11 +163,26 @@ public final class HeapSizing {
         pauseTime = total;
     }
 
-    private int freePercent() {
-        int room = (int) (100 * ROOM_BYTES / (ROOM_BYTES + heap.usedBytes()));
-        int allowed = Math.max(ROOM_PERCENT_MIN, Math.min(ROOM_PERCENT_MAX, room));
-        int needed = (int) Math.round((pausedPercent - PAUSED_PERCENT_MIN) * FREE_PER_PAUSED);
-        return Math.max(FREE_PERCENT_MIN, Math.min(allowed, needed));
+    private void measureSurvivors() {
+        long bytes = heap.survivingBytes();
+        survived.add(bytes > 0 ? bytes : heap.usedBytes());
+        if (survived.size() > SURVIVAL_CHECKS) {
+            survived.remove();
+        }
+    }
+
+    /** A marking costs as much as is alive, so the room between two grows with that. */
+    private long wantedBytes() {
+        long live = Collections.min(survived);
+        double pressure = (pausedPercent - PAUSED_PERCENT_MIN) / (PAUSED_PERCENT_MAX - PAUSED_PERCENT_MIN);
+        return live + Math.max(live, (long) (Math.min(1, pressure) * ROOM_BYTES));
+    }
+
+    /** A heap of about the right size is left alone: memory that was returned costs page faults, also within pauses. */
+    private void approach(long wanted, long committed) {
+        boolean isSmall = committed < wanted - wanted / 8;
+        boolean isLarge = committed > wanted + wanted / 8;
+        heap.keepFree(isSmall ? GROWING_FREE_PERCENT : 0, isLarge ? SHRINKING_FREE_PERCENT : 100);
     }
 
     /** Uses the options that a JVM lets a program change. */
@@ -201,6 +226,14 @@ public final class HeapSizing {
         @Override
         public long committedBytes() {
             return Runtime.getRuntime().totalMemory();
+        }
+
+        @Override
+        public long survivingBytes() {
+            return ManagementFactory.getMemoryPoolMXBeans().stream()
+                    .filter(pool -> pool.getName().equals("G1 Old Gen"))
+                    .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                    .sum();
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.akkad.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,7 @@ final class HeapSizingTest {
     private static final class FakeHeap implements HeapSizing.Heap {
         long used = 40 << 20;
         long committed;
+        long surviving;
         Duration paused = Duration.ZERO;
         List<Integer> free = List.of();
         boolean isMarking;
@@ -40,6 +42,11 @@ final class HeapSizingTest {
         @Override
         public long committedBytes() {
             return committed;
+        }
+
+        @Override
+        public long survivingBytes() {
+            return surviving;
         }
 
         @Override
@@ -76,30 +83,48 @@ final class HeapSizingTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"10, 60", "256, 50", "512, 33", "100000, 25"})
-    void aWorkingProcessHasRoomAndIsNeverCompacted(long usedMebibytes, int percent) {
-        heap.used = usedMebibytes << 20;
+    @Test
+    void aWorkingProcessHasRoomAndIsNeverCompacted() {
 
         for (int i = 0; i < 20; i++) {
             rest(HeapSizing.CHECKS_UNTIL_COMPACTION - 1);
             work();
         }
 
-        assertThat(heap.free).containsExactly(percent, percent + 10);
+        assertThat(heap.free).containsExactly(HeapSizing.GROWING_FREE_PERCENT, 100);
         assertThat(heap.isMarking).isFalse();
         assertThat(heap.compactions).isZero();
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 5", "1, 5", "2, 10", "3, 30", "5, 60", "90, 60"})
-    void theRoomFollowsThePauses(int pausedPercent, int freePercent) {
-        work(50);
-        for (int i = 0; i < 30; i++) {
-            work(pausedPercent);
-        }
+    @CsvSource({"40, 0, 80", "40, 3, 125", "40, 90, 296", "200, 90, 456", "600, 0, 1200", "600, 90, 1200"})
+    void theHeapFollowsWhatIsAliveAndThePausesButNotTheGarbage(long live, int pausedPercent, long expected) {
+        for (long initial : new long[] {2 * live - 20, 4_000}) {
+            heap.committed = initial << 20;
+            for (int i = 0; i < 100; i++) {
+                heap.used = heap.committed * 3 / 4;
+                // Most checks come after a marking, before its garbage is collected.
+                heap.surviving = i % HeapSizing.SURVIVAL_CHECKS == 0 ? live << 20 : heap.used;
+                work(pausedPercent);
+                resizeAsG1Does();
+            }
 
-        assertThat(heap.free).containsExactly(freePercent, freePercent + 10);
+            assertThat(heap.committed >> 20).isCloseTo(expected, withinPercentage(15));
+        }
+    }
+
+    private void resizeAsG1Does() {
+        double least = heap.used / (1 - heap.free.get(0) / 100.0);
+        double most = heap.used / (1 - heap.free.get(1) / 100.0);
+        heap.committed = (long) Math.max(least, Math.min(most, (double) heap.committed));
+    }
+
+    @Test
+    void beforeTheFirstMarkingAllThatIsUsedCountsAsAlive() {
+        heap.committed = 2 * heap.used;
+        work(0);
+
+        assertThat(heap.free).containsExactly(0, 100);
     }
 
     @Test
