@@ -11,7 +11,10 @@ import dev.akkad.store.Sha256Stream;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,18 +30,18 @@ public final class SnapshotCall implements SnapshotStreamListener {
      */
     static final int BLOB_BYTES_MAX = 16_320;
 
-    private static final int PIECES_AHEAD = 6;
+    private static final int PIECES_AHEAD = 12;
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotCall.class);
 
     private final GrpcCall call;
-    /** Used by {@link #hashed}, and after the last piece by the loop. */
+    /** Used by {@link #hashAll}, and after the last piece by the loop. */
     private final Sha256Stream sha = new Sha256Stream();
 
-    /**
-     * The hashing of all pieces so far, in their order. It takes longer than reading them, so it runs beside that.
-     * Only {@link #onPiece} uses the field, and its calls never overlap.
-     */
-    private CompletableFuture<Void> hashed = CompletableFuture.completedFuture(null);
+    /** Hashing takes longer than reading and sending, so a worker thread does it beside them. */
+    private final Queue<Bytes> toHash = new ConcurrentLinkedQueue<>();
+
+    /** Pieces that are queued or being hashed. A worker runs while there are any, and none runs after a failure. */
+    private final AtomicInteger hashing = new AtomicInteger();
 
     private @Nullable SnapshotStream export;
     private String version = "";
@@ -82,8 +85,17 @@ public final class SnapshotCall implements SnapshotStreamListener {
             unhashed++;
             readAhead();
         });
-        hashed = hashed.thenRunAsync(() -> hash(read), call.loop()::offload)
-                .whenComplete((done, failure) -> onHashed(failure));
+        toHash.add(read);
+        if (hashing.getAndIncrement() == 0) {
+            var unused = CompletableFuture.runAsync(this::hashAll, call.loop()::offload)
+                    .whenComplete((done, failure) -> onHashed(failure));
+        }
+    }
+
+    private void hashAll() {
+        do {
+            hash(toHash.remove());
+        } while (hashing.decrementAndGet() > 0);
     }
 
     private void onHashed(@Nullable Throwable failure) {
@@ -123,12 +135,11 @@ public final class SnapshotCall implements SnapshotStreamListener {
                 return;
             }
             ByteString piece = pieces.removeFirst();
-            ByteString blob = piece.substring(0, Math.min(piece.size(), BLOB_BYTES_MAX));
-            if (blob.size() < piece.size()) {
-                pieces.addFirst(piece.substring(blob.size()));
+            for (int at = 0; at < piece.size(); at += BLOB_BYTES_MAX) {
+                ByteString blob = piece.substring(at, Math.min(piece.size(), at + BLOB_BYTES_MAX));
+                remaining -= blob.size();
+                send(blob);
             }
-            remaining -= blob.size();
-            send(blob);
             readAhead();
         }
         if (remaining == 0 && !call.isEnded()) {
