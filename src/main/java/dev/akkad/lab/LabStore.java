@@ -2,12 +2,14 @@ package dev.akkad.lab;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.ChecksumVisitor;
+import dev.akkad.mvcc.IndexCacheStorage;
 import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.records.CheckpointStore;
 import dev.akkad.store.records.LogOverflow;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -132,6 +134,11 @@ final class LabStore implements CheckpointStore {
     @Override
     public int length(Revision revision) {
         return real.length(revision);
+    }
+
+    @Override
+    public Optional<IndexCacheStorage> indexCacheStorage() {
+        return real.indexCacheStorage();
     }
 
     @Override

@@ -34,6 +34,7 @@ import dev.akkad.machine.storage.StateHashes;
 import dev.akkad.machine.storage.StoreHash;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.HistoryVisitor;
+import dev.akkad.mvcc.IndexCache;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.Keyspace;
@@ -205,11 +206,6 @@ public final class Machine {
         return keyspace.removedRevisions();
     }
 
-    /** The last compaction whose deletions are finished. */
-    public long finishedCompactRevision() {
-        return keyspace.finishedCompactRevision();
-    }
-
     private Applied applyOnce(long index, long term, Supplier<Outcome> effect) {
         if (index <= appliedIndex) {
             return Applied.nothing(keyspace.revision());
@@ -284,6 +280,15 @@ public final class Machine {
     }
 
     // Any thread: reads.
+
+    /** The last compaction whose deletions are finished. */
+    public long finishedCompactRevision() {
+        return keyspace.finishedCompactRevision();
+    }
+
+    public IndexCache indexCache() {
+        return keyspace.indexCache();
+    }
 
     /** Answers a Range or a read-only Txn at one fixed revision. */
     public Outcome read(Request request) {

@@ -238,6 +238,12 @@ final class KeyHistory {
 
     // Any thread: read the volatile array once, then use only that reference.
 
+    /** 0 if there are more revisions. An array of one slot never changes, because an append replaces it. */
+    int sizeOfSinglePut() {
+        long[] seen = cells;
+        return seen.length == HEADER + SLOT ? expanded(seen[1] >>> VERSION_BITS) : 0;
+    }
+
     boolean isLiveAt(long atMain) {
         long[] seen = cells;
         int slot = find(seen, atMain);

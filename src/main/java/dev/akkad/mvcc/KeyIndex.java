@@ -17,13 +17,10 @@ final class KeyIndex {
     private final KeyTree tree;
     private final AtomicLong size = new AtomicLong();
 
-    /** @param leaves in key order */
-    KeyIndex(List<KeyLeaf> leaves, UnsettledKeys unsettled) {
+    KeyIndex(LeafLevel leaves, UnsettledKeys unsettled) {
         this.unsettled = unsettled;
         this.tree = new KeyTree(leaves, unsettled);
-        for (KeyLeaf leaf : leaves) {
-            size.addAndGet(leaf.size());
-        }
+        size.set(leaves.keys());
     }
 
     /** The number of histories. */
@@ -97,7 +94,7 @@ final class KeyIndex {
     }
 
     /** @return false if the visitor stopped the scan */
-    private boolean within(KeyRange range, Predicate<KeyHistory> visitor) {
+    boolean within(KeyRange range, Predicate<KeyHistory> visitor) {
         if (range.isSingle()) {
             KeyHistory history = tree.find(range.key());
             return history == null || visitor.test(history);

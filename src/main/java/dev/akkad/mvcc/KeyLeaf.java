@@ -42,6 +42,11 @@ final class KeyLeaf implements KeyTree.Node {
         this.liveSince = liveSince;
     }
 
+    /** @param revision none of the puts is after it */
+    static KeyLeaf ofSettled(byte[] packed, int count, long revision) {
+        return new KeyLeaf(packed, count, count, revision);
+    }
+
     /** Takes the keys of one leaf, in order. */
     static final class Builder {
         private final PackedKeys.Writer writer = new PackedKeys.Writer(USUAL_BYTES);
@@ -49,6 +54,7 @@ final class KeyLeaf implements KeyTree.Node {
         private int count;
         private int live;
         private long liveSince;
+        private long liveBytes;
 
         Builder(UnsettledKeys unsettled) {
             this.unsettled = unsettled;
@@ -59,6 +65,7 @@ final class KeyLeaf implements KeyTree.Node {
             KeyHistory history = piece.isPut() ? null : unsettled.require(piece.handle);
             liveSince = Math.max(liveSince, history == null ? piece.main : history.lastMain());
             live += history == null || history.isLive() ? 1 : 0;
+            liveBytes += history == null ? piece.size : history.liveBytes();
             count++;
         }
 
@@ -67,8 +74,9 @@ final class KeyLeaf implements KeyTree.Node {
             return count >= KeyTree.FILL || writer.length() >= BYTES_MAX / 2;
         }
 
-        KeyLeaf build() {
-            return new KeyLeaf(writer.finish(), count, live, liveSince);
+        FilledLeaf build() {
+            KeyLeaf leaf = new KeyLeaf(writer.finish(), count, live, liveSince);
+            return new FilledLeaf(leaf, writer.lastKey(), live, liveBytes);
         }
     }
 
@@ -76,18 +84,9 @@ final class KeyLeaf implements KeyTree.Node {
         return new PackedKeys.Cursor(packed);
     }
 
-    /** This leaf as the right neighbour of another. */
-    KeyTree.Sibling after(KeyLeaf left) {
-        return new KeyTree.Sibling(Separators.between(left.key(left.count - 1), key(0)), this);
-    }
-
-    private Bytes key(int index) {
-        PackedKeys.Cursor at = cursor();
-        KeyPiece piece = new KeyPiece();
-        while (at.index() < index) {
-            at.nextKeyInto(piece);
-        }
-        return Bytes.wrap(piece.copyOfKey());
+    /** Must not be changed. */
+    byte[] packed() {
+        return packed;
     }
 
     int size() {
@@ -182,8 +181,8 @@ final class KeyLeaf implements KeyTree.Node {
         for (PackedKeys.Cursor at = cursor(); at.nextInto(piece); ) {
             (at.index() < cut ? left : right).add(piece);
         }
-        KeyLeaf first = left.build();
-        return new KeyTree.Grown(first, right.build().after(first));
+        FilledLeaf first = left.build();
+        return new KeyTree.Grown(first.leaf(), right.build().after(first));
     }
 
     @Override

@@ -1,17 +1,17 @@
 package dev.akkad.mvcc;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Packs sorted keys into as many leaves as they need. Only leaves that are never searched may repeat a key. */
 final class KeyLeaves {
-    private final List<KeyLeaf> leaves = new ArrayList<>();
     private final UnsettledKeys unsettled;
+    private final Consumer<FilledLeaf> sink;
     private KeyLeaf.@Nullable Builder open;
 
-    KeyLeaves(UnsettledKeys unsettled) {
+    KeyLeaves(UnsettledKeys unsettled, Consumer<FilledLeaf> sink) {
         this.unsettled = unsettled;
+        this.sink = sink;
     }
 
     void add(KeyPiece piece) {
@@ -20,18 +20,19 @@ final class KeyLeaves {
         }
         open.add(piece);
         if (open.isFull()) {
-            close();
+            flush();
         }
     }
 
-    List<KeyLeaf> finish() {
-        close();
-        return leaves;
+    void add(FilledLeaf whole) {
+        flush();
+        sink.accept(whole);
     }
 
-    private void close() {
+    /** Passes on the leaf that is being filled. */
+    void flush() {
         if (open != null) {
-            leaves.add(open.build());
+            sink.accept(open.build());
             open = null;
         }
     }

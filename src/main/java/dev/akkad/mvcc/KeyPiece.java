@@ -67,6 +67,26 @@ final class KeyPiece {
         this.size = size;
     }
 
+    /** @param recordBytes as {@link RevisionHead#length} */
+    void set(KeyVersion put, int recordBytes) {
+        setKey(0, put.key().unsafeArray(), 0, put.key().length());
+        setPut(
+                put.modRevision(),
+                put.revision().sub(),
+                put.createRevision(),
+                put.version(),
+                KeyHistory.asKept(recordBytes));
+    }
+
+    /** Keeps its handle, if it has one. */
+    void setHistory(KeyHistory longer, UnsettledKeys unsettled) {
+        if (isPut()) {
+            handle = unsettled.add(longer);
+        } else {
+            unsettled.replace(handle, longer);
+        }
+    }
+
     void copyFrom(KeyPiece other) {
         setKey(0, other.key, 0, other.keyLength);
         setPut(other.main, other.sub, other.create, other.version, other.size);

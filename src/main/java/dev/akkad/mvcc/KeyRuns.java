@@ -2,7 +2,6 @@ package dev.akkad.mvcc;
 
 import dev.akkad.base.Checks;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -21,9 +20,9 @@ final class KeyRuns {
         private final KeyPiece head = new KeyPiece();
         private PackedKeys.Cursor leaf;
 
-        Run(int number, List<KeyLeaf> ascending) {
+        Run(int number, Queue<KeyLeaf> ascending) {
             this.number = number;
-            this.leaves = new ArrayDeque<>(ascending);
+            this.leaves = ascending;
             this.leaf = leaves.remove().cursor();
             advance();
         }
@@ -65,9 +64,10 @@ final class KeyRuns {
     }
 
     private void endRun() {
-        KeyLeaves leaves = new KeyLeaves(unsettled);
+        Queue<KeyLeaf> ascending = new ArrayDeque<>();
+        KeyLeaves leaves = new KeyLeaves(unsettled, filled -> ascending.add(filled.leaf()));
         batch.drain(leaves::add);
-        List<KeyLeaf> ascending = leaves.finish();
+        leaves.flush();
         if (!ascending.isEmpty()) {
             runs.add(new Run(runs.size(), ascending));
         }
@@ -97,11 +97,7 @@ final class KeyRuns {
             }
             whole.handle = run.head.handle;
         }
-        if (whole.isPut()) {
-            whole.handle = unsettled.add(history);
-        } else {
-            unsettled.replace(whole.handle, history);
-        }
+        whole.setHistory(history, unsettled);
         return run;
     }
 

@@ -4,7 +4,6 @@ import dev.akkad.base.Bytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -125,14 +124,9 @@ final class KeyTree {
     private volatile @Nullable Node root;
 
     /** Bulk-loads a tree. @param unsettled the histories whose handles are in the leaves */
-    KeyTree(List<KeyLeaf> ascending, UnsettledKeys unsettled) {
+    KeyTree(LeafLevel lowest, UnsettledKeys unsettled) {
         this.unsettled = unsettled;
-        Sibling[] level = new Sibling[ascending.size()];
-        Arrays.setAll(
-                level,
-                i -> i == 0
-                        ? new Sibling(new byte[0], ascending.get(0))
-                        : ascending.get(i).after(ascending.get(i - 1)));
+        Sibling[] level = lowest.leaves();
         while (level.length > 1) {
             level = parents(level);
         }
@@ -208,7 +202,7 @@ final class KeyTree {
         if (before == null) {
             KeyLeaf.Builder first = new KeyLeaf.Builder(unsettled);
             first.add(KeyPiece.ofPut(history));
-            root = first.build();
+            root = first.build().leaf();
             return;
         }
         Grown grown = before.with(history, unsettled);

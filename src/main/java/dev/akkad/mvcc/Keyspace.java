@@ -33,12 +33,13 @@ public final class Keyspace {
     private final KeyIndex index;
     private final Bumps bumps;
     private final KeyspaceHasher hasher;
+    private final IndexCache indexCache;
     private volatile Published published;
     private volatile long compactRevision;
 
     private @Nullable Compaction compaction;
     private long removedRevisions;
-    private long finishedCompactRevision;
+    private volatile long finishedCompactRevision;
     private long liveKeys;
     private long liveBytes;
     private List<Event> events = new ArrayList<>();
@@ -55,6 +56,7 @@ public final class Keyspace {
         this.index = index;
         this.bumps = bumps;
         this.hasher = new KeyspaceHasher(index, bumps, store);
+        this.indexCache = new IndexCache(store, index);
         this.published = new Published(revision, liveKeys, liveBytes);
         this.liveKeys = liveKeys;
         this.liveBytes = liveBytes;
@@ -72,9 +74,9 @@ public final class Keyspace {
         public static final Compacted NEVER = new Compacted(NEVER_COMPACTED, NEVER_COMPACTED);
     }
 
-    /** Rebuilds the index from the store. @param loaded called for every stored version, oldest first */
+    /** Rebuilds the index from the store. */
     public static Keyspace open(RevisionStore store, Compacted compacted, LoadListener loaded) {
-        return new KeyspaceLoader(store, compacted, loaded, KeyspaceLoader.RUN_BYTES).load();
+        return KeyspaceLoader.load(store, compacted, loaded, KeyspaceLoader.RUN_BYTES);
     }
 
     // Any thread.
@@ -87,6 +89,15 @@ public final class Keyspace {
     /** Revisions below this one are gone; it itself is readable. */
     public long compactRevision() {
         return compactRevision;
+    }
+
+    /** The last compaction whose removal is complete. */
+    public long finishedCompactRevision() {
+        return finishedCompactRevision;
+    }
+
+    public IndexCache indexCache() {
+        return indexCache;
     }
 
     /** Live keys at {@link #revision}. */
@@ -341,10 +352,5 @@ public final class Keyspace {
     /** The number of revisions that {@link #compactSome} has deleted so far. */
     public long removedRevisions() {
         return removedRevisions;
-    }
-
-    /** The last compaction whose removal is complete. */
-    public long finishedCompactRevision() {
-        return finishedCompactRevision;
     }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Checks;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Revisions are in time order, so keys arrive in random order. They are sorted as {@link KeyRuns}, and the tree is
  * bulk-loaded at the end. A key that was changed since the last compaction will be an object anyway, and may have many
  * revisions: a hash table collects those, so that they are sorted as one piece, after the key's first put.
+ *
+ * <p>With an {@link IndexCache}, only the revisions after it are scanned and sorted.
  */
 final class KeyspaceLoader {
     /** A run of this size is sorted within the processor's cache. */
@@ -22,34 +25,72 @@ final class KeyspaceLoader {
     private final KeyRuns runs;
     private final HistoryTable changed = new HistoryTable();
     private final KeyPiece put = new KeyPiece();
+    private final LeafLevel filled = new LeafLevel();
+    private final KeyLeaves leaves = new KeyLeaves(unsettled, filled::add);
     private long revision = Keyspace.EMPTY_REVISION;
-    private long liveKeys;
-    private long liveBytes;
 
-    KeyspaceLoader(RevisionStore store, Keyspace.Compacted compacted, LoadListener loaded, long runBytes) {
+    private KeyspaceLoader(RevisionStore store, Keyspace.Compacted compacted, LoadListener loaded, long runBytes) {
         this.store = store;
         this.compacted = compacted;
         this.loaded = loaded;
         this.runs = new KeyRuns(runBytes, unsettled);
     }
 
-    Keyspace load() {
-        store.scanHeads(0, Long.MAX_VALUE, this::add);
-        changed.drain(history -> runs.add(KeyPiece.of(history, unsettled)));
-        KeyLeaves leaves = new KeyLeaves(unsettled);
-        runs.merge(whole -> {
-            count(whole);
-            leaves.add(whole);
-        });
-        KeyIndex index = new KeyIndex(leaves.finish(), unsettled);
-        long current = Math.max(revision, compacted.revision());
-        return new Keyspace(store, index, bumps, current, liveKeys, liveBytes, compacted);
+    static Keyspace load(RevisionStore store, Keyspace.Compacted compacted, LoadListener loaded, long runBytes) {
+        Throwable refusal = null;
+        try (IndexCacheStorage.Reader cache =
+                store.indexCacheStorage().map(IndexCacheStorage::open).orElse(null)) {
+            if (cache != null) {
+                return new KeyspaceLoader(store, compacted, loaded, runBytes).fromCache(cache);
+            }
+        } catch (RuntimeException | AssertionError e) {
+            refusal = e; // no cache may prevent a start, and a fault of the store comes again below
+        }
+        Keyspace keyspace = new KeyspaceLoader(store, compacted, loaded, runBytes).fromStore();
+        if (refusal != null) {
+            keyspace.indexCache().refused(refusal);
+        }
+        return keyspace;
     }
 
-    private void count(KeyPiece whole) {
-        KeyHistory history = whole.isPut() ? null : unsettled.require(whole.handle);
-        liveKeys += history == null || history.isLive() ? 1 : 0;
-        liveBytes += history == null ? whole.size : history.liveBytes();
+    private Keyspace fromStore() {
+        sortFrom(0, leaves::add);
+        return build();
+    }
+
+    private Keyspace fromCache(IndexCacheStorage.Reader cache) {
+        CachedRecords records = new CachedRecords(cache, store, this::addCached);
+        revision = Math.max(revision, records.lastMain());
+        CachedLeaves cached = new CachedLeaves(cache, records, unsettled, leaves);
+        sortFrom(records.extent().revision() + 1, cached::add);
+        cached.finish();
+        Keyspace keyspace = build();
+        keyspace.indexCache().holds(records.extent());
+        return keyspace;
+    }
+
+    private void sortFrom(long main, Consumer<KeyPiece> sink) {
+        store.scanHeads(main, Long.MAX_VALUE, this::add);
+        changed.drain(history -> runs.add(KeyPiece.of(history, unsettled)));
+        runs.merge(sink);
+    }
+
+    private Keyspace build() {
+        leaves.flush();
+
+        long current = Math.max(revision, compacted.revision());
+        KeyIndex index = new KeyIndex(filled, unsettled);
+        return new Keyspace(store, index, bumps, current, filled.liveKeys(), filled.liveBytes(), compacted);
+    }
+
+    /** A put is in a cached leaf already, except for its lease. */
+    private void addCached(RevisionHead head) {
+        if (head.isPut()) {
+            KeyValue kv = KeyValueCodec.decodeWithoutValue(head.withoutValue());
+            loaded.loaded(kv.key(), kv.lease());
+        } else {
+            add(head);
+        }
     }
 
     private boolean add(RevisionHead head) {
@@ -77,9 +118,9 @@ final class KeyspaceLoader {
         Revision at = head.revision();
         // The first version of a key was created by this put. Of a later one, the rest may be compacted.
         long create = kv.version() > 1 ? kv.createRevision() : at.main();
-        checkFits(new KeyVersion(kv.key(), at, create, Math.max(1, kv.version())), kv, at);
-        put.setKey(0, kv.key().unsafeArray(), 0, kv.key().length());
-        put.setPut(at.main(), at.sub(), kv.createRevision(), kv.version(), KeyHistory.asKept(head.length()));
+        KeyVersion version = new KeyVersion(kv.key(), at, create, Math.max(1, kv.version()));
+        checkFits(version, kv, at);
+        put.set(version, head.length());
         runs.add(put);
     }
 

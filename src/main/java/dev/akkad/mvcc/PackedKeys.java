@@ -16,7 +16,7 @@ import java.util.Arrays;
  *
  * <p>The length of the put is one byte. If its top bit is set, the put is out of date, and the four bytes of the handle
  * name the key's history in {@link UnsettledKeys}. All other numbers are varints. An entry shares as much as it can,
- * which lets a search skip most entries unread.
+ * which lets a search skip most entries unread. {@link IndexCacheFormat} stores this layout.
  */
 final class PackedKeys {
     private static final byte[] NOTHING = {};
@@ -291,6 +291,10 @@ final class PackedKeys {
 
         byte[] finish() {
             return Arrays.copyOf(bytes, length);
+        }
+
+        Bytes lastKey() {
+            return Bytes.wrap(last.copyOfKey());
         }
 
         int length() {

@@ -20,8 +20,13 @@ public record RevisionHead(Revision revision, boolean tombstone, Bytes withoutVa
         return new RevisionHead(revision, tombstone, head, (int) crc.getValue(), key.length + encodedKeyValue.length());
     }
 
+    /** False for a delete, and for the keyless record of a bump. */
+    boolean isPut() {
+        return !tombstone && !KeyValueCodec.isBlank(withoutValue);
+    }
+
     /** The length of the whole key-value, encoded. */
-    public int encodedLength() {
+    private int encodedLength() {
         return length - (tombstone ? RevisionCodec.TOMBSTONE_LENGTH : RevisionCodec.LENGTH);
     }
 

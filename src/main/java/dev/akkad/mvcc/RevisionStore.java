@@ -1,6 +1,7 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,11 @@ public interface RevisionStore {
      */
     default RecentLists recentLists() {
         return RecentLists.NONE;
+    }
+
+    /** A store in memory has none. */
+    default Optional<IndexCacheStorage> indexCacheStorage() {
+        return Optional.empty();
     }
 
     /**

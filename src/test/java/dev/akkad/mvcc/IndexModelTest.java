@@ -117,7 +117,7 @@ final class IndexModelTest {
 
     private Keyspace load(long runBytes) {
         var compacted = new Keyspace.Compacted(keyspace.compactRevision(), keyspace.finishedCompactRevision());
-        return new KeyspaceLoader(store, compacted, (key, lease) -> {}, runBytes).load();
+        return KeyspaceLoader.load(store, compacted, (key, lease) -> {}, runBytes);
     }
 
     /** The keyspace grows, shrinks, and grows again. */

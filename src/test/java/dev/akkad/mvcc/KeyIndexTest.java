@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeyIndexTest {
     private static final Bytes OPEN = KeyRange.OPEN_END;
 
-    private final KeyIndex index = new KeyIndex(List.of(), new UnsettledKeys());
+    private final KeyIndex index = new KeyIndex(new LeafLevel(), new UnsettledKeys());
 
     KeyIndexTest() {
         put("a", 2);

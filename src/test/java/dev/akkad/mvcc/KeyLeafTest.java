@@ -3,7 +3,6 @@ package dev.akkad.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -20,13 +19,16 @@ final class KeyLeafTest {
     private static final KeyVersion LONG = new KeyVersion(KEY, new Revision(1L << 60, 1 << 30), 2, 1L << 40);
 
     private final UnsettledKeys unsettled = new UnsettledKeys();
+    private final LeafLevel level = new LeafLevel();
     private final KeyLeaf leaf = leafOf(SHORT);
-    private final KeyTree tree = new KeyTree(List.of(leaf), unsettled);
+    private final KeyTree tree = new KeyTree(level, unsettled);
 
     private KeyLeaf leafOf(KeyVersion put) {
         KeyLeaf.Builder builder = new KeyLeaf.Builder(unsettled);
         builder.add(KeyPiece.ofPut(history(put)));
-        return builder.build();
+        FilledLeaf filled = builder.build();
+        level.add(filled);
+        return filled.leaf();
     }
 
     private static KeyHistory history(KeyVersion put) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyTreeTest {
     private final UnsettledKeys unsettled = new UnsettledKeys();
-    private KeyTree tree = new KeyTree(List.of(), unsettled);
+    private KeyTree tree = new KeyTree(new LeafLevel(), unsettled);
 
     /** No other key is unsettled, so it gets the first handle. */
     private void remove(Bytes key) {
@@ -81,9 +81,11 @@ class KeyTreeTest {
             model.add(key(random));
         }
 
-        KeyLeaves leaves = new KeyLeaves(unsettled);
+        LeafLevel level = new LeafLevel();
+        KeyLeaves leaves = new KeyLeaves(unsettled, level::add);
         model.forEach(key -> leaves.add(KeyPiece.ofPut(KeyHistory.createdAt(key, new Revision(2, 0)))));
-        tree = new KeyTree(leaves.finish(), unsettled);
+        leaves.flush();
+        tree = new KeyTree(level, unsettled);
 
         compare(model, key(random), key(random));
         for (int i = 0; i < 500; i++) {

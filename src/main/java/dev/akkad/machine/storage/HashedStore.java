@@ -2,9 +2,11 @@ package dev.akkad.machine.storage;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.ChecksumVisitor;
+import dev.akkad.mvcc.IndexCacheStorage;
 import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionHead;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +83,11 @@ public record HashedStore(MachineStore store, StateHashes hashes) implements Mac
     @Override
     public @Nullable Bytes revision(Revision revision) {
         return store.revision(revision);
+    }
+
+    @Override
+    public Optional<IndexCacheStorage> indexCacheStorage() {
+        return store.indexCacheStorage();
     }
 
     @Override

@@ -23,6 +23,7 @@ import dev.akkad.member.corruption.Scrubber;
 import dev.akkad.member.keyspace.KeyspaceActor;
 import dev.akkad.member.lease.LeaseManager;
 import dev.akkad.member.maintenance.AutoCompactor;
+import dev.akkad.member.maintenance.IndexCacheKeeper;
 import dev.akkad.member.maintenance.SnapshotStreams;
 import dev.akkad.member.maintenance.SpaceMonitor;
 import dev.akkad.member.maintenance.SpaceReclaimer;
@@ -237,6 +238,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         supervision.spawn(context, "timeouts", Timeouts.create(env, raftState, inFlight), DEFAULT);
         if (!ports.upkeep().equals(MemberPorts.Upkeep.NONE)) {
             supervision.spawn(context, "scrubber", Scrubber.create(env, ports.upkeep()), UPKEEP);
+            supervision.spawn(
+                    context, "index-cache", IndexCacheKeeper.create(env, machineState, ports.upkeep()), UPKEEP);
         }
         supervision.spawn(context, "space", SpaceMonitor.create(machineState, ports.upkeep(), lowSpace), BLOCKING);
         if (env.settings().autopilot().enabled()) {

@@ -4,6 +4,7 @@ import static dev.akkad.base.Checks.check;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.ChecksumVisitor;
+import dev.akkad.mvcc.IndexCacheStorage;
 import dev.akkad.mvcc.RecentLists;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
@@ -18,11 +19,13 @@ import dev.akkad.store.records.StoreFormat;
 import dev.akkad.store.records.StoreSnapshot;
 import dev.akkad.store.records.StoreView;
 import dev.akkad.store.state.StagingArea.Part;
+import dev.akkad.store.table.IndexCacheFile;
 import dev.akkad.store.table.Row;
 import dev.akkad.store.table.TableSet;
 import dev.akkad.store.table.Tables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -166,6 +169,11 @@ public final class TableStore implements CheckpointStore {
     public int length(Revision revision) {
         int recordBytes = revisions.find(revision) == null ? tables.current().recordBytes(revision) : 0;
         return recordBytes > 0 ? recordBytes - RevisionCodec.LENGTH : CheckpointStore.super.length(revision);
+    }
+
+    @Override
+    public Optional<IndexCacheStorage> indexCacheStorage() {
+        return Optional.of(new IndexCacheFile(tables, space));
     }
 
     @Override

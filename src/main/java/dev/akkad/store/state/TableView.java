@@ -1,10 +1,10 @@
 package dev.akkad.store.state;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.mvcc.RevisionHead;
 import dev.akkad.store.records.StoreFormat;
 import dev.akkad.store.records.StoreView;
 import dev.akkad.store.table.Row;
+import dev.akkad.store.table.RowLength;
 import dev.akkad.store.table.TableCursor;
 import dev.akkad.store.table.Tables;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** One commit of the tables as the records of {@link StoreFormat}: the meta record, the revisions, the buckets. */
 public final class TableView implements StoreView {
     private final Tables.View view;
-    private final TableCursor<RevisionHead> heads;
+    private final TableCursor<RowLength> lengths;
     private final StoreFormat.Meta meta;
     private @Nullable Iterator<Map.Entry<Bytes, Bytes>> buckets;
     private byte[] key = {};
@@ -25,7 +25,7 @@ public final class TableView implements StoreView {
 
     public TableView(Tables.View view) {
         this.view = view;
-        this.heads = view.rows().heads();
+        this.lengths = view.rows().lengths();
         this.meta = new StoreFormat.Meta(
                 view.state().index(), view.state().term(), view.state().liveBytes());
     }
@@ -53,12 +53,12 @@ public final class TableView implements StoreView {
         if (buckets == null) {
             return showMeta();
         }
-        RevisionHead head = heads.next();
-        if (head == null) {
+        RowLength row = lengths.next();
+        if (row == null) {
             return showNext(buckets);
         }
-        show(StoreFormat.revisionKey(head.revision(), head.tombstone()), Bytes.EMPTY.unsafeArray());
-        valueLength = head.encodedLength();
+        show(StoreFormat.revisionKey(row.revision(), row.tombstone()), Bytes.EMPTY.unsafeArray());
+        valueLength = row.bytes() - StoreFormat.revisionKeyBytes(row.tombstone());
         return true;
     }
 
@@ -100,7 +100,7 @@ public final class TableView implements StoreView {
     @Override
     public void rewind() {
         buckets = null;
-        heads.rewind();
+        lengths.rewind();
         view.rows().rewind();
     }
 

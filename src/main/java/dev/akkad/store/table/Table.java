@@ -205,18 +205,32 @@ record Table(
         return end;
     }
 
+    /** Like {@link #heads}, for their lengths; reads no file. */
+    int lengths(int from, int to, Collection<RowLength> lengths) {
+        int end = Math.min(to, from + HEADS_AT_ONCE);
+        for (int slot = from; slot < end; slot = removed.nextClearBit(slot + 1)) {
+            lengths.add(new RowLength(slots.revision(slot), slots.isTombstone(slot), recordBytes(slot)));
+        }
+        return end;
+    }
+
     /** Visits the live records before {@code to}; reads no file. */
     void checksums(Revision from, Revision to, ChecksumVisitor visitor) {
         int end = slots.ceiling(to);
         for (int slot = slots.ceiling(from); slot < end; slot++) {
-            if (!removed.get(slot)) {
-                visitor.visit(
-                        slots.main(slot),
-                        slots.sub(slot),
-                        slots.isTombstone(slot),
-                        slots.checksum(slot),
-                        recordBytes(slot));
-            }
+            checksum(slot, visitor);
+        }
+    }
+
+    /** A method of its own, because a start would interpret most of the loop before that is compiled. */
+    private void checksum(int slot, ChecksumVisitor visitor) {
+        if (!removed.get(slot)) {
+            visitor.visit(
+                    slots.main(slot),
+                    slots.sub(slot),
+                    slots.isTombstone(slot),
+                    slots.checksum(slot),
+                    recordBytes(slot));
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.akkad.store.table;
 
 import dev.akkad.mvcc.Revision;
-import dev.akkad.mvcc.RevisionHead;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The live records of a range of revisions at one commit, in ascending order, for one reader. Until it is closed, the
  * tables that it reads keep their disk space.
  *
- * @param <T> a whole record or its head
+ * @param <T> a whole record, its head or its length
  */
 public final class TableCursor<T> implements AutoCloseable {
     /** Reads live records from slot {@code from}, which is live, and before {@code to}. Returns the next slot. */
@@ -69,8 +68,6 @@ public final class TableCursor<T> implements AutoCloseable {
         }
     }
 
-    static final Read<RevisionHead> HEADS = Table::heads;
-
     private final Revision from;
     private final Revision to;
     private final Read<T> read;
@@ -105,9 +102,10 @@ public final class TableCursor<T> implements AutoCloseable {
         return ready.poll();
     }
 
-    /** A cursor on the heads of the same records. It needs no closing, and is valid until this one is closed. */
-    public TableCursor<RevisionHead> heads() {
-        return new TableCursor<>(tables, from, to, HEADS);
+    /** A cursor on the lengths of the same records. It needs no closing. */
+    public TableCursor<RowLength> lengths() {
+        return new TableCursor<>(
+                tables, from, to, (table, first, end, unused, into) -> table.lengths(first, end, into));
     }
 
     public void rewind() {

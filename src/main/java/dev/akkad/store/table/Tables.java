@@ -135,10 +135,11 @@ public final class Tables implements Closeable {
         directory.damage.reportTo(listener);
     }
 
-    /** Deletes at once what {@link #recover} leaves to later commits. Call it before the first of them. */
+    /** Deletes at once what {@link #recover} leaves to later commits, and the index cache. Call it before any commit. */
     public void deleteLeftovers() throws IOException {
         recover();
         directory.deleteUnlisted(Integer.MAX_VALUE);
+        IndexCacheFile.deleteIn(directory.path);
     }
 
     public Path directory() {
@@ -273,7 +274,7 @@ public final class Tables implements Closeable {
 
     /** Like {@link #rows}, but reads only the tables' indexes. */
     public TableCursor<RevisionHead> heads(Revision from, Revision to) throws IOException {
-        return new TableCursor<>(retain(state -> state.between(from, to)), from, to, TableCursor.HEADS);
+        return new TableCursor<>(retain(state -> state.between(from, to)), from, to, Table::heads);
     }
 
     /** Visits the checksums of those records. It reads no file, so it also works on closed tables. */
@@ -310,7 +311,7 @@ public final class Tables implements Closeable {
         return isClosed;
     }
 
-    private void requireOpen() throws IOException {
+    void requireOpen() throws IOException {
         if (isClosed) {
             throw closed();
         }
