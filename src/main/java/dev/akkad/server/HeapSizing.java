@@ -36,7 +36,7 @@ public final class HeapSizing {
 
         long committedBytes();
 
-        /** What the last collection of the old generation has left there, after a marking with garbage; 0 = none yet. */
+        /** What the old generation held after its last collection or marking; 0 = there was none yet. */
         long survivingBytes();
 
         /** The sum of all pauses so far. */
@@ -97,6 +97,7 @@ public final class HeapSizing {
     private Duration pauseTime = Duration.ZERO;
     private double pausedPercent;
     private long restingChecks;
+    private long largeChecks;
     private boolean isCompactionDue;
 
     /** The smallest that the heap has been since the last work. */
@@ -181,7 +182,9 @@ public final class HeapSizing {
     /** A heap of about the right size is left alone: memory that was returned costs page faults, also within pauses. */
     private void approach(long wanted, long committed) {
         boolean isSmall = committed < wanted - wanted / 8;
-        boolean isLarge = committed > wanted + wanted / 8;
+        largeChecks = committed > wanted + wanted / 8 ? largeChecks + 1 : 0;
+        // The wanted size lags by that many checks, so a heap that is being filled only seems large.
+        boolean isLarge = largeChecks > SURVIVAL_CHECKS;
         heap.keepFree(isSmall ? GROWING_FREE_PERCENT : 0, isLarge ? SHRINKING_FREE_PERCENT : 100);
     }
 

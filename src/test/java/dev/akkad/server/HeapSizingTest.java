@@ -120,6 +120,18 @@ final class HeapSizingTest {
     }
 
     @Test
+    void aHeapThatHasJustBeenFilledIsNotShrunk() {
+        work(0);
+        heap.surviving = 500 << 20;
+        heap.committed = 2 * heap.surviving;
+        for (int i = 0; i < 20; i++) {
+            work(0);
+
+            assertThat(heap.free).containsExactly(0, 100);
+        }
+    }
+
+    @Test
     void beforeTheFirstMarkingAllThatIsUsedCountsAsAlive() {
         heap.committed = 2 * heap.used;
         work(0);

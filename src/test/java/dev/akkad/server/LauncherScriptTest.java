@@ -174,6 +174,21 @@ class LauncherScriptTest {
     }
 
     @Test
+    void theCollectorGetsMoreThreadsOnlyOnFewProcessors() throws Exception {
+        Path script = echoingLauncher();
+
+        Path nproc = Files.writeString(
+                Files.createDirectory(directory.resolve("path")).resolve("nproc"), "echo 16");
+        assertThat(nproc.toFile().setExecutable(true)).isTrue();
+        environment.put("PATH", nproc.getParent() + ":" + System.getenv("PATH"));
+        assertThat(run(script, 0)).doesNotContain("GCThreads");
+        Files.writeString(nproc, "echo 2");
+        assertThat(run(script, 0)).contains("-XX:ParallelGCThreads=4", "-XX:-G1UseAdaptiveIHOP");
+        environment.put("AKKAD_JAVA_OPTS", "-XX:ConcGCThreads=1 -XX:InitiatingHeapOccupancyPercent=30");
+        assertThat(run(script, 0)).doesNotContain("ParallelGCThreads", "IHOP");
+    }
+
+    @Test
     void theHeapBeginsSmallUnlessThatContradictsTheUser() throws Exception {
         Path script = echoingLauncher();
 
