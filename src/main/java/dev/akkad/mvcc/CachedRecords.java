@@ -11,8 +11,8 @@ final class CachedRecords {
     private final IndexCacheStorage.Reader in;
     private final Consumer<RevisionHead> heads;
     private final IndexCacheFormat.Header header;
-    private final IndexCacheFormat.Records block = new IndexCacheFormat.Records();
     private final RevisionSet removed = new RevisionSet();
+    private IndexCacheFormat.Records block;
     private int position;
     private long listed;
     private long lastMain;
@@ -68,7 +68,7 @@ final class CachedRecords {
     }
 
     private void readBlock() {
-        block.decode(in.next());
+        block = new IndexCacheFormat.Records(in.next());
         listed += block.count();
         position = 0;
     }

@@ -1,24 +1,28 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
+import dev.akkad.base.ProtoReader;
+import dev.akkad.base.ProtoWriter;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blocks of the {@link IndexCache}. Numbers are big-endian, and bytes follow their length.
+ * The blocks of the {@link IndexCache}. Each is a protobuf message, whose fields are numbered in this order.
  *
  * <pre>
- * cache   = header, records …, END, leaf …, END, sum of the leaves' fingerprints 8
- * header  = {version 4, revision 8, keys in the index 8}
- * records = {count 4, count × {main 8, sub 4, checksum 4, fingerprint 4}, {position 4, key-value without value} …}
- * leaf    = {keys 4, live bytes 8, last key, {@link PackedKeys}}
+ * cache   = header, records …, END, leaf …, END, {sum of the leaves' fingerprints}
+ * header  = {version, revision, keys in the index}
+ * records = {entries, and for some of them: position, key-value without value}
+ * entry   = main 8, sub 4, checksum 4, fingerprint 4, in big-endian bytes
+ * leaf    = {keys, live bytes, last key, {@link PackedKeys}}
  * </pre>
  */
 final class IndexCacheFormat {
     /** Raise it with any change here, in {@link PackedKeys} or of the fingerprint. Other versions are ignored. */
     private static final int VERSION = 1;
+
+    /** Enough for the tags, lengths and numbers of a block. */
+    private static final int FIELDS_BYTES = 32;
 
     static final byte[] END = {};
 
@@ -26,44 +30,59 @@ final class IndexCacheFormat {
 
     record Header(long revision, long keys) {
         byte[] encode() {
-            return ByteBuffer.allocate(Integer.BYTES + 2 * Long.BYTES)
-                    .putInt(VERSION)
-                    .putLong(revision)
-                    .putLong(keys)
-                    .array();
+            return block(new ProtoWriter(FIELDS_BYTES)
+                    .varint(1, VERSION)
+                    .varint(2, revision)
+                    .varint(3, keys));
         }
 
         static Header decode(byte[] block) {
-            ByteBuffer in = ByteBuffer.wrap(block);
-            if (block.length < Integer.BYTES || in.getInt() != VERSION) {
+            if (number(block, 1) != VERSION) {
                 throw new IndexCacheException("another version of akkad wrote it");
             }
-            return new Header(in.getLong(), in.getLong());
+            return new Header(number(block, 2), number(block, 3));
         }
     }
 
-    /** One block of records. They are numbers in an array, because a start reads them before its code is compiled. */
+    /** One block of records. Entries have a fixed length, so that a start need not decode millions of fields. */
     static final class Records {
         private static final int COUNT_MAX = 2048;
         private static final int HEAD_BYTES_MAX = 64 << 10;
-        private static final int NUMBERS = 5;
+        private static final int ENTRY_BYTES = 20;
 
-        private final int[] numbers = new int[NUMBERS * COUNT_MAX];
         private final Bytes[] heads = new Bytes[COUNT_MAX];
+        private byte[] entries;
         private int count;
         private int headBytes;
 
+        Records() {
+            entries = new byte[ENTRY_BYTES * COUNT_MAX];
+        }
+
+        /** {@link #END} has no records. */
+        Records(byte[] block) {
+            entries = END;
+            int position = 0;
+            for (ProtoReader in = new ProtoReader(Bytes.wrap(block)); in.next(); ) {
+                switch (in.field()) {
+                    case 1 -> entries = in.bytes().unsafeArray();
+                    case 2 -> position = (int) in.varint();
+                    default -> heads[position] = in.bytes();
+                }
+            }
+            count = entries.length / ENTRY_BYTES;
+        }
+
         /** @param withHead whether a start needs more of this record than a leaf holds */
         void add(RevisionHead head, int fingerprint, boolean withHead) {
-            int at = NUMBERS * count;
-            numbers[at] = (int) (head.revision().main() >>> Integer.SIZE);
-            numbers[at + 1] = (int) head.revision().main();
-            numbers[at + 2] = (int) head.revision().sub();
-            numbers[at + 3] = head.checksum();
-            numbers[at + 4] = fingerprint;
+            putInt(0, (int) (head.revision().main() >>> Integer.SIZE));
+            putInt(4, (int) head.revision().main());
+            putInt(8, (int) head.revision().sub());
+            putInt(12, head.checksum());
+            putInt(16, fingerprint);
             if (withHead) {
                 heads[count] = head.withoutValue();
-                headBytes += 2 * Integer.BYTES + head.withoutValue().length();
+                headBytes += FIELDS_BYTES + head.withoutValue().length();
             }
             count++;
         }
@@ -77,19 +96,19 @@ final class IndexCacheFormat {
         }
 
         long main(int position) {
-            return (long) numbers[NUMBERS * position] << Integer.SIZE | numbers[NUMBERS * position + 1] & 0xffff_ffffL;
+            return (long) getInt(position, 0) << Integer.SIZE | getInt(position, 4) & 0xffff_ffffL;
         }
 
         int sub(int position) {
-            return numbers[NUMBERS * position + 2];
+            return getInt(position, 8);
         }
 
         int checksum(int position) {
-            return numbers[NUMBERS * position + 3];
+            return getInt(position, 12);
         }
 
         int fingerprint(int position) {
-            return numbers[NUMBERS * position + 4];
+            return getInt(position, 16);
         }
 
         @Nullable
@@ -98,61 +117,57 @@ final class IndexCacheFormat {
         }
 
         byte[] encode() {
-            ByteBuffer out = ByteBuffer.allocate(headsAt() + headBytes).putInt(count);
-            out.asIntBuffer().put(numbers, 0, NUMBERS * count);
-            out.position(headsAt());
+            ProtoWriter out = new ProtoWriter(FIELDS_BYTES + entries.length + headBytes);
+            out.bytes(1, Bytes.wrap(entries).slice(0, ENTRY_BYTES * count));
             for (int position = 0; position < count; position++) {
                 if (heads[position] != null) {
-                    putBytes(out.putInt(position), heads[position].unsafeArray());
+                    out.varint(2, position).message(3, heads[position]);
                 }
             }
-            return out.array();
+            return block(out);
         }
 
-        /** Replaces the contents. {@link #END} has no records. */
-        void decode(byte[] block) {
-            ByteBuffer in = ByteBuffer.wrap(block);
-            count = in.hasRemaining() ? in.getInt() : 0;
-            in.asIntBuffer().get(numbers, 0, NUMBERS * count);
-            in.position(Math.min(block.length, headsAt()));
-            if (headBytes > 0) {
-                Arrays.fill(heads, null);
-            }
-            headBytes = in.remaining();
-            while (in.hasRemaining()) {
-                int position = in.getInt();
-                heads[position] = Bytes.wrap(getBytes(in));
+        private void putInt(int offset, int value) {
+            for (int i = 0; i < Integer.BYTES; i++) {
+                entries[ENTRY_BYTES * count + offset + i] = (byte) (value >>> 24 - Byte.SIZE * i);
             }
         }
 
-        private int headsAt() {
-            return Integer.BYTES * (1 + NUMBERS * count);
+        private int getInt(int position, int offset) {
+            int at = ENTRY_BYTES * position + offset;
+            return entries[at] << 24
+                    | (entries[at + 1] & 0xff) << 16
+                    | (entries[at + 2] & 0xff) << 8
+                    | entries[at + 3] & 0xff;
         }
     }
 
     /** @param filled has only settled keys */
     static byte[] encodeLeaf(FilledLeaf filled) {
-        byte[] lastKey = filled.lastKey().unsafeArray();
-        byte[] packed = filled.leaf().packed();
-        ByteBuffer out = ByteBuffer.allocate(3 * Integer.BYTES + Long.BYTES + lastKey.length + packed.length);
-        out.putInt(filled.liveKeys()).putLong(filled.liveBytes());
-        return putBytes(putBytes(out, lastKey), packed).array();
+        Bytes packed = Bytes.wrap(filled.leaf().packed());
+        return block(new ProtoWriter(FIELDS_BYTES + filled.lastKey().length() + packed.length())
+                .varint(1, filled.liveKeys())
+                .varint(2, filled.liveBytes())
+                .bytes(3, filled.lastKey())
+                .bytes(4, packed));
     }
 
+    /** No field of a leaf is zero or empty, so all are present. */
     static FilledLeaf decodeLeaf(byte[] block, long revision) {
-        ByteBuffer in = ByteBuffer.wrap(block);
-        int keys = in.getInt();
-        long liveBytes = in.getLong();
-        Bytes lastKey = Bytes.wrap(getBytes(in));
-        return new FilledLeaf(KeyLeaf.ofSettled(getBytes(in), keys, revision), lastKey, keys, liveBytes);
+        ProtoReader in = new ProtoReader(Bytes.wrap(block));
+        int keys = (int) at(in, 1).varint();
+        long liveBytes = at(in, 2).varint();
+        Bytes lastKey = at(in, 3).bytes();
+        byte[] packed = at(in, 4).bytes().unsafeArray();
+        return new FilledLeaf(KeyLeaf.ofSettled(packed, keys, revision), lastKey, keys, liveBytes);
     }
 
     static byte[] encodeSum(long fingerprints) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(fingerprints).array();
+        return block(new ProtoWriter(FIELDS_BYTES).varint(1, fingerprints));
     }
 
     static long decodeSum(byte[] block) {
-        return ByteBuffer.wrap(block).getLong();
+        return number(block, 1);
     }
 
     /** A hash of all that the index knows of a put. Their sum does not depend on the order. */
@@ -168,13 +183,23 @@ final class IndexCacheFormat {
         return product ^ product >>> Integer.SIZE;
     }
 
-    private static ByteBuffer putBytes(ByteBuffer out, byte[] bytes) {
-        return out.putInt(bytes.length).put(bytes);
+    private static byte[] block(ProtoWriter out) {
+        return out.toBytes().unsafeArray();
     }
 
-    private static byte[] getBytes(ByteBuffer in) {
-        byte[] bytes = new byte[in.getInt()];
-        in.get(bytes);
-        return bytes;
+    private static ProtoReader at(ProtoReader in, int field) {
+        if (!in.next() || in.field() != field) {
+            throw new IndexCacheException("a leaf lacks field " + field);
+        }
+        return in;
+    }
+
+    private static long number(byte[] block, int field) {
+        for (ProtoReader in = new ProtoReader(Bytes.wrap(block)); in.next(); in.skip()) {
+            if (in.field() == field) {
+                return in.varint();
+            }
+        }
+        return 0;
     }
 }

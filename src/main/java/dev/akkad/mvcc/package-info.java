@@ -4,6 +4,7 @@
  *
  * <p>Start with {@link dev.akkad.mvcc.Keyspace}. {@code KeyHistory.droppable} decides what a compaction may drop,
  * {@code KeyspaceHasher} computes HashKV, and {@link dev.akkad.mvcc.Watchers} finds the watchers of a key.
+ * {@code KeyspaceLoader} rebuilds the index at a start, with the help of the {@link dev.akkad.mvcc.IndexCache}.
  *
  * <p>Rules:
  *

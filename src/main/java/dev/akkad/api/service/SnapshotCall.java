@@ -30,7 +30,7 @@ public final class SnapshotCall implements SnapshotStreamListener {
      */
     static final int BLOB_BYTES_MAX = 16_320;
 
-    private static final int PIECES_AHEAD = 12;
+    private static final int PIECES_AHEAD = 6;
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotCall.class);
 
     private final GrpcCall call;

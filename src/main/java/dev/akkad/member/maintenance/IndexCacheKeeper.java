@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Rewrites the {@link IndexCache} after compactions, and deletes it when the disk fills. While clients write, it works
- * a quarter of the time. After a failure there is no cache, and the next compaction brings another attempt.
+ * a quarter of the time. After a failure there is no cache, until a later compaction brings another attempt.
  */
 public final class IndexCacheKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(IndexCacheKeeper.class);
@@ -31,6 +31,9 @@ public final class IndexCacheKeeper {
 
     /** How long the cache may name keys that a compaction has removed, unless a defragmentation comes first. */
     static final Duration OUTDATED_MAX = Duration.ofHours(1);
+
+    /** On a tight disk, every attempt writes most of the file before it fails. */
+    static final Duration RETRY_DELAY = Duration.ofMinutes(10);
 
     private static final long STEP_BYTES = 8 << 20;
     private static final int PAUSE_PER_STEP = 3;
@@ -52,6 +55,7 @@ public final class IndexCacheKeeper {
     private @Nullable Situation examined;
     private @Nullable IndexCacheWriter writer;
     private long dueMillis = NEVER;
+    private long retryMillis = Long.MIN_VALUE;
     private long beganMillis;
 
     IndexCacheKeeper(
@@ -102,6 +106,7 @@ public final class IndexCacheKeeper {
             LOG.info("cannot update the index cache, so the next start may be slower: {}", e.getMessage());
             closeWriter();
             cleanUp(machine.indexCache()::delete);
+            retryMillis = began + RETRY_DELAY.toMillis();
         }
         if (writer == null) {
             return CHECK_INTERVAL;
@@ -120,7 +125,7 @@ public final class IndexCacheKeeper {
         if (writer == null && !now.equals(examined)) {
             examine(now);
         }
-        if (writer == null && millis.getAsLong() >= dueMillis) {
+        if (writer == null && millis.getAsLong() >= Math.max(dueMillis, retryMillis)) {
             dueMillis = NEVER;
             beganMillis = millis.getAsLong();
             writer = now.cache().rewrite(now.compacted());

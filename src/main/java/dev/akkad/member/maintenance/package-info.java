@@ -2,7 +2,7 @@
  * Background work on the store. {@link dev.akkad.member.maintenance.AutoCompactor} proposes compactions,
  * {@link dev.akkad.member.maintenance.SpaceReclaimer} frees their disk space, and
  * {@link dev.akkad.member.maintenance.SpaceMonitor} raises NOSPACE while the disk is nearly full.
- * {@code SnapshotStreams} sends the store to clients.
+ * {@code SnapshotStreams} sends the store to clients, and {@code IndexCacheKeeper} prepares the next start.
  *
  * <p>Work that a client waits for is kept in {@code MaintenanceQueues}, which outlives the actors.
  */

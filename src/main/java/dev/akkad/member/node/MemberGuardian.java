@@ -79,7 +79,7 @@ import org.jspecify.annotations.Nullable;
  *                 ├─ keyspace ── store-writer  rebuilt from the store
  *                 ├─ leases                 rebuilt from the machine's leases
  *                 ├─ watch-N                one per client stream, resumes by revision
- *                 ├─ reader-N, snapshots, publisher, compactor, timeouts, space, scrubber
+ *                 ├─ reader-N, snapshots, publisher, compactor, timeouts, space, scrubber, index-cache
  *                 ├─ reclaimer              retries
  *                 ├─ checks                 repeats the comparison
  *                 └─ membership             forwards its changes again

@@ -135,7 +135,7 @@ public final class Tables implements Closeable {
         directory.damage.reportTo(listener);
     }
 
-    /** Deletes at once what {@link #recover} leaves to later commits, and the index cache. Call it before any commit. */
+    /** Deletes the index cache, and what {@link #recover} leaves to later commits. Call it before any commit. */
     public void deleteLeftovers() throws IOException {
         recover();
         directory.deleteUnlisted(Integer.MAX_VALUE);

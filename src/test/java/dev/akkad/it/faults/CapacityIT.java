@@ -78,7 +78,26 @@ final class CapacityIT {
             assertThat(hash(cluster)).isEqualTo(hash);
             cluster.client(0).hurry();
             assertThat(cluster.client(0).count("key/", "key0")).isEqualTo(KEYS);
+            restartsFromTheIndexCache(cluster);
         }
+    }
+
+    private void restartsFromTheIndexCache(TestCluster cluster) {
+        ClusterMember member = cluster.member(0);
+        new Etcdctl(cluster.endpoints())
+                .run(LIMIT, "compaction", "" + KEYS / KEYS_PER_TXN)
+                .ok();
+        Eventually.holds("the cache is written", LIMIT, () -> member.log().contains("wrote the index cache"));
+        cluster.client(0).kv(LIMIT).txn(putsFrom(KEYS / 2));
+        String hash = hash(cluster);
+        member.kill();
+
+        cluster.start(0);
+
+        Eventually.holds("the cache is used", LIMIT, () -> member.log().contains("using the index cache"));
+        assertThat(hash(cluster)).isEqualTo(hash);
+        cluster.client(0).hurry();
+        assertThat(cluster.client(0).count("key/", "key0")).isEqualTo(KEYS);
     }
 
     private TxnRequest putsFrom(int first) {

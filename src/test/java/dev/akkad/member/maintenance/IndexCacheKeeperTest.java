@@ -102,9 +102,12 @@ final class IndexCacheKeeperTest {
         usableBytes = 5 << 20;
         assertThat(isFreshAfterWork()).isFalse();
         assertThat(files()).isEmpty();
-        assertThat(keeper.step())
-                .as("no attempt before the next compaction")
-                .isEqualTo(IndexCacheKeeper.CHECK_INTERVAL);
+
+        usableBytes = 1L << 40;
+        putAndCompact(1);
+        assertThat(isFreshAfterWork()).isFalse();
+        millis += IndexCacheKeeper.RETRY_DELAY.toMillis();
+        assertThat(isFreshAfterWork()).isTrue();
     }
 
     @Test
