@@ -142,6 +142,7 @@ public final class HeapSizing {
             isCompactionDue = false;
         } else if (restingChecks == CHECKS_UNTIL_MARKING) {
             heap.keepFree(FREE_PERCENT_MIN, 2 * FREE_PERCENT_MIN);
+            largeChecks = 0;
             heap.markPeriodically(true);
             heap.machineLoad(); // begins the period that the next call measures
         } else if (restingChecks == CHECKS_UNTIL_COMPACTION) {

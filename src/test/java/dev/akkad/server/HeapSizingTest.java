@@ -132,6 +132,20 @@ final class HeapSizingTest {
     }
 
     @Test
+    void aHeapThatWasTooLargeBeforeARestIsNotShrunkByTheNextFill() {
+        heap.committed = 10 * heap.used;
+        for (int i = 0; i < 20; i++) {
+            work(0);
+        }
+        assertThat(heap.free).containsExactly(0, HeapSizing.SHRINKING_FREE_PERCENT);
+        rest(100);
+
+        work(0);
+
+        assertThat(heap.free).containsExactly(0, 100);
+    }
+
+    @Test
     void beforeTheFirstMarkingAllThatIsUsedCountsAsAlive() {
         heap.committed = 2 * heap.used;
         work(0);

@@ -171,6 +171,8 @@ class LauncherScriptTest {
             assertThat(run(script, 0)).contains(own).doesNotContain("NewSize");
         }
         assertThat(run(script, 0)).doesNotContain("G1", "GCTimeRatio");
+        environment.put("AKKAD_JAVA_OPTS", "-XX:MaxHeapFreeRatio=50");
+        assertThat(run(script, 0)).contains("-XX:+UseG1GC").doesNotContain("GCTimeRatio", "G1ExpandBy", "IHOP");
     }
 
     @Test

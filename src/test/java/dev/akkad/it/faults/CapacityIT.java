@@ -100,6 +100,19 @@ final class CapacityIT {
         assertThat(cluster.client(0).count("key/", "key0")).isEqualTo(KEYS);
     }
 
+    /** With many keys, a full collection can outlast an election time-out. */
+    @Test
+    void loadingClassesCausesNoFullCollection() {
+        try (TestCluster cluster = TestCluster.create(1)) {
+            Path log = cluster.directory().resolve("gc.log");
+            // No class-data archive fits this alignment, so the member loads every class itself.
+            cluster.member(0).environment("AKKAD_JAVA_OPTS", "-XX:ObjectAlignmentInBytes=16 -Xlog:gc:" + log);
+            cluster.startAll();
+
+            assertThat(log).content().contains("Using G1").doesNotContain("Pause Full (Metadata");
+        }
+    }
+
     private TxnRequest putsFrom(int first) {
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         for (int i = first; i < first + KEYS_PER_TXN; i++) {
