@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Rewrites the {@link IndexCache} after compactions, and deletes it when the disk fills. While clients write, it works
- * a quarter of the time. After a failure there is no cache, until a later compaction brings another attempt.
+ * a quarter of the time. A failure deletes the cache. If there was none, the next attempt waits for a compaction.
  */
 public final class IndexCacheKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(IndexCacheKeeper.class);
@@ -105,6 +105,8 @@ public final class IndexCacheKeeper {
         } catch (IndexCacheException | UncheckedIOException e) {
             LOG.info("cannot update the index cache, so the next start may be slower: {}", e.getMessage());
             closeWriter();
+            // Deleting the old cache may free the space that the new one lacked.
+            dueMillis = machine.indexCache().revision() > 0 ? began : NEVER;
             cleanUp(machine.indexCache()::delete);
             retryMillis = began + RETRY_DELAY.toMillis();
         }
@@ -118,6 +120,7 @@ public final class IndexCacheKeeper {
     private void advance(Situation now) {
         if (examined == null || examined.cache() != now.cache()) {
             closeWriter();
+            retryMillis = Long.MIN_VALUE;
             reportStart(now.cache());
         } else if (!now.hasSpace()) {
             closeWriter();

@@ -99,14 +99,32 @@ final class IndexCacheKeeperTest {
         assertThat(isFreshAfterWork()).isTrue();
 
         putAndCompact(KEYS / 4);
-        usableBytes = 5 << 20;
-        assertThat(isFreshAfterWork()).isFalse();
-        assertThat(files()).isEmpty();
+        failForLackOfSpace();
 
-        usableBytes = 1L << 40;
         putAndCompact(1);
         assertThat(isFreshAfterWork()).isFalse();
         millis += IndexCacheKeeper.RETRY_DELAY.toMillis();
+        assertThat(isFreshAfterWork()).isTrue();
+    }
+
+    @Test
+    void aCacheThatWasInTheWayOfItsSuccessorIsReplacedWithoutAnotherCompaction() throws IOException {
+        assertThat(isFreshAfterWork()).isTrue();
+        putAndCompact(KEYS / 4);
+        failForLackOfSpace();
+
+        millis += IndexCacheKeeper.RETRY_DELAY.toMillis();
+
+        assertThat(isFreshAfterWork()).isTrue();
+    }
+
+    @Test
+    void aFailureDoesNotDelayTheCacheOfTheNextStore() throws IOException {
+        failForLackOfSpace();
+
+        store.close();
+        openMachine();
+
         assertThat(isFreshAfterWork()).isTrue();
     }
 
@@ -131,6 +149,13 @@ final class IndexCacheKeeperTest {
 
         assertThat(isFreshAfterWork()).isFalse();
         assertThat(files()).containsExactly("index-cache.part");
+    }
+
+    private void failForLackOfSpace() throws IOException {
+        usableBytes = 5 << 20;
+        assertThat(isFreshAfterWork()).isFalse();
+        assertThat(files()).isEmpty();
+        usableBytes = 1L << 40;
     }
 
     private boolean isFreshAfterWork() {
