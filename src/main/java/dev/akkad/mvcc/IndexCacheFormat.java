@@ -1,5 +1,6 @@
 package dev.akkad.mvcc;
 
+import dev.akkad.base.BigEndian;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.ProtoReader;
 import dev.akkad.base.ProtoWriter;
@@ -96,7 +97,7 @@ final class IndexCacheFormat {
         }
 
         long main(int position) {
-            return (long) getInt(position, 0) << Integer.SIZE | getInt(position, 4) & 0xffff_ffffL;
+            return BigEndian.longAt(entries, ENTRY_BYTES * position);
         }
 
         int sub(int position) {
@@ -134,11 +135,7 @@ final class IndexCacheFormat {
         }
 
         private int getInt(int position, int offset) {
-            int at = ENTRY_BYTES * position + offset;
-            return entries[at] << 24
-                    | (entries[at + 1] & 0xff) << 16
-                    | (entries[at + 2] & 0xff) << 8
-                    | entries[at + 3] & 0xff;
+            return BigEndian.intAt(entries, ENTRY_BYTES * position + offset);
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.akkad.store.table;
 
+import static dev.akkad.base.BigEndian.intAt;
+import static dev.akkad.base.BigEndian.longAt;
+
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionHead;
@@ -230,15 +233,6 @@ final class TableFormat {
             value |= (bytes[at + i] & 0x7f) << 7 * i;
         }
         return value;
-    }
-
-    /** Not by a VarHandle, which is many times slower in a start's code, before that is optimized. */
-    private static int intAt(byte[] bytes, int at) {
-        return bytes[at] << 24 | (bytes[at + 1] & 0xff) << 16 | (bytes[at + 2] & 0xff) << 8 | bytes[at + 3] & 0xff;
-    }
-
-    private static long longAt(byte[] bytes, int at) {
-        return (long) intAt(bytes, at) << Integer.SIZE | intAt(bytes, at + Integer.BYTES) & 0xffff_ffffL;
     }
 
     private static Bytes copy(byte[] bytes, int begin, int end) {

@@ -1,0 +1,14 @@
+package dev.akkad.base;
+
+/** Reads numbers from arrays with plain shifts, because a start reads millions before its code is optimized. */
+public final class BigEndian {
+    private BigEndian() {}
+
+    public static int intAt(byte[] bytes, int at) {
+        return bytes[at] << 24 | (bytes[at + 1] & 0xff) << 16 | (bytes[at + 2] & 0xff) << 8 | bytes[at + 3] & 0xff;
+    }
+
+    public static long longAt(byte[] bytes, int at) {
+        return (long) intAt(bytes, at) << Integer.SIZE | intAt(bytes, at + Integer.BYTES) & 0xffff_ffffL;
+    }
+}
