@@ -141,6 +141,7 @@ class BenchCompareIT {
         assertThat(ran.exitCode()).as(ran.err()).isZero();
         assertThat(ran.out())
                 .containsPattern("`young` . put, 1000 in flight, from 0 s: per second . - . [1-9]")
+                .containsPattern("`warm-single` . put, 1 in flight: per second . - . [1-9]")
                 .containsPattern("`warm-single` . range, linearizable, 1000 in flight: per second . - . [1-9]");
     }
 

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The measurements of the overview, each made once on a running cluster. */
 final class OverviewRows {
-    private static final List<Load> WARM_LOADS = Load.parseAll("put100,put1000,txn100,txn1000,range100,range1000");
+    private static final List<Load> WARM_LOADS = Load.parseAll("put1,put100,put1000,txn100,txn1000,range100,range1000");
     private static final Load YOUNG_LOAD = new Load(Load.Kind.PUT, 1_000);
     /** Enough that a request which is due seldom waits for a client. */
     private static final int STREAM_CLIENTS = 60;
