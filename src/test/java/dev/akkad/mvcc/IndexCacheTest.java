@@ -125,7 +125,7 @@ final class IndexCacheTest {
             for (byte[] damaged : List.of(flipped, Arrays.copyOf(whole, at))) {
                 Files.write(cache, damaged);
 
-                assertThat(restart().refusal()).as("byte %d", at).isPresent();
+                assertThat(restart().refusal()).as("byte %d", at).contains(cache + " is damaged");
             }
         }
     }

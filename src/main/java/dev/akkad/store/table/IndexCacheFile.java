@@ -7,6 +7,7 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -95,6 +96,8 @@ public final class IndexCacheFile implements IndexCacheStorage {
                 crc.update(block);
                 requireIntact(in.readInt() == (int) crc.getValue());
                 return block;
+            } catch (EOFException e) {
+                throw damaged();
             } catch (IOException e) {
                 throw new IndexCacheException(e);
             }
@@ -102,8 +105,12 @@ public final class IndexCacheFile implements IndexCacheStorage {
 
         private void requireIntact(boolean isIntact) {
             if (!isIntact) {
-                throw new IndexCacheException(path + " is damaged");
+                throw damaged();
             }
+        }
+
+        private IndexCacheException damaged() {
+            return new IndexCacheException(path + " is damaged");
         }
 
         @Override
