@@ -21,6 +21,9 @@ public record Etcdctl(Path program, String endpoints, List<String> flags) {
     /** In a cold JVM on a busy machine, a member's first response can take longer than the default of 5 s. */
     public static final String PATIENT = "--command-timeout=15s";
 
+    /** A login counts as dialling, for which etcdctl allows 2 s. A member's first can take as long. */
+    public static final String PATIENT_LOGIN = "--dial-timeout=10s";
+
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
     public Etcdctl(String endpoints) {

@@ -228,7 +228,7 @@ public final class TestCluster implements Members, AutoCloseable {
     private Etcdctl etcdctl(String endpoints) {
         Etcdctl etcdctl = new Etcdctl(endpoints);
         Etcdctl timed = isInThisJvm() ? etcdctl.patient() : etcdctl;
-        return hasAuthentication ? timed.with("--user=root:secret") : timed;
+        return hasAuthentication ? timed.with("--user=root:secret").with(Etcdctl.PATIENT_LOGIN) : timed;
     }
 
     boolean isInThisJvm() {

@@ -325,13 +325,14 @@ final class SnapshotFilesIT {
 
     private Path saved(String endpoint, String name) {
         Path file = directory.resolve(name);
-        run(endpoint, "snapshot save " + file + " --user root:root-password").ok();
+        run(endpoint, "snapshot save " + file + " --user root:root-password " + Etcdctl.PATIENT_LOGIN)
+                .ok();
         return file;
     }
 
     /** @return what etcdctl shows of users and roles */
     private static List<String> assertOldRights(String endpoint) {
-        String alice = " --user alice:alice-password";
+        String alice = " --user alice:alice-password " + Etcdctl.PATIENT_LOGIN;
         assertThat(run(endpoint, "put a by-alice" + alice).ok()).isEqualTo("OK");
         assertThat(run(endpoint, "get a --print-value-only" + alice).ok()).isEqualTo("by-alice");
         assertThat(run(endpoint, "put secret 2" + alice).stderr()).contains("etcdserver: permission denied");
