@@ -28,20 +28,21 @@
     <akka.version>2.8.5</akka.version>
     <scala.binary.version>2.13</scala.binary.version>
     <scala.version>2.13.18</scala.version>
-    <!-- netty follows it, and grpc and jetcd run beside that netty. -->
-    <vertx.version>5.0.7</vertx.version>
-    <netty.version>4.2.9.Final</netty.version>
+    <!-- Not beyond 5.0: the client port's guards use its internals (see LibraryHooks). -->
+    <vertx.version>5.0.12</vertx.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <tcnative.version>2.0.87.Final</tcnative.version>
     <grpc.version>1.76.0</grpc.version>
     <jetcd.version>0.8.6</jetcd.version>
     <protobuf.version>4.36.2</protobuf.version>
     <protoc.version>4.36.2</protoc.version>
     <google-common-protos.version>2.81.0</google-common-protos.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <leveldb.version>0.12</leveldb.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jagged.version>1.0.0</jagged.version>
     <conscrypt.version>2.9.0</conscrypt.version>
@@ -49,7 +50,7 @@
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <asm.version>9.9.1</asm.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
 
     <junit.version>5.14.4</junit.version>
@@ -59,26 +60,25 @@
 
     <!-- 2.42.0 is the last Error Prone that runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
-    <!-- House style: one-line Javadoc with its @param in the same line, SortedMap, and before or without parentheses. -->
-    <errorprone.off>-Xep:MissingSummary:OFF -Xep:InvalidInlineTag:OFF -Xep:InvalidParam:OFF -Xep:JdkObsolete:OFF -Xep:OperatorPrecedence:OFF -Xep:EnumOrdinal:OFF -Xep:JavaLangClash:OFF</errorprone.off>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <jacoco.version>0.8.15</jacoco.version>
 
     <skipITs>false</skipITs>
-    <!-- bin/check sets these for the default tier and for each group; see Tier and Group. -->
-    <akkad.tier>any</akkad.tier>
-    <akkad.tags>any() | none()</akkad.tags>
+    <!-- The quick unit tests, and the default tier's integration tests. bin/check sets others; see Tier and Group. -->
+    <akkad.tier>check</akkad.tier>
+    <akkad.tags>check | !(faults | packaging | judges)</akkad.tags>
+    <akkad.unit.tags>!(slow | faults | packaging | judges)</akkad.unit.tags>
+    <akkad.forks>2</akkad.forks>
     <akkad.reports>${project.build.directory}/test-reports/any</akkad.reports>
-    <akkad.test.jvm />
+    <!-- Most unit tests end before the optimizing compiler or a concurrent collector pays off. -->
+    <akkad.test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC</akkad.test.jvm>
     <!-- For integration tests. It leaves the processors to the members under test. -->
-    <akkad.it.jvm>-XX:TieredStopAtLevel=1</akkad.it.jvm>
-    <akkad.packages.skip>false</akkad.packages.skip>
+    <akkad.it.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=192m -XX:+UseSerialGC</akkad.it.jvm>
     <!-- A property, so that the coverage profile can prepend its agent; the flags start on 17 and silence 25. -->
     <argLine>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
-    <akkad.archive.skip>true</akkad.archive.skip>
     <embed.files>${project.build.directory}/embed/akkad-embed</embed.files>
-    <embed.classes>${embed.files}.jar</embed.classes>
+    <embed.classes>${project.build.outputDirectory}</embed.classes>
     <!-- Under which name and address akkad-embed is published; see docs/EMBEDDING.md. -->
     <akkad.embed.group>dev.akkad</akkad.embed.group>
     <akkad.url>https://akkad.dev</akkad.url>
@@ -148,6 +148,11 @@
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
       <!-- Not ours, but asked for in several versions by the libraries above. -->
       <dependency>
         <groupId>com.google.guava</groupId>
@@ -205,6 +210,13 @@
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-serialization-jackson_${scala.binary.version}</artifactId>
       <version>${akka.version}</version>
+      <exclusions>
+        <!-- Only Akka's own Jackson serializers compress, and akkad-member.conf turns them off. -->
+        <exclusion>
+          <groupId>org.lz4</groupId>
+          <artifactId>lz4-java</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.typesafe.akka</groupId>
@@ -221,7 +233,6 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
-      <version>${vertx.version}</version>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -239,10 +250,12 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-tcnative-classes</artifactId>
+      <version>${tcnative.version}</version>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <version>${tcnative.version}</version>
       <classifier>linux-x86_64</classifier>
       <scope>runtime</scope>
       <exclusions>
@@ -255,6 +268,7 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <version>${tcnative.version}</version>
       <classifier>linux-aarch_64</classifier>
       <scope>runtime</scope>
       <exclusions>
@@ -265,17 +279,11 @@
       </exclusions>
     </dependency>
 
-    <!-- the page's charts and diff: the execution page-libraries copies the files that it needs -->
+    <!-- the page's diff, copied by the execution page-libraries; Maven Central's 5.1.0 lacks the fix of CVE-2026-24001 -->
     <dependency>
-      <groupId>org.webjars.npm</groupId>
-      <artifactId>uplot</artifactId>
-      <version>1.6.30</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
+      <groupId>org.mvnpm</groupId>
       <artifactId>diff</artifactId>
-      <version>5.1.0</version>
+      <version>4.0.4</version>
       <scope>provided</scope>
     </dependency>
     <!-- the page: one file of it, htm with Preact; Assets names the version too -->
@@ -561,8 +569,6 @@
             <sourceDirectory>${project.basedir}/src/main/resources/proto</sourceDirectory>
           </sourceDirectories>
           <outputDirectory>${generated.proto.directory}</outputDirectory>
-          <!-- Compiled by an execution of its own, without our warnings: see maven-compiler-plugin. -->
-          <registerAsCompilationRoot>false</registerAsCompilationRoot>
           <!-- They are in the jar as resources already. -->
           <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
           <failOnMissingSources>false</failOnMissingSources>
@@ -595,7 +601,7 @@
         <version>3.14.1</version>
         <executions>
           <execution>
-            <!-- Generated code is not ours to warn about: plain javac, before and apart from the sources below. -->
+            <!-- Apart from our sources, so that a change to those does not compile these again. -->
             <id>compile-generated</id>
             <phase>process-sources</phase>
             <goals>
@@ -612,6 +618,14 @@
               </compilerArgs>
             </configuration>
           </execution>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.build.sourceDirectory}</compileSourceRoot>
+              </compileSourceRoots>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
 
@@ -621,13 +635,15 @@
         <version>3.5.6</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
-          <forkCount>2</forkCount>
+          <forkCount>${akkad.forks}</forkCount>
+          <!-- Names the file in which bin/check puts the order of the classes. -->
+          <runOrderStatisticsFileChecksum>unit</runOrderStatisticsFileChecksum>
           <includes>
             <include>**/*Test.java</include>
           </includes>
-          <groups>${akkad.tags}</groups>
+          <groups>${akkad.unit.tags}</groups>
           <reportsDirectory>${akkad.reports}</reportsDirectory>
-          <argLine>@{argLine} ${akkad.test.jvm}</argLine>
+          <argLine>@{argLine} -Dakkad.tier=${akkad.tier} ${akkad.test.jvm}</argLine>
         </configuration>
       </plugin>
       <plugin>
@@ -636,9 +652,11 @@
         <version>3.5.6</version>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
-          <argLine>@{argLine} ${akkad.it.jvm}</argLine>
+          <argLine>@{argLine} -Dakkad.tier=${akkad.tier} ${akkad.it.jvm}</argLine>
           <reportsDirectory>${akkad.reports}</reportsDirectory>
           <summaryFile>${akkad.reports}/failsafe-summary.xml</summaryFile>
+          <!-- Named, because bin/check runs the tests without the phases that would tell Failsafe. -->
+          <classesDirectory>${project.build.directory}/akkad.jar</classesDirectory>
           <additionalClasspathElements>
             <additionalClasspathElement>${embed.classes}</additionalClasspathElement>
           </additionalClasspathElements>
@@ -661,7 +679,8 @@
             </goals>
             <configuration>
               <groups>(${akkad.tags}) &amp; shares-the-machine</groups>
-              <forkCount>2</forkCount>
+              <forkCount>${akkad.forks}</forkCount>
+              <runOrderStatisticsFileChecksum>together</runOrderStatisticsFileChecksum>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             </configuration>
           </execution>
@@ -772,74 +791,10 @@
         </executions>
       </plugin>
 
-      <!--
-        akkad-embed in target/embed and the packages in target/dist: after `package`, which stays quick, and
-        before the tests that use them.
-      -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-javadoc-plugin</artifactId>
-        <version>3.12.0</version>
-        <executions>
-          <execution>
-            <id>embed</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>javadoc-no-fork</goal>
-            </goals>
-            <configuration>
-              <skip>${akkad.packages.skip}</skip>
-              <sourceFileIncludes>
-                <sourceFileInclude>dev/akkad/embed/*.java</sourceFileInclude>
-                <sourceFileInclude>dev/akkad/embed/jetcd/*.java</sourceFileInclude>
-                <sourceFileInclude>dev/akkad/embed/junit/*.java</sourceFileInclude>
-                <sourceFileInclude>dev/akkad/embed/sim/*.java</sourceFileInclude>
-              </sourceFileIncludes>
-              <doctitle>akkad-embed</doctitle>
-              <windowtitle>akkad-embed</windowtitle>
-              <bottom>Apache License 2.0</bottom>
-              <doclint>all,-missing</doclint>
-              <notimestamp>true</notimestamp>
-              <quiet>true</quiet>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.1</version>
-        <executions>
-          <execution>
-            <id>embed</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>makeBom</goal>
-            </goals>
-            <configuration>
-              <skip>${akkad.packages.skip}</skip>
-              <schemaVersion>1.6</schemaVersion>
-              <outputFormat>xml</outputFormat>
-              <!-- For ASM. bom.xsl keeps only the libraries that are packed. -->
-              <includeProvidedScope>true</includeProvidedScope>
-              <includeBomSerialNumber>false</includeBomSerialNumber>
-              <skipAttach>true</skipAttach>
-              <skipNotDeployed>false</skipNotDeployed>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.2.0</version>
-        <dependencies>
-          <dependency>
-            <groupId>org.vafer</groupId>
-            <artifactId>jdeb</artifactId>
-            <version>1.14</version>
-          </dependency>
-        </dependencies>
         <executions>
           <execution>
             <id>version</id>
@@ -849,11 +804,7 @@
             </goals>
             <configuration>
               <target>
-                <mkdir dir="${project.build.directory}" />
-                <exec executable="${project.basedir}/deploy/version" failonerror="true" logerror="true"
-                    output="${project.build.directory}/version" />
-                <copy file="${project.build.directory}/version" overwrite="true"
-                    tofile="${project.build.outputDirectory}/dev/akkad/member/version.txt" />
+                <ant antfile="src/build/version.xml" />
                 <!-- Maven keeps this resource of an earlier build, with which Logback would fail. -->
                 <delete file="${project.build.outputDirectory}/META-INF/services/ch.qos.logback.classic.spi.Configurator" />
               </target>
@@ -867,17 +818,23 @@
             </goals>
             <configuration>
               <target>
-                <copy todir="${project.build.outputDirectory}/dev/akkad/page/lib" overwrite="true"
-                    includeEmptyDirs="false">
-                  <zipfileset src="${org.webjars.npm:uplot:jar}" />
-                  <zipfileset src="${org.webjars.npm:diff:jar}" />
+                <delete dir="${project.build.directory}/page-libraries" />
+                <unzip src="${org.mvnpm:diff:jar}" dest="${project.build.directory}/page-libraries">
+                  <patternset includes="**/lib/index.es6.js **/diff/*/LICENSE" />
                   <firstmatchmapper>
-                    <globmapper from="*/uPlot.esm.js" to="uplot.js" />
-                    <globmapper from="*/uPlot.min.css" to="uplot.css" />
-                    <globmapper from="*/lib/index.mjs" to="diff.js" />
-                    <regexpmapper from="webjars/(\w+)/[^/]+/LICENSE$" to="\1.LICENSE" />
+                    <globmapper from="*/index.es6.js" to="diff.js" />
+                    <globmapper from="*/LICENSE" to="diff.LICENSE" />
                   </firstmatchmapper>
+                </unzip>
+                <!-- Only what differs: a new date would rebuild the jar, and with it the class-data archives. -->
+                <copy todir="${project.build.outputDirectory}/dev/akkad/page/lib" overwrite="true">
+                  <fileset dir="${project.build.directory}/page-libraries">
+                    <different targetdir="${project.build.outputDirectory}/dev/akkad/page/lib" />
+                  </fileset>
                 </copy>
+                <delete>
+                  <fileset dir="${project.build.outputDirectory}/dev/akkad/page/lib" excludes="diff.*" />
+                </delete>
               </target>
             </configuration>
           </execution>
@@ -932,32 +889,6 @@
             </configuration>
           </execution>
           <execution>
-            <id>embed</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${akkad.packages.skip}</skip>
-              <target>
-                <ant antfile="deploy/maven/build.xml" />
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <id>dist</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <target xmlns:unless="ant:unless">
-                <ant antfile="deploy/dist.xml" unless:true="${akkad.packages.skip}" />
-              </target>
-            </configuration>
-          </execution>
-          <execution>
             <!-- Made beside the tests it takes ten minutes, and until then every member starts without it. -->
             <id>class-data-archive</id>
             <phase>pre-integration-test</phase>
@@ -965,31 +896,14 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <skip>${akkad.archive.skip}</skip>
-              <target>
-                <exec executable="${project.basedir}/bin/akkad">
+              <target xmlns:unless="ant:unless">
+                <condition property="untested">
+                  <contains string="${skipITs} ${skipTests} ${maven.test.skip}" substring="true" />
+                </condition>
+                <exec executable="${project.basedir}/bin/akkad" unless:set="untested">
                   <arg value="--make-archive" />
                 </exec>
               </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-install-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>embed</id>
-            <phase>install</phase>
-            <goals>
-              <goal>install-file</goal>
-            </goals>
-            <configuration>
-              <file>${embed.files}.jar</file>
-              <pomFile>${embed.files}.pom</pomFile>
-              <sources>${embed.files}-sources.jar</sources>
-              <javadoc>${embed.files}-javadoc.jar</javadoc>
             </configuration>
           </execution>
         </executions>
@@ -998,6 +912,189 @@
   </build>
 
   <profiles>
+    <profile>
+      <!--
+        akkad-embed in target/embed and the packages in target/dist: after `package`, which stays quick, and
+        before the tests that use them.
+      -->
+      <id>packages</id>
+      <activation>
+        <property>
+          <name>akkad.packages.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <properties>
+        <embed.classes>${embed.files}.jar</embed.classes>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <id>embed</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>javadoc-no-fork</goal>
+                </goals>
+                <configuration>
+                  <sourceFileIncludes>
+                    <sourceFileInclude>dev/akkad/embed/*.java</sourceFileInclude>
+                    <sourceFileInclude>dev/akkad/embed/jetcd/*.java</sourceFileInclude>
+                    <sourceFileInclude>dev/akkad/embed/junit/*.java</sourceFileInclude>
+                    <sourceFileInclude>dev/akkad/embed/sim/*.java</sourceFileInclude>
+                  </sourceFileIncludes>
+                  <doctitle>akkad-embed</doctitle>
+                  <windowtitle>akkad-embed</windowtitle>
+                  <bottom>Apache License 2.0</bottom>
+                  <doclint>all,-missing</doclint>
+                  <notimestamp>true</notimestamp>
+                  <quiet>true</quiet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <executions>
+              <execution>
+                <id>embed</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <schemaVersion>1.6</schemaVersion>
+                  <outputFormat>xml</outputFormat>
+                  <!-- For ASM. bom.xsl keeps only the libraries that are packed. -->
+                  <includeProvidedScope>true</includeProvidedScope>
+                  <includeBomSerialNumber>false</includeBomSerialNumber>
+                  <skipAttach>true</skipAttach>
+                  <skipNotDeployed>false</skipNotDeployed>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>org.vafer</groupId>
+                <artifactId>jdeb</artifactId>
+                <version>1.14</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>embed</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <ant antfile="src/build/embed/build.xml" />
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>dist</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipITs}</skip>
+                  <target>
+                    <ant antfile="src/build/dist.xml" />
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-install-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>embed</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>install-file</goal>
+                </goals>
+                <configuration>
+                  <file>${embed.files}.jar</file>
+                  <pomFile>${embed.files}.pom</pomFile>
+                  <sources>${embed.files}-sources.jar</sources>
+                  <javadoc>${embed.files}-javadoc.jar</javadoc>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- For bin/akkad: only what a cluster and its tools need. -->
+      <id>cluster</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>mutants</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A test that is named runs whatever its group, and at its full size. -->
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <akkad.tier>any</akkad.tier>
+        <akkad.unit.tags>any() | none()</akkad.unit.tags>
+        <akkad.test.jvm />
+      </properties>
+    </profile>
+    <profile>
+      <!-- The same for -Dit.test. -->
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <akkad.tier>any</akkad.tier>
+        <akkad.tags>any() | none()</akkad.tags>
+      </properties>
+    </profile>
     <profile>
       <!-- ./mvnw -Pembed install: only akkad-embed and its sources, without what publishing needs. -->
       <id>embed</id>
@@ -1097,24 +1194,9 @@
       </build>
     </profile>
     <profile>
-      <!-- The runs that build no packages take the classes of akkad-embed from the compiler. -->
-      <id>unpackaged</id>
-      <activation>
-        <property>
-          <name>akkad.packages.skip</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <embed.classes>${project.build.outputDirectory}</embed.classes>
-      </properties>
-    </profile>
-    <profile>
       <!-- ./mvnw -Plint test-compile: javac's warnings, Error Prone, NullAway and the format, all as errors. -->
       <id>lint</id>
       <build>
-        <!-- Apart, so that it can run beside the tests and no class compiled without linters counts as up to date. -->
-        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -1146,10 +1228,30 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${errorprone.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>com.uber.nullaway</groupId>
+                <artifactId>nullaway</artifactId>
+                <version>${nullaway.version}</version>
+              </dependency>
+            </dependencies>
             <executions>
               <execution>
-                <id>mutants</id>
-                <phase>none</phase>
+                <id>lint</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <ant antfile="src/build/lint.xml" inheritRefs="true" />
+                  </target>
+                </configuration>
               </execution>
             </executions>
           </plugin>
@@ -1163,57 +1265,6 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-compile</id>
-                <configuration>
-                  <showWarnings>true</showWarnings>
-                  <compilerArgs>
-                    <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-                    <arg>-Werror</arg>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.off} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
-                  </compilerArgs>
-                  <annotationProcessorPaths>
-                    <path>
-                      <groupId>com.google.errorprone</groupId>
-                      <artifactId>error_prone_core</artifactId>
-                      <version>${errorprone.version}</version>
-                    </path>
-                    <path>
-                      <groupId>com.uber.nullaway</groupId>
-                      <artifactId>nullaway</artifactId>
-                      <version>${nullaway.version}</version>
-                    </path>
-                  </annotationProcessorPaths>
-                </configuration>
-              </execution>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <showWarnings>true</showWarnings>
-                  <compilerArgs>
-                    <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-                    <arg>-Werror</arg>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode ${errorprone.off}</arg>
-                  </compilerArgs>
-                  <annotationProcessorPaths>
-                    <path>
-                      <groupId>com.google.errorprone</groupId>
-                      <artifactId>error_prone_core</artifactId>
-                      <version>${errorprone.version}</version>
-                    </path>
-                  </annotationProcessorPaths>
-                </configuration>
               </execution>
             </executions>
           </plugin>

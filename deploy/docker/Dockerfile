@@ -1,6 +1,6 @@
 # Images of one member: Debian with akkad and a trimmed Java 25 runtime. Build them in the checkout:
 #   docker build -f deploy/docker/Dockerfile --build-arg VERSION="$(deploy/version)" -t "akkad:$(deploy/version --tag)" .
-# `--target etcd` builds the one for kubeadm. HelmIT builds this file with buildah, and runs the result.
+# `--target etcd` builds the one for kubeadm. The chart's tests build this file with buildah, and run the result.
 FROM debian:12-slim AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends openjdk-17-jdk-headless curl unzip ca-certificates
 # For the runtime: Debian 12 has no Java 25.
@@ -9,7 +9,8 @@ COPY . /akkad
 WORKDIR /akkad
 # git's history is not in the context.
 ARG VERSION=
-RUN --mount=type=cache,target=/root/.m2 AKKAD_VERSION="$VERSION" ./mvnw --quiet -Dmaven.test.skip verify
+RUN --mount=type=cache,target=/root/.m2 AKKAD_VERSION="$VERSION" MAVEN_OPTS=-XX:TieredStopAtLevel=1 \
+    ./mvnw --quiet -Dmaven.test.skip verify
 
 FROM debian:12-slim AS base
 RUN --mount=type=bind,from=build,source=/akkad,target=/mnt \

@@ -10,7 +10,15 @@
     </filterchain>
   </loadresource>
 
-  <target name="patch">
+  <uptodate property="mutants.current" targetfile="${work}.jar">
+    <srcresources>
+      <fileset dir="${basedir}" includes="pom.xml src/main/java/** src/main/mutants/** src/main/resources/proto/**" />
+      <!-- Its date changes when a patch is deleted. -->
+      <file file="${basedir}/src/main/mutants" />
+    </srcresources>
+  </uptodate>
+
+  <target name="patch" unless="mutants.current">
     <delete dir="${work}" />
     <delete file="${work}.jar" />
     <java classname="dev.akkad.sim.patch.Patcher" classpath="${project.build.outputDirectory}" dir="${basedir}"
@@ -27,7 +35,7 @@
     </fail>
   </target>
 
-  <target name="pack" depends="patch">
+  <target name="pack" depends="patch" unless="mutants.current">
     <mkdir dir="${work}/classes" />
     <javac srcdir="${work}/sources" sourcepath="" destdir="${work}/classes" classpath="${classpath}" debug="true"
         release="${maven.compiler.release}" encoding="UTF-8" nowarn="true" includeantruntime="false">

@@ -51,6 +51,8 @@ final class PortVerticle extends VerticleBase {
     private static final int CONNECTION_WINDOW_BYTES = 8 * 1024 * 1024;
     // Tokens and metadata are the only long headers.
     private static final int HEADER_LIST_BYTES_MAX = 256 * 1024;
+    // More than a connection has stream ids. For 2^32 − 1, Vert.x would announce Netty's default, which is 100.
+    private static final int UNLIMITED_STREAMS = Integer.MAX_VALUE;
     private static final int ACCEPT_BACKLOG = 1024;
 
     private static final AtomicInteger SHARED_PORTS = new AtomicInteger();
@@ -197,7 +199,7 @@ final class PortVerticle extends VerticleBase {
         HttpServerOptions options = new HttpServerOptions()
                 .setHttp2ClearTextEnabled(true)
                 .setInitialSettings(new Http2Settings()
-                        .setMaxConcurrentStreams(limits.concurrentStreamsMax())
+                        .setMaxConcurrentStreams(Math.min(limits.concurrentStreamsMax(), UNLIMITED_STREAMS))
                         .setInitialWindowSize(STREAM_WINDOW_BYTES)
                         .setMaxHeaderListSize(HEADER_LIST_BYTES_MAX))
                 .setHttp2ConnectionWindowSize(CONNECTION_WINDOW_BYTES)

@@ -6,7 +6,7 @@
  * dev.akkad.member.FaultApi}, which exists only with {@code --lab}.
  *
  * <p>The browser's half is ES modules without a build step; htm with Preact comes from its jar, and Maven copies
- * uPlot and jsdiff to {@code lib}. The browser tests leave screenshots in {@code target/screenshots}. The stories are
+ * jsdiff to {@code lib}. The browser tests leave screenshots in {@code target/screenshots}. The stories are
  * traces of real members, recorded by {@code ./mvnw test -Dtest=StoryTest -Dstories.rewrite=true}.
  */
 @NullMarked

@@ -1,6 +1,5 @@
-// A time series chart. uPlot draws the lines and axes; the legend and the tooltip are text.
+// A time series chart. The lines and axes are SVG; the legend and the tooltip are text.
 import { html, useLayoutEffect, useRef, useState } from './preact.js';
-import uPlot from './lib/uplot.js';
 import { clock, millis, number, optional, size, visible } from './text.js';
 
 /**
@@ -15,9 +14,14 @@ import { clock, millis, number, optional, size, visible } from './text.js';
  * @property {number} selected the index whose values the legend shows
  */
 
+/** @typedef {(value: number) => number} Scale from a time or a value to pixels */
+
 const HEIGHT = 136;
+const MARGIN = { top: 8, right: 24, bottom: 22, left: 54 };
+/** The least distance between two labels, in pixels. */
+const SPACE = { time: 64, value: 22 };
 const COLOURS = ['#3b76f0', '#e08a12', '#14a38b', '#b05ce0', '#e0558a', '#7f9c1c', '#1aa3d1', '#8b7f73'];
-const GRID = '#8892a42b';
+const TIME_STEPS = [1000, 60_000, 3_600_000].flatMap((unit) => [1, 2, 5, 10, 15, 30].map((count) => count * unit));
 const DECIMAL_STEPS = Array.from({ length: 30 }, (_, i) => [1, 2, 5][i % 3] * 10 ** Math.floor(i / 3));
 const BINARY_STEPS = Array.from({ length: 50 }, (_, i) => 2 ** i);
 /** `least` is the lowest top of the axis, so that noise does not fill an idle chart. */
@@ -30,45 +34,55 @@ const UNITS = {
 /** @param {number} index */
 const colour = (index) => COLOURS[index % COLOURS.length];
 
-/** The indexes of values between two gaps, which no line would show. @param {uPlot} plot @param {number} series */
-function isolated({ data }, series) {
-  /** @param {number} index */
-  const has = (index) => typeof data[series][index] === 'number';
-  return [...data[series].keys()].filter((index) => has(index) && !has(index - 1) && !has(index + 1));
+/**
+ * The multiples of the smallest step that divides a range into at most `parts`.
+ * @type {(from: number, to: number, steps: number[], parts: number) => number[]}
+ */
+function ticks(from, to, steps, parts) {
+  const step = steps.find((each) => (to - from) / each <= parts);
+  if (!step) return [];
+  const first = Math.ceil(from / step);
+  return Array.from({ length: Math.floor(to / step) - first + 1 }, (_, i) => (first + i) * step);
 }
 
-/**
- * @param {HTMLElement} parent
- * @param {{current: Props}} props
- * @param {(plot: uPlot) => void} onPointer
- */
-function createPlot(parent, props, onPointer) {
-  const { format, least, steps } = UNITS[props.current.unit];
-  const style = getComputedStyle(parent);
-  const axis = { stroke: () => style.color, font: `11px ${style.fontFamily}`, ticks: { show: false } };
-  /** @type {(plot: uPlot, ticks: number[]) => string[]} */
-  const timeLabels = (_, ticks) =>
-    ticks.map((at) => clock(at).slice(0, ticks.every((tick) => tick % 60_000 === 0) ? 5 : 8));
-  /** @type {(plot: uPlot, ticks: number[]) => string[]} */
-  const valueLabels = (_, ticks) => ticks.map((value) => (value ? format(value).replace('.0 ', ' ') : '0'));
-  /** @type {(plot: uPlot, min: number, max: number) => number[]} */
-  const valueRange = (_, __, max) => [0, Math.max(least, 1.15 * max)];
-  return new uPlot({
-    width: parent.clientWidth,
-    height: HEIGHT,
-    ms: 1,
-    padding: [8, 24, 0, 0],
-    legend: { show: false },
-    cursor: { y: false, drag: { x: false } },
-    scales: { x: { range: () => [props.current.begin, props.current.end] }, y: { range: valueRange } },
-    axes: [
-      { ...axis, size: 22, space: 64, values: timeLabels, grid: { show: false } },
-      { ...axis, size: 54, space: 22, values: valueLabels, incrs: steps, grid: { stroke: GRID, width: 1 } },
-    ],
-    series: [{}, ...props.current.series.map((_, i) =>
-      ({ stroke: colour(i), fill: `${colour(i)}12`, width: 1.5, points: { show: false, size: 4, filter: isolated } }))],
-    hooks: { setCursor: [onPointer] },
-  }, [], parent);
+/** @param {{times: number[], x: Scale}} props */
+function TimeAxis({ times, x }) {
+  const length = times.every((at) => at % 60_000 === 0) ? 5 : 8;
+  return html`<g class="scale" text-anchor="middle">
+    ${times.map((at) => html`<text x=${x(at)} y=${HEIGHT - 6}>${clock(at).slice(0, length)}</text>`)}
+  </g>`;
+}
+
+/** @param {{values: number[], format: (value: number) => string, y: Scale, right: number}} props */
+const ValueAxis = ({ values, format, y, right }) => html`<g class="scale" text-anchor="end">
+  ${values.map((value) => html`<path d="M${MARGIN.left},${y(value)}H${right}" />
+    <text x=${MARGIN.left - 5} y=${y(value) + 4}>${value ? format(value).replace('.0 ', ' ') : '0'}</text>`)}
+</g>`;
+
+/** A line with its area, interrupted where a point is null. @param {{points: (number[] | null)[]}} props */
+function Line({ points }) {
+  /** @type {number[][][]} */
+  const runs = [];
+  points.forEach((point, i) => {
+    if (point && !points[i - 1]) runs.push([]);
+    if (point) runs[runs.length - 1].push(point);
+  });
+  return runs.map((run) => (run.length === 1
+    ? html`<circle cx=${run[0][0]} cy=${run[0][1]} r="2" />`
+    : html`<path class="area" d="M${run.join(' ')}V${HEIGHT - MARGIN.bottom}H${run[0][0]}" />
+      <path class="curve" d="M${run.join(' ')}" />`));
+}
+
+/** @param {{current: HTMLElement | null}} parent */
+function useWidth(parent) {
+  const [width, setWidth] = useState(0);
+  useLayoutEffect(() => {
+    const element = /** @type {HTMLElement} */ (parent.current);
+    const resizing = new ResizeObserver(() => setWidth(element.clientWidth));
+    resizing.observe(element);
+    return () => resizing.disconnect();
+  }, []);
+  return width;
 }
 
 /** @param {Props & {index: number}} props */
@@ -79,34 +93,43 @@ const Values = ({ series, unit, index }) => series.map(({ name, values }, i) => 
 
 /** @param {Props} props */
 export function Chart(props) {
-  const { title, times, series, selected } = props;
+  const { title, times, series, begin, end, selected } = props;
+  const { format, least, steps } = UNITS[props.unit];
   const parent = useRef(/** @type {HTMLElement | null} */ (null));
-  const plot = useRef(/** @type {uPlot | null} */ (null));
-  const latest = useRef(props);
-  latest.current = props;
-  const [pointer, setPointer] = useState(/** @type {{index: number, x: number, flips: boolean} | null} */ (null));
-  useLayoutEffect(() => {
-    const element = /** @type {HTMLElement} */ (parent.current);
-    const created = createPlot(element, latest, ({ cursor: { idx, left }, over }) => {
-      const x = over.offsetLeft + left;
-      setPointer(idx === null ? null : { index: idx, x, flips: x > element.clientWidth / 2 });
-    });
-    const resizing = new ResizeObserver(() => created.setSize({ width: element.clientWidth, height: HEIGHT }));
-    resizing.observe(element);
-    plot.current = created;
-    return () => {
-      resizing.disconnect();
-      created.destroy();
-    };
-  }, [series.length]);
-  useLayoutEffect(() => plot.current?.setData([times, ...series.map(({ values }) => values)]), [times, series]);
+  const width = Math.max(1, useWidth(parent) - MARGIN.left - MARGIN.right);
+  const height = HEIGHT - MARGIN.top - MARGIN.bottom;
+  const [pointer, setPointer] = useState(/** @type {number | null} */ (null));
+  const shown = [...times.keys()].filter((i) => times[i] >= begin && times[i] <= end);
+  const top = Math.max(least, ...series.map(({ values }) => 1.15 * Math.max(...shown.map((i) => values[i] ?? 0))));
+  /** @type {Scale} */
+  const x = (time) => MARGIN.left + (width * (time - begin)) / Math.max(1, end - begin);
+  /** @type {Scale} */
+  const y = (value) => MARGIN.top + height * (1 - value / top);
+  /** @type {(time: number, value: number | null) => number[] | null} */
+  const point = (time, value) => (typeof value === 'number' ? [x(time), y(value)] : null);
+  /** @param {number} i */
+  const distance = (i) => Math.abs(x(times[i]) - (pointer ?? 0));
+  const nearest = shown.reduce((best, i) => (distance(i) < distance(best) ? i : best), shown[0]);
+  const cursor = pointer !== null && shown.length > 0 && x(times[nearest]);
   return html`<figure class="chart">
     <figcaption>${title}</figcaption>
-    <div class="plot" ref=${parent} aria-hidden="true"></div>
+    <div class="plot" ref=${parent} aria-hidden="true" onPointerLeave=${() => setPointer(null)}
+      onPointerMove=${(/** @type {PointerEvent} */ event) => setPointer(event.offsetX)}>
+      <svg width="100%" height=${HEIGHT}>
+        <${TimeAxis} times=${ticks(begin, end, TIME_STEPS, width / SPACE.time)} x=${x} />
+        <${ValueAxis} values=${ticks(0, top, steps, height / SPACE.value)} format=${format} y=${y}
+          right=${MARGIN.left + width} />
+        ${series.map(({ values }, index) => html`<g color=${colour(index)} fill=${colour(index)}>
+          <${Line} points=${shown.map((i) => point(times[i], values[i]))} />
+        </g>`)}
+        ${cursor && html`<path class="crosshair" d="M${cursor},${MARGIN.top}v${height}" />`}
+      </svg>
+    </div>
     <div class="legend"><${Values} ...${props} index=${selected} /></div>
-    ${pointer && html`<div role="tooltip" class=${pointer.flips ? 'flipped' : ''} style=${{ left: pointer.x }}>
-      <small>${optional(times[pointer.index], clock)}</small>
-      <${Values} ...${props} index=${pointer.index} />
+    ${cursor && html`<div role="tooltip" class=${cursor > MARGIN.left + width / 2 ? 'flipped' : ''}
+      style=${{ left: cursor }}>
+      <small>${clock(times[nearest])}</small>
+      <${Values} ...${props} index=${nearest} />
     </div>`}
   </figure>`;
 }

@@ -6,16 +6,28 @@ import { count, number } from './text.js';
 /** @typedef {import('./lib/diff.js').Hunk} Hunk */
 
 const CONTEXT = 3;
-// Myers' algorithm compares up to lines × edits pairs, so both bound its time.
+// Myers' algorithm compares up to lines × edits pairs, of which edits² / 2 differ, so both bound its time.
 const EDITS_MAX = 1000;
 const COMPARISONS_MAX = 10_000_000;
 const BLOCK_LINES_SHOWN = 500;
 
 /** @type {(before: string[], after: string[]) => Hunk[] | undefined} undefined if it would take too long */
 function minimalHunks(before, after) {
-  const maxEditLength = Math.min(EDITS_MAX, Math.ceil(COMPARISONS_MAX / (before.length + after.length)));
+  if (Math.abs(before.length - after.length) > EDITS_MAX) return undefined;
+  let [comparisons, differences] = [0, 0];
+  const tooLong = new Error('too many changes');
+  /** @type {(left: string, right: string) => boolean} jsdiff has no limit of its own */
+  const comparator = (left, right) => {
+    if (++comparisons > COMPARISONS_MAX || (left !== right && ++differences > EDITS_MAX ** 2 / 2)) throw tooLong;
+    return left === right;
+  };
   const [oldText, newText] = [before, after].map((lines) => `${lines.join('\n')}\n`);
-  return structuredPatch('', '', oldText, newText, '', '', { context: CONTEXT, maxEditLength })?.hunks;
+  try {
+    return structuredPatch('', '', oldText, newText, '', '', { context: CONTEXT, comparator }).hunks;
+  } catch (error) {
+    if (error !== tooLong) throw error;
+    return undefined;
+  }
 }
 
 /**

@@ -32,7 +32,7 @@ final class UnpackagedEngine implements BeforeAllCallback {
 
     private static URL[] classPath() throws IOException {
         List<URL> urls = new ArrayList<>();
-        urls.add(Path.of("deploy/maven/engine").toUri().toURL());
+        urls.add(Path.of("src/build/embed/engine").toUri().toURL());
         urls.add(Path.of("target/classes").toUri().toURL());
         try (Stream<Path> libraries = Files.list(Path.of("target/lib"))) {
             // As in the artifact: Logback would compete with the engine's own logging.

@@ -79,6 +79,11 @@ public final class EngineLoader extends URLClassLoader {
         if (name.startsWith(API)) {
             return Engine.class.getClassLoader().loadClass(name);
         }
+        if (name.startsWith("jdk.jfr.")) {
+            // Netty would add a listener to the flight recorder, which would keep this loader alive. The property that
+            // turns that off would also apply to the test's own Netty.
+            throw new ClassNotFoundException(name);
+        }
         if (!ON_MODULE_PATH.contains(name.substring(0, Math.max(0, name.lastIndexOf('.'))))) {
             return super.loadClass(name, resolve);
         }

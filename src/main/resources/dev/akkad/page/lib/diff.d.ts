@@ -13,5 +13,5 @@ export function structuredPatch(
   newText: string,
   oldHeader: string,
   newHeader: string,
-  options: { context: number; maxEditLength: number },
-): { hunks: Hunk[] } | undefined;
+  options: { context: number; comparator: (left: string, right: string) => boolean },
+): { hunks: Hunk[] };

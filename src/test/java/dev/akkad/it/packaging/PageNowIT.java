@@ -127,8 +127,8 @@ final class PageNowIT {
             });
 
             browser.click("Pause").shows("Resume");
-            assertThat(browser.texts(".chart .u-axis")).hasSize(2 * 7);
-            browser.hover(".chart:last-child .u-over");
+            assertThat(browser.texts(".chart .scale")).hasSize(2 * 7);
+            browser.hover(".chart:last-child .plot");
             Eventually.holds(
                     "a tooltip has time and values",
                     () -> has("[role=tooltip]", "\\d\\d:\\d\\d:\\d\\dlive \\d.*total \\d.*"));

@@ -10,7 +10,7 @@
   </loadfile>
 
   <target name="stage">
-    <exec executable="${basedir}/deploy/stage" failonerror="true">
+    <exec executable="${basedir}/src/build/stage" failonerror="true">
       <env key="AKKAD_TIMESTAMP" value="${project.build.outputTimestamp}" />
       <env key="JAVA_HOME" value="${java.home}" />
       <arg value="--tar" />
@@ -36,7 +36,7 @@
   </target>
 
   <target name="pack" depends="deb">
-    <exec executable="${basedir}/deploy/pack" failonerror="true">
+    <exec executable="${basedir}/src/build/pack" failonerror="true">
       <env key="AKKAD_TIMESTAMP" value="${project.build.outputTimestamp}" />
       <env key="JAVA_HOME" value="${java.home}" />
       <arg value="${work}/stage" />

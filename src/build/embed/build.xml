@@ -41,7 +41,7 @@
     </zip>
     <copy todir="${out}/engine">
       <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/engine/**" />
-      <fileset dir="${basedir}/deploy/maven/engine" />
+      <fileset dir="${basedir}/src/build/embed/engine" />
     </copy>
     <pack from="${out}/engine" to="${inside}/akkad-engine.jar" />
     <copy todir="${inside}">
@@ -64,7 +64,6 @@
         <exclude name="ssl-config*" />
         <!-- Native code. -->
         <exclude name="leveldbjni*" />
-        <exclude name="lz4*" />
         <exclude name="netty*epoll*" />
         <exclude name="netty-tcnative*" />
         <!-- Only the server and its tools use these. -->
@@ -82,24 +81,20 @@
         <exclude name="paranamer*" />
       </fileset>
     </copy>
-    <!-- See EngineJars. akkad.jar comes first: it replaces classes of the LevelDB driver. -->
-    <echo file="${inside}/index.txt" message="${project.version}${line.separator}" />
-    <apply executable="cksum" dir="${inside}" relative="true" parallel="true" failonerror="true"
-        output="${inside}/index.txt" append="true">
-      <filelist dir="${inside}" files="akkad.jar" />
-      <sort>
-        <fileset dir="${inside}" includes="*.jar" excludes="akkad.jar" />
-      </sort>
-    </apply>
+    <java classname="dev.akkad.startup.jars.JarIndex" classpath="${project.build.outputDirectory}" fork="true"
+        failonerror="true">
+      <arg value="${project.version}" />
+      <arg file="${inside}" />
+    </java>
   </target>
 
   <target name="licences" depends="engine" unless="embed.local">
     <loadfile property="index" srcfile="${inside}/index.txt" />
-    <xslt in="${project.build.directory}/bom.xml" out="${inside}/bom.cdx.xml" style="deploy/maven/bom.xsl">
+    <xslt in="${project.build.directory}/bom.xml" out="${inside}/bom.cdx.xml" style="src/build/embed/bom.xsl">
       <param name="packed" expression="${index}" />
       <param name="group" expression="${akkad.embed.group}" />
     </xslt>
-    <xslt in="${inside}/bom.cdx.xml" out="${inside}/THIRD-PARTY.txt" style="deploy/maven/licences.xsl" />
+    <xslt in="${inside}/bom.cdx.xml" out="${inside}/THIRD-PARTY.txt" style="src/build/embed/licences.xsl" />
   </target>
 
   <target name="javadoc" depends="engine" unless="embed.local">
@@ -112,7 +107,7 @@
     </copy>
     <copy todir="${jar}">
       <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/embed/**" />
-      <fileset dir="${basedir}/deploy/maven/api" />
+      <fileset dir="${basedir}/src/build/embed/api" />
     </copy>
     <pack from="${jar}" to="${out}/akkad-embed.jar">
       <attributes>
@@ -122,7 +117,7 @@
       </attributes>
     </pack>
     <pack from="${project.build.sourceDirectory}" to="${out}/akkad-embed-sources.jar" />
-    <copy file="${basedir}/deploy/maven/pom.xml" tofile="${out}/akkad-embed.pom">
+    <copy file="${basedir}/src/build/embed/pom.xml" tofile="${out}/akkad-embed.pom">
       <filterset>
         <filter token="group" value="${akkad.embed.group}" />
         <filter token="version" value="${project.version}" />
