@@ -1,9 +1,19 @@
 # The part of bin/akkad that only a checkout has: it builds the jar when that is missing or older than the sources.
 # shellcheck shell=bash disable=SC2154 # bin/akkad sources this file, and sets home, jar and java_home
 
+is_jar_stale() {
+  [ ! -f "$jar" ] || [ ! -f "$home/target/akkad-ctl.jar" ] || [ ! -d "$home/target/lib" ] ||
+    [ -n "$(find "$home/src/main" "$home/pom.xml" -newer "$jar" -print -quit 2>/dev/null)" ]
+}
+
+# Whether the command $1 needs a build. Only the simulator needs the mutants.
 is_stale() {
-  [ ! -f "$jar" ] || [ ! -f "$home/target/mutants.jar" ] || [ ! -f "$home/target/akkad-ctl.jar" ] ||
-    [ ! -d "$home/target/lib" ] || [ -n "$(find "$home/src/main" "$home/pom.xml" -newer "$jar" -print -quit 2>/dev/null)" ]
+  is_jar_stale || { [ "$1" = sim ] && [ ! -f "$home/target/mutants.jar" ]; }
+}
+
+# Maven keeps a jar whose contents would not change. Its date changes only if it must, because the archives depend on it.
+mark_jar_current() {
+  ! is_jar_stale || touch "$jar"
 }
 
 # Filters Maven's output down to the start of each step.
@@ -16,21 +26,26 @@ show_steps() {
   done >&2
 }
 
+# Builds what the command $1 needs.
 build() {
-  is_stale || return 0
+  is_stale "${1:-}" || return 0
   printf 'akkad: building %s, once\n' "$jar" >&2
-  local log=$home/target/build.log
+  local log=$home/target/build.log maven=(./mvnw -B -Dmaven.test.skip=true -Dakkad.packages.skip)
+  # The build ends before the optimizing compiler pays off.
+  local -x MAVEN_OPTS=${MAVEN_OPTS:--XX:TieredStopAtLevel=1}
+  [ "${1:-}" = sim ] || maven+=(-Pcluster)
+  rm -f "$home/target/mutants.jar"
   [ ! -x "$java_home/bin/javac" ] || export JAVA_HOME=$java_home
-  if ! (cd "$home" && ./mvnw -B -Dmaven.test.skip=true package) 2>&1 9>&- | tee "$log" | show_steps; then
+  if ! (cd "$home" && "${maven[@]}" package) 2>&1 9>&- | tee "$log" | show_steps; then
     tail -n 40 "$log" >&2
     die "the build failed, see above and $log"
   fi
-  touch "$jar"
+  mark_jar_current
 }
 
 # The version of the jar, or of the one that the next start will build.
 checkout_version() {
-  if [ -f "$home/target/version" ] && ! is_stale; then
+  if [ -f "$home/target/version" ] && ! is_jar_stale; then
     printf '%s\n' "$(<"$home/target/version")"
   else
     "$home/deploy/version"

@@ -16,18 +16,35 @@ count_tests() {
   ' "${reports[@]}"
 }
 
+# "seconds class", the slowest first.
+list_classes() {
+  find "$@" -name '*.txt' -exec sed -nE 's/.*Time elapsed: ([0-9.]+) s.* -- in dev\.akkad\.(.*)/\1 \2/p' {} + | sort -rn
+}
+
 show_slowest_classes() {
   echo 'Slowest classes:'
-  find "$@" -name '*.txt' -exec sed -nE 's/.*Time elapsed: ([0-9.]+) s.* -- in dev\.akkad\.(.*)/\1 \2/p' {} + |
-    sort -rn | awk 'NR <= 10 { printf "%6.0f s  %s\n", $1, $2 }'
+  list_classes "$@" | awk 'NR <= 10 { printf "%6.0f s  %s\n", $1, $2 }'
 }
 
 show_groups() {
-  local directory seconds
+  local directory seconds note
   for directory in "$@"; do
     seconds=$(cat "$directory/seconds" 2>/dev/null) && seconds+=' s' || seconds='cut off'
-    printf '%8s  %-13s(%s)\n' "$seconds" "${directory##*/}" "$(count_tests "$directory")"
+    note=
+    [ ! -s "$directory/not-run" ] || note=', not run whole'
+    printf '%8s  %-14s(%s)%s\n' "$seconds" "${directory##*/}" "$(count_tests "$directory")" "$note"
   done
+}
+
+# What this machine could not run, by reason. Each line of a file not-run has a subject, a tab and the reason.
+show_not_run() {
+  local reason subjects
+  find "$@" -name not-run -exec cat {} + | sort -u |
+    awk -F '\t' '{ subjects[$2] = subjects[$2] " " $1 } END { for (reason in subjects) print reason "\t" subjects[reason] }' |
+    while IFS=$'\t' read -r reason subjects; do
+      printf '\nNot run: %s\n' "$reason"
+      fold -s -w 116 <<<"${subjects# }" | sed 's/^/  /'
+    done
 }
 
 # What went wrong, short enough that a tail of the output has it: members' logs first, because causes matter more.
@@ -63,6 +80,7 @@ show_causes() {
 show_summary() {
   echo
   show_groups "$@"
+  show_not_run "$@"
   show_failures "$@"
   printf '\n%s\n' "$(count_tests "$@")"
 }

@@ -4,12 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.it.cluster.Shell;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,120 +12,109 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code .ci/run} in a repository of its own, where {@code bin/check} only moves a clock and writes a report. */
 final class CiScriptTest {
     private static final String GROUPS = """
-            # name tier seconds needs subject
-            check check 600 - the default tier
-            a faults 720 - one
-            b faults 720 - two
-            c faults 720 - three
-            d judges 720 - four
-            e judges 720 - five
-            f judges 60 - a short one
+            # name tier time forks subject
+            check check 100 2 the default tier
+            a faults 120 2 one
+              guards: raft
+            b faults 120 2 two
+            c faults 120 2 three
+            d judges 120 2 four
+            e judges 120 2 five
+              guards: member.watch deploy/helm
+            f judges 10 2 a short one
             """;
 
-    /** Takes its seconds times {@code SLOWNESS}, then runs the file that is named after the group, if there is one. */
+    /** The default tier takes ten minutes times {@code SLOWNESS}. A group then runs the file of its name, if any. */
     private static final String CHECK = """
             #!/bin/bash
             name=${2:-check} report=target/test-reports/${2:-check}
             echo "$name" >>ran
-            echo $(($(<clock) + SLOWNESS * $(awk -v name="$name" '$1 == name { print $3 }' src/test/groups))) >clock
+            seconds=$((6 * SLOWNESS * $(awk -v name="$name" '$1 == name { print $3 }' src/test/groups)))
+            echo $(($(<clock) + seconds)) >clock
             mkdir -p "$report"
+            echo $seconds >"$report/seconds"
             echo '<testsuite tests="2" failures="0">' >"$report/TEST-One.xml"
             [ ! -f "$name.sh" ] || . "./$name.sh"
             """;
 
-    @TempDir
-    private Path home;
+    private ScriptCheckout checkout;
 
     @BeforeEach
-    void createRepository() throws IOException {
-        for (String script : List.of(".ci/run", "src/test/tools/common.sh", "src/test/tools/reports.sh")) {
-            write(script, Files.readString(Path.of(script)));
-        }
-        write("src/test/groups", GROUPS);
-        write("bin/check", CHECK);
-        write("bin/date", "#!/bin/sh\ncat '%s'\n".formatted(home.resolve("clock")));
-        write(".gitignore", "ran\nclock\ntarget\n");
-        shell("git init -q", 0).ok();
-        commit("src/One.java");
-    }
-
-    private void write(String name, String text) throws IOException {
-        Path file = home.resolve(name);
-        Files.createDirectories(file.getParent());
-        Files.setPosixFilePermissions(Files.writeString(file, text), PosixFilePermissions.fromString("rwxr-xr-x"));
-    }
-
-    private void commit(String name) throws IOException {
-        write(name, "new");
-        shell("git add -A && git -c user.name=test -c user.email=test@localhost commit -qm change", 0)
-                .ok();
-    }
-
-    private Shell.Result shell(String command, int slowness) {
-        return Shell.run(
-                Duration.ofMinutes(1),
-                Map.of(
-                        "PATH",
-                        home.resolve("bin") + ":" + System.getenv("PATH"),
-                        "GIT_CONFIG_GLOBAL",
-                        "/dev/null",
-                        "SLOWNESS",
-                        Integer.toString(slowness)),
-                List.of("env", "-C", home.toString(), "sh", "-c", command));
+    void createRepository(@TempDir Path directory) throws IOException {
+        checkout = ScriptCheckout.with(directory, ".ci/run", "src/test/tools/common.sh", "src/test/tools/reports.sh");
+        checkout.write("src/test/groups", GROUPS);
+        checkout.write("bin/check", CHECK);
+        checkout.write("bin/date", "#!/bin/sh\ncat clock\n");
+        checkout.commit("src/test/java/One.java");
     }
 
     private Shell.Result run(int slowness) {
-        return shell("rm -f ran; echo 0 >clock; .ci/run 2>&1", slowness);
-    }
-
-    private List<String> ran() throws IOException {
-        return Files.readAllLines(home.resolve("ran"));
+        return checkout.run("echo 0 >clock; SLOWNESS=" + slowness + " .ci/run");
     }
 
     @Test
     void groupsFillTheHour() throws IOException {
         assertThat(run(1).ok()).contains("in 59 minutes").endsWith("\n12 passed, 0 failed, 0 skipped");
 
-        assertThat(ran()).containsExactly("check", "b", "c", "d", "e", "f");
+        assertThat(checkout.ran()).containsExactly("check", "b", "c", "d", "e", "f");
     }
 
     @Test
     void aSlowMachineRunsFewerGroups() throws IOException {
-        assertThat(run(2).ok()).contains("left for other commits: c d e a");
+        assertThat(run(2).ok()).contains("not run, for lack of time: c d e a");
 
-        assertThat(ran()).containsExactly("check", "b", "f");
+        assertThat(checkout.ran()).containsExactly("check", "b", "f");
     }
 
     @Test
     void aVerySlowMachineStillRunsALongGroup() throws IOException {
         run(3).ok();
 
-        assertThat(ran()).containsExactly("check", "b");
+        assertThat(checkout.ran()).containsExactly("check", "b");
     }
 
     @Test
-    void aRunWithoutAGroupFails() {
-        Shell.Result result = run(8);
+    void groupsThatDoNotFitAreNamedAndFailNothing() throws IOException {
+        assertThat(run(7).ok()).contains("not run, for lack of time: b c d e f a");
+        assertThat(checkout.ran()).containsExactly("check");
+    }
 
-        assertThat(result.exit()).isEqualTo(1);
-        assertThat(result.stdout()).contains("no group ran: bin/check took 80 minutes");
+    @Test
+    void theGroupsThatGuardRecentChangesComeFirst() throws IOException {
+        checkout.commit("src/main/java/dev/akkad/member/watch/Hub.java");
+        checkout.commit("src/main/java/dev/akkad/raft/Leader.java");
+        run(1).ok();
+        assertThat(checkout.ran()).containsExactly("check", "a", "e", "d", "f", "b");
+
+        checkout.write("src/test/java/OneIT.java", "@Group.C\n");
+        checkout.commit("deploy/helm/values.yaml");
+        run(1).ok();
+        assertThat(checkout.ran()).startsWith("check", "e", "c", "a");
+    }
+
+    @Test
+    void whatTheMachineCannotRunIsNamedAndFailsNothing() throws IOException {
+        checkout.write("b.sh", "printf 'OneIT\\tno root\\n' >$report/not-run; exit 3");
+
+        assertThat(run(2).ok()).contains("not run whole", "Not run: no root\n  OneIT");
+        assertThat(checkout.ran()).containsExactly("check", "b", "f");
     }
 
     @Test
     void onlyACommitBeyondTheManualMovesTheRotation() throws IOException {
-        commit("docs/operations/new.md");
-        commit("README.md");
+        checkout.commit("docs/operations/new.md");
+        checkout.commit("README.md");
         run(3).ok();
-        assertThat(ran()).containsExactly("check", "b");
+        assertThat(checkout.ran()).containsExactly("check", "b");
 
-        commit("src/Two.java");
+        checkout.commit("src/Two.java");
         run(3).ok();
-        assertThat(ran()).containsExactly("check", "c");
+        assertThat(checkout.ran()).containsExactly("check", "c");
     }
 
     @Test
     void aFailureEndsTheRunWithItsCauseAndTheMembersLogs() throws IOException {
-        write("b.sh", """
+        checkout.write("b.sh", """
                 echo '<testsuite tests="2" failures="1">' >"$report/TEST-One.xml"
                 echo 'the last words of m1' >"$report/One.members"
                 {
@@ -144,7 +128,7 @@ final class CiScriptTest {
         Shell.Result result = run(1);
 
         assertThat(result.exit()).isEqualTo(1);
-        assertThat(ran()).containsExactly("check", "b");
+        assertThat(checkout.ran()).containsExactly("check", "b");
         assertThat(result.stdout().strip()).endsWith("""
                 the last words of m1
 
@@ -158,8 +142,10 @@ final class CiScriptTest {
     /** The deadline is one real second away when the group starts. */
     @Test
     void aGroupThatHangsIsEndedAndNamed() throws IOException {
-        write("src/test/groups", "check check 4799 - slow\na faults 1 - hangs\n");
-        write("a.sh", "tail -f /dev/null");
+        checkout.write("src/test/groups", "check check 100 2 quick\na faults 1 2 hangs\n");
+        // The clock jumps once the group has been chosen.
+        checkout.write("bin/date", "#!/bin/sh\ncat clock; [ ! -s ran ] || echo 4799 >clock\n");
+        checkout.write("a.sh", "tail -f /dev/null");
 
         Shell.Result result = run(1);
 

@@ -182,4 +182,16 @@ public final class Group {
     @Target({ElementType.TYPE, ElementType.METHOD})
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Bench {}
+
+    @Tag("units")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Units {}
+
+    @Tag("api")
+    @Tag("judges")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Api {}
 }

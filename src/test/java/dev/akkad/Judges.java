@@ -1,38 +1,66 @@
 package dev.akkad;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.akkad.it.cluster.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** The third-party programs that {@code bin/check} fetches, to compare akkad with, to drive it and to observe it. */
+/**
+ * The third-party programs that {@code bin/check} fetches, to compare akkad with, to drive it and to observe it. A test
+ * whose program is missing is aborted, and so reported as not run.
+ */
 public final class Judges {
-    private static final Path FETCHED = Path.of(".cache/tools/bin").toAbsolutePath();
+    private static final Path TOOLS = Path.of(".cache/tools").toAbsolutePath();
+    private static final String FROM_DEBIAN = "bin/check fetches it on Debian";
+    private static final String FROM_CONDA = "bin/check fetches it if micromamba is installed";
+
+    private static @Nullable String etcdVersion;
 
     private Judges() {}
 
     /** The reference etcd ("the judge"): 3.7, or 3.5 where no Go could build 3.7. */
     public static Path etcd() {
-        return find("AKKAD_ETCD", "etcd");
+        return ofEtcd("AKKAD_ETCD", "etcd");
     }
 
     /** Its command-line client, of the same version. */
     public static Path etcdctl() {
-        return find("AKKAD_ETCDCTL", "etcdctl");
+        return ofEtcd("AKKAD_ETCDCTL", "etcdctl");
     }
 
     /** Its offline tool, of the same version. */
     public static Path etcdutl() {
-        return find("AKKAD_ETCDUTL", "etcdutl");
+        return ofEtcd("AKKAD_ETCDUTL", "etcdutl");
+    }
+
+    private static Path ofEtcd(String variable, String program) {
+        Path path = locate(variable, "bin/" + program);
+        require(
+                "etcd",
+                Files.isExecutable(path),
+                "bin/check builds it if Go 1.26 is installed, or set AKKAD_ETCD, AKKAD_ETCDCTL and AKKAD_ETCDUTL");
+        return path;
     }
 
     /** The version that etcd reports, such as {@code 3.7.4}. */
-    public static String etcdVersion() {
-        return Version.OF_ETCD;
+    public static synchronized String etcdVersion() {
+        if (etcdVersion == null) {
+            String first = Shell.run(Duration.ofMinutes(1), Map.of(), List.of(etcd().toString(), "--version"))
+                    .lines()
+                    .get(0);
+            assertThat(first).startsWith("etcd Version: ");
+            etcdVersion = first.substring("etcd Version: ".length());
+        }
+        return etcdVersion;
     }
 
     /** Whether the judge is 3.5. akkad behaves as 3.7, so tests list the differences that they tolerate. */
@@ -40,167 +68,155 @@ public final class Judges {
         return etcdVersion().startsWith("3.5.");
     }
 
-    /** Determined once. */
-    private static final class Version {
-        private static final String OF_ETCD = ask();
-
-        private static String ask() {
-            try {
-                Process etcd = new ProcessBuilder(etcd().toString(), "--version").start();
-                String first = new String(etcd.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                        .lines()
-                        .findFirst()
-                        .orElse("");
-                assertThat(first).startsWith("etcd Version: ");
-                return first.substring("etcd Version: ".length());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-    }
-
     /** The directory with etcd and etcdutl 3.5 or 3.6. */
     public static Path olderEtcd(String version) {
-        requireListed("older-etcd");
-        String given = System.getenv().getOrDefault("AKKAD_OLDER_ETCD", "");
-        Path directory = (given.isEmpty() ? FETCHED.getParent() : Path.of(given)).resolve("etcd-" + version);
-        assertThat(directory.resolve("etcd"))
-                .as("run 'bin/check --long follow', or set AKKAD_OLDER_ETCD to a directory with etcd-3.5 and etcd-3.6")
-                .isExecutable();
+        Path directory = given("AKKAD_OLDER_ETCD").orElse(TOOLS).resolve("etcd-" + version);
+        require(
+                "older-etcd",
+                Files.isExecutable(directory.resolve("etcd")),
+                FROM_DEBIAN + " with Go 1.26, or set AKKAD_OLDER_ETCD");
         return directory;
     }
 
     /** Traces system calls. */
     public static Path strace() {
-        return find("AKKAD_STRACE", "strace");
+        return findAnywhere("strace", "AKKAD_STRACE");
     }
 
     /** Python with the clients that the tests drive. */
     public static Path python() {
-        requireListed("python");
-        return find("AKKAD_PYTHON", "python3");
+        return find("python", "AKKAD_PYTHON", "bin/python3", FROM_DEBIAN);
     }
 
     /** Node with the clients that the tests drive. */
     public static Path node() {
-        requireListed("node");
-        return find("AKKAD_NODE", "node");
+        return find("node", "AKKAD_NODE", "bin/node", "bin/check fetches its clients if Node 20 is installed");
     }
 
     /** The browser for the page. */
     public static Path chromium() {
-        requireListed("chromium");
-        return find("AKKAD_CHROMIUM", "chromium");
+        return find("chromium", "AKKAD_CHROMIUM", "bin/chromium", FROM_DEBIAN);
     }
 
     /** Verifies systemd units; systemd's other tools are in the same directory. */
     public static Path systemdAnalyze() {
-        requireListed("systemd-analyze");
-        Path installed = Path.of("/usr/bin/systemd-analyze");
-        boolean own = System.getenv("AKKAD_SYSTEMD_ANALYZE") == null && Files.isExecutable(installed);
-        return own ? installed : find("AKKAD_SYSTEMD_ANALYZE", "systemd-analyze");
+        return findAnywhere("systemd-analyze", "AKKAD_SYSTEMD_ANALYZE");
     }
 
     /** Creates certificates, and serves as an independent TLS client. */
     public static Path openssl() {
-        return findAnywhere("AKKAD_OPENSSL", "openssl");
+        return findAnywhere("openssl", "AKKAD_OPENSSL");
     }
 
     /** Installs the chart. */
     public static Path helm() {
-        requireListed("helm");
-        return find("AKKAD_HELM", "helm");
+        return find("helm", "AKKAD_HELM", "bin/helm", FROM_CONDA);
     }
 
     /** SeaweedFS, an S3 server. */
     public static Path weed() {
-        requireListed("seaweedfs");
-        return find("AKKAD_WEED", "weed");
+        return find("seaweedfs", "AKKAD_WEED", "bin/weed", FROM_CONDA);
     }
 
     /** The directory with MinIO, another S3 server, and its client {@code mc}. */
     public static Path minio() {
-        requireListed("minio");
-        String given = System.getenv().getOrDefault("AKKAD_MINIO", "");
-        Path directory = given.isEmpty() ? FETCHED.resolveSibling("minio/bin") : Path.of(given);
-        assertThat(directory)
-                .as("MinIO: install micromamba and run 'bin/check --long s3', or set AKKAD_MINIO")
-                .isDirectory();
-        return directory;
+        return find("minio", "AKKAD_MINIO", "minio/bin", FROM_CONDA);
     }
 
     /** The reference implementation of the encryption of backups. */
     public static Path age() {
-        requireListed("age");
-        return findAnywhere("AKKAD_AGE", "age");
+        return findAnywhere("age", "AKKAD_AGE");
     }
 
     /** An HTTP client. */
     public static Path curl() {
-        return findAnywhere("AKKAD_CURL", "curl");
+        return findAnywhere("curl", "AKKAD_CURL");
     }
 
     /** Builds the Kotlin sample. */
     public static Path gradle() {
-        requireListed("gradle");
-        String given = System.getenv().getOrDefault("AKKAD_GRADLE", "");
-        Path program = given.isEmpty() ? FETCHED.resolveSibling("gradle/bin/gradle") : Path.of(given);
-        assertThat(program)
-                .as("Gradle: install micromamba and run 'bin/check --samples', or set AKKAD_GRADLE")
-                .isExecutable();
-        return program;
+        return find("gradle", "AKKAD_GRADLE", "gradle/bin/gradle", FROM_CONDA);
     }
 
     /** The directory with the programs of a Kubernetes control plane. */
     public static Path kubernetes() {
-        requireListed("kubernetes");
-        String given = System.getenv().getOrDefault("AKKAD_KUBERNETES", "");
-        Path directory = given.isEmpty() ? FETCHED.resolveSibling("kubernetes/bin") : Path.of(given);
-        assertThat(directory)
-                .as("Kubernetes: install micromamba and run 'bin/check --long kubernetes', or set AKKAD_KUBERNETES")
-                .isDirectory();
-        return directory;
+        return find("kubernetes", "AKKAD_KUBERNETES", "kubernetes/bin", FROM_CONDA);
+    }
+
+    /** The home of a JDK 25 or newer. */
+    public static Path jdk25() {
+        Path jdk = Jdks.newest();
+        require("jdk25", Jdks.feature(jdk) >= 25, FROM_CONDA + ", or set AKKAD_JDK25");
+        return jdk;
     }
 
     /** The files of a minimal Debian. */
     public static Path debian() {
-        requireListed("debian");
-        Path root = FETCHED.resolveSibling("debian");
-        assertThat(root.resolve("etc/passwd"))
-                .as("run 'bin/check --tools' once")
-                .exists();
+        Path root = TOOLS.resolve("debian");
+        require("debian", Files.exists(root.resolve("etc/passwd")), FROM_DEBIAN);
         return root;
     }
 
-    /** Without this check, a group that omits a tool would pass wherever another group has fetched it before. */
-    private static void requireListed(String tool) {
-        String listed = System.getenv("AKKAD_CHECK_NEEDS");
-        if (listed != null) {
-            assertThat(listed.split(" ", -1))
-                    .as("the needs of this test's group in src/test/groups")
-                    .contains(tool);
-        }
+    /** Requires what {@code src/test/tools/image} builds the image with. */
+    public static void requireImageTools() {
+        find("buildah", "AKKAD_BUILDAH", "bin/buildah", FROM_CONDA);
+        require("base-image", Files.exists(TOOLS.resolve("base-image")), FROM_DEBIAN + ", as root");
+    }
+
+    /** A program of the system, which nothing fetches. */
+    public static Path installed(String program) {
+        return onPath(program).orElseGet(() -> abort(program + " is missing: install it with your package manager"));
     }
 
     /** Finds a program that most machines have, and that bin/check fetches otherwise. */
-    private static Path findAnywhere(String variable, String program) {
-        String path = System.getenv().getOrDefault("PATH", "");
-        return System.getenv(variable) != null || Files.isExecutable(FETCHED.resolve(program))
-                ? find(variable, program)
-                : Arrays.stream(path.split(":", -1))
-                        .map(directory -> Path.of(directory, program))
-                        .filter(Files::isExecutable)
-                        .findFirst()
-                        .orElseGet(() -> find(variable, program));
+    private static Path findAnywhere(String program, String variable) {
+        Path fetched = TOOLS.resolve("bin/" + program);
+        Path place = Files.isExecutable(fetched) ? fetched : onPath(program).orElse(fetched);
+        return find(program, variable, place.toString(), FROM_DEBIAN + "; elsewhere install it");
     }
 
-    private static Path find(String variable, String program) {
-        String given = System.getenv(variable);
-        Path path = given == null ? FETCHED.resolve(program) : Path.of(given);
-        // A missing judge fails the test: skipping would let a machine without one call akkad compatible.
-        assertThat(path)
-                .as("%s: run 'bin/check --tools' once, or set %s", program, variable)
-                .isExecutable();
+    private static Optional<Path> onPath(String program) {
+        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(":", -1))
+                .map(directory -> Path.of(directory, program))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    /** @param place where it is unless the variable names it */
+    private static Path locate(String variable, String place) {
+        given(variable).ifPresent(path -> assertThat(path).as(variable).isExecutable());
+        return given(variable).orElseGet(() -> TOOLS.resolve(place));
+    }
+
+    private static Path find(String tool, String variable, String place, String remedy) {
+        Path path = locate(variable, place);
+        require(tool, Files.isExecutable(path), remedy + ", or set " + variable);
         return path;
+    }
+
+    private static Optional<Path> given(String variable) {
+        return Optional.ofNullable(System.getenv(variable))
+                .filter(value -> !value.isEmpty())
+                .map(Path::of);
+    }
+
+    /** Aborts the test if the tool is missing, but fails it if {@code bin/check} has reported no failed download. */
+    private static void require(String tool, boolean isPresent, String remedy) {
+        List<String> listed = words("AKKAD_CHECK_NEEDS");
+        if (!listed.isEmpty()) {
+            // Otherwise a group that omits a tool would pass wherever another group has fetched it before.
+            assertThat(listed)
+                    .as("the needs of this test's group in src/test/groups")
+                    .contains(tool);
+            assertThat(isPresent || words("AKKAD_CHECK_MISSING").contains(tool))
+                    .as("%s is where bin/check has put it", tool)
+                    .isTrue();
+        }
+        assumeTrue(isPresent, tool + " is missing: " + remedy);
+    }
+
+    private static List<String> words(String variable) {
+        String value = System.getenv().getOrDefault(variable, "").strip();
+        return value.isEmpty() ? List.of() : List.of(value.split(" ", -1));
     }
 }

@@ -46,6 +46,7 @@ final class ParsersTest {
     }
 
     @Test
+    @Group.Units
     void addresses() {
         List<String> urls = List.of("http://127.0.0.1:2379", "http://[::1]:1", "http://etcd-0.cluster:65535");
         Damage.checkText(urls, text -> EtcdUrl.parse(text).isBindable(), IllegalArgumentException.class);
@@ -78,6 +79,7 @@ final class ParsersTest {
     }
 
     @Test
+    @Group.Units
     void typedTextKeepsAnyBytes() {
         Damage.check(
                 Damage.utf8(List.of("größe 💀 \uFFFD")),

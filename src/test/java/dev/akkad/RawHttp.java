@@ -125,8 +125,16 @@ public final class RawHttp implements AutoCloseable {
     /** Reads and discards a chunked body, and returns its length. */
     public long drain() {
         long bytes = 0;
-        while (nextOfChunks() >= 0) {
-            bytes++;
+        try {
+            while (nextOfChunks() >= 0) {
+                // All but a chunk's last byte, after which its line end must be read.
+                int skipped = Math.max(0, chunkLeft - 1);
+                in.skipNBytes(skipped);
+                chunkLeft -= skipped;
+                bytes += 1L + skipped;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return bytes;
     }

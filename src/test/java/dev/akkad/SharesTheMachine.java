@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks integration tests that may run beside others so marked, in a second JVM: they mostly wait, and no assertion
+ * Marks integration tests that may run beside others so marked, in other JVMs, because no assertion
  * depends on machine load. All other integration tests run alone.
  */
 @Tag("shares-the-machine")

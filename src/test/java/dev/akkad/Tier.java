@@ -12,15 +12,15 @@ import org.junit.jupiter.api.Tag;
  * runs in the default tier and in a group may ask {@link #current} for its size.
  */
 public enum Tier {
-    /** {@code bin/check}: ten minutes on two cores. */
+    /** {@code bin/check}: a few minutes on two cores. */
     CHECK,
-    /** {@code bin/check --long faults}: members under faults, as processes unless a test says otherwise. */
+    /** {@code bin/check --long faults}: members under faults. */
     FAULTS,
     /** {@code bin/check --long packaging}: packages, upgrades, the manual's walks, the browser. */
     PACKAGING,
     /** {@code bin/check --long judges}: other clients, and the tests themselves against etcd. */
     JUDGES,
-    /** Tests selected by name, or Maven called directly: each test once, at its full size. */
+    /** Tests selected by name: each test once, at its full size. */
     ANY;
 
     public static Tier current() {

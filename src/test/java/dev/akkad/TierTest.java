@@ -94,15 +94,31 @@ final class TierTest {
     }
 
     @Test
-    void noGroupIsListedWithMoreThanTwelveMinutes() throws IOException {
+    void noGroupIsListedWithMoreThanFourTimesTheDefaultTier() throws IOException {
         assertThat(table())
                 .allSatisfy(
-                        row -> assertThat(Integer.parseInt(row[2])).as(row[0]).isBetween(1, 12 * 60));
+                        row -> assertThat(Integer.parseInt(row[2])).as(row[0]).isBetween(1, 400));
+    }
+
+    @Test
+    void everyPackageIsGuardedAndEveryGuardExists() throws IOException {
+        Path root = Path.of("src/main/java/dev/akkad");
+        List<Path> guarded = Files.readAllLines(Path.of("src/test/groups")).stream()
+                .filter(line -> line.startsWith("  guards: "))
+                .flatMap(line -> Stream.of(line.strip().split(" ", -1)).skip(1))
+                .map(guard -> guard.contains("/") ? Path.of(guard) : root.resolve(guard.replace('.', '/')))
+                .toList();
+
+        assertThat(guarded).allMatch(Files::exists);
+        try (Stream<Path> files = Files.walk(root)) {
+            assertThat(files.skip(1).filter(Files::isDirectory))
+                    .allMatch(directory -> guarded.stream().anyMatch(directory::startsWith));
+        }
     }
 
     private static Stream<String[]> table() throws IOException {
         return Files.readAllLines(Path.of("src/test/groups")).stream()
-                .filter(line -> !line.startsWith("#"))
+                .filter(line -> line.matches("[a-z].*"))
                 .map(line -> line.split(" +", -1));
     }
 }

@@ -2,6 +2,7 @@ package dev.akkad.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,7 @@ final class ConnectionCareTest {
     }
 
     @Test
+    @Group.Units
     void aClientThatAnswersPingsIsPingedAgain() {
         try (RawHttp2 client = new RawHttp2(fixture.number())) {
             client.call(1, WATCH);

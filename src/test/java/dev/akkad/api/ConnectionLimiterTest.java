@@ -2,6 +2,7 @@ package dev.akkad.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.Slow;
 import dev.akkad.api.call.ApiSettings;
@@ -123,6 +124,7 @@ final class ConnectionLimiterTest {
     /** Before the first record is complete, TLS has no time-out of its own that could close the connection. */
     @ParameterizedTest
     @ValueSource(strings = {"", "\26\3\1", "\26\3\1\1\0\1", "GET / HTTP/1.1\r\n"})
+    @Group.Units
     void aSlowHandshakeIsClosed(String begin) throws IOException, TlsException {
         listen(SHORT, tls());
 
@@ -130,6 +132,7 @@ final class ConnectionLimiterTest {
     }
 
     @Test
+    @Group.Units
     void theHeadOfTheNextRequestMustNotBeSlowEither() throws IOException {
         listen(FAIR, null);
         Socket socket = connect(REQUEST);
@@ -142,6 +145,7 @@ final class ConnectionLimiterTest {
 
     /** Waits three timeouts: a connection may be idle, and a body may be slow. */
     @Test
+    @Group.Units
     void aConnectionMayIdleAfterItsFirstRequest() throws IOException {
         listen(FAIR, null);
         Socket idle = connect(REQUEST);

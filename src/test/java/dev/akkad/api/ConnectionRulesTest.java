@@ -3,6 +3,7 @@ package dev.akkad.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Slow;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.Frames;
@@ -347,6 +348,7 @@ final class ConnectionRulesTest {
 
     /** Every response shrinks the connection's window; if the server miscounted, the client would disconnect. */
     @Test
+    @Group.Units
     void manyAnswersStayWithinTheWindowOfTheConnection() {
         fixture.member.machine = any -> FakeMember.done(new Response.Put(43, null));
         HttpClientConnection connection = connect();
@@ -359,7 +361,7 @@ final class ConnectionRulesTest {
     void theConnectionAdvertisesItsLimits() {
         HttpClientConnection connection = connect();
 
-        assertThat(connection.remoteSettings().getMaxConcurrentStreams()).isEqualTo(0xFFFF_FFFFL);
+        assertThat(connection.remoteSettings().getMaxConcurrentStreams()).isEqualTo(Integer.MAX_VALUE);
         assertThat(connection.remoteSettings().getInitialWindowSize()).isEqualTo(1024 * 1024);
     }
 

@@ -3,6 +3,7 @@ package dev.akkad.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.RawHttp;
 import dev.akkad.Slow;
 import dev.akkad.api.call.AnswerLoss;
@@ -351,6 +352,7 @@ final class GatewayTest {
     }
 
     @Test
+    @Group.Units
     void aLongRangeFollowsTheClientsPace() {
         Bytes value = Bytes.wrap(new byte[100_000]);
         KeyValue kv = new KeyValue(Bytes.utf8("k"), 2, 3, 2, value, 0);

@@ -2,6 +2,7 @@ package dev.akkad.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.cli.session.Io;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.store.DataDir;
@@ -103,6 +104,7 @@ final class AkkadutlTest {
 
     @ParameterizedTest
     @MethodSource("stoppedDirectories")
+    @Group.Units
     void aDirectoryOfAnyReleaseIsReadWithoutAChange(Released released) throws IOException, InterruptedException {
         Path directory = released.unpackTo(root.resolve("data"));
         String data = directory.toString();

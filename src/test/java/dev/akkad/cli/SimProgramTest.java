@@ -2,6 +2,7 @@ package dev.akkad.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import java.io.IOException;
@@ -53,6 +54,7 @@ final class SimProgramTest {
     }
 
     @Test
+    @Group.Simulation
     void aMutantIsReportedByExitCodeWithAReplayCommand() {
         assertThat(run("--scenario", "stale-read", "--seed", "1", "--mutant", "read-local", "--no-shrink"))
                 .isEqualTo(1);
@@ -62,6 +64,7 @@ final class SimProgramTest {
     }
 
     @Test
+    @Group.Simulation
     void theSmallestRunFailsToo() {
         assertThat(run("--scenario", "stale-read", "--seed", "1", "--set", "seconds=3", "--mutant", "read-local"))
                 .isEqualTo(1);

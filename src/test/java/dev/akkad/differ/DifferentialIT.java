@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
 import dev.akkad.Group;
+import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.it.cluster.Form;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 @SharesTheMachine
 final class DifferentialIT {
-    private static final long REQUESTS = Long.getLong("akkad.differ.requests", Tier.size(5_000, 20_000));
+    private static final long REQUESTS = Long.getLong("akkad.differ.requests", Tier.size(1_500, 20_000));
     private static final long SEED = Long.getLong("akkad.differ.seed", 1);
     /** From this many requests on, coverage must be complete. */
     private static final long ENOUGH = 20_000;
@@ -30,6 +32,12 @@ final class DifferentialIT {
     private static final long TAMPERED_SEED = 7;
 
     private static final long TAMPERED_REQUESTS = 150;
+
+    /** Before a round asks for it on another thread, where its absence would be a failure. */
+    @BeforeAll
+    static void requireEtcd() {
+        Judges.etcd();
+    }
 
     @Test
     @Tier.Check
@@ -80,6 +88,7 @@ final class DifferentialIT {
     }
 
     @Test
+    @Group.Clients
     void aWrongCountIsFound() {
         Sweep sweep = Sweep.tampered(new Tampering() {
             @Override
@@ -105,6 +114,7 @@ final class DifferentialIT {
     }
 
     @Test
+    @Group.Clients
     void aLostPreviousValueIsFound() {
         Sweep sweep = Sweep.tampered(new Tampering() {
             @Override

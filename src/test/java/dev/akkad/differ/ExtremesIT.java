@@ -3,6 +3,8 @@ package dev.akkad.differ;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.Test;
  * begin, {@code seed}, seeded {@code requests} in a round, and their highest {@code rate} a second.
  */
 @Group.Limits
+@AsProcesses
+@SharesTheMachine
 final class ExtremesIT {
     private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("akkad.extremes.minutes", 0));
     private static final long SEED = Long.getLong("akkad.extremes.seed", 1);

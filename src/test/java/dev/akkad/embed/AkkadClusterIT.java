@@ -44,11 +44,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The packaged artifact, through jetcd: starting, settings and the changes that a test makes to the data. */
 @ExtendWith(UnpackagedEngine.class)
 @SharesTheMachine
-@Tier.Check
 @Group.Embedding
 final class AkkadClusterIT {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 7})
+    @Tier.Check
     void everyMemberServesAtOnce(int size) {
         try (AkkadCluster etcd = AkkadCluster.start(size);
                 Jetcd client = Jetcd.of(etcd)) {

@@ -7,7 +7,6 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.embed.jetcd.Etcd;
 import dev.akkad.embed.jetcd.EtcdClusterExtension;
 import dev.akkad.embed.junit.AkkadExtension;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -33,9 +31,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Runs small test classes in a JUnit of their own, and looks at the clusters that they got. */
-@ExtendWith(UnpackagedEngine.class)
 @SharesTheMachine
-@Tier.Check
 @Group.Embedding
 final class AkkadExtensionIT {
     private static final List<AkkadCluster> SEEN = new CopyOnWriteArrayList<>();

@@ -10,7 +10,6 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import io.etcd.jetcd.kv.PutResponse;
 import java.io.IOException;
 import java.net.Socket;
@@ -22,19 +21,16 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The faults that a test can give an embedded cluster, as jetcd meets them. */
-@ExtendWith(UnpackagedEngine.class)
 @SharesTheMachine
-@Tier.Check
 @Group.Embedding
 final class EmbeddedFaultsIT {
     /** The long form is 1000. */
-    private static final int RESTARTS = Integer.getInteger("akkad.embed.restarts", Tier.size(3, 30));
+    private static final int RESTARTS = Integer.getInteger("akkad.embed.restarts", 30);
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -15,13 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The logging flags of an embedded cluster. */
-@ExtendWith(UnpackagedEngine.class)
 @SharesTheMachine
-@Tier.Check
 @Group.Embedding
 final class EmbeddedLogIT {
     private static AkkadCluster start(String... flags) {

@@ -9,6 +9,7 @@ import dev.akkad.Group;
 import dev.akkad.backup.RunningCommand;
 import dev.akkad.backup.Subject;
 import dev.akkad.backup.Tools;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Program;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Cut-overs under clients, and under faults. */
 @Group.Follow
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@AsProcesses
 final class CutOverIT {
     @ParameterizedTest
     @CsvSource({"ETCD,AKKAD", "AKKAD,AKKAD", "AKKAD,ETCD"})

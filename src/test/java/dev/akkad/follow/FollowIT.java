@@ -14,6 +14,7 @@ import dev.akkad.Tier;
 import dev.akkad.backup.RunningCommand;
 import dev.akkad.backup.Subject;
 import dev.akkad.backup.Tools;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Group.Follow
 @SharesTheMachine
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@AsProcesses(inCheck = false)
 final class FollowIT {
 
     @ParameterizedTest

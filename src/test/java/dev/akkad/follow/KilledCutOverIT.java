@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Group;
 import dev.akkad.backup.RunningCommand;
 import dev.akkad.backup.Subject;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.wire.pb.standbypb.StandbyMode;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The real command gets {@code kill -9} after each of its changes, with three members on each side and clients. */
 @Group.CutOver
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@AsProcesses
 final class KilledCutOverIT {
     @ParameterizedTest
     @CsvSource({"ETCD,AKKAD", "AKKAD,AKKAD", "AKKAD,ETCD"})

@@ -13,6 +13,7 @@ import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.backup.RunningCommand;
 import dev.akkad.client.Rpcs;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.machine.Fences;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Group.Follow
 @SharesTheMachine
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@AsProcesses
 final class LongRunningReplicatorIT {
     @TempDir
     private Path directory;

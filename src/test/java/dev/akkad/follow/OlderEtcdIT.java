@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** In from etcd 3.5 and 3.6 and back, with three members on each side and mutual TLS. */
 @Group.Follow
@@ -39,13 +39,8 @@ final class OlderEtcdIT {
     @TempDir
     private Path directory;
 
-    /** Where no Go could build the judge, it could not build 3.6 either. */
-    static List<String> versions() {
-        return Judges.isEtcd35() ? List.of("3.5") : List.of("3.5", "3.6");
-    }
-
     @ParameterizedTest
-    @MethodSource("versions")
+    @ValueSource(strings = {"3.5", "3.6"})
     void historyLeasesAndUsersMoveInAndBack(String version) throws IOException {
         RoundTrip trip = start(Judges.olderEtcd(version));
         trip.serving().akkadctl("user", "add", "root:secret").ok();
@@ -65,7 +60,7 @@ final class OlderEtcdIT {
 
     /** Replay sends a window of revisions at once, and etcd may reorder them. */
     @ParameterizedTest
-    @MethodSource("versions")
+    @ValueSource(strings = {"3.5", "3.6"})
     void aRevisionThatArrivesEarlyIsAppliedByNoMember(String version) {
         TestCluster cluster = TestCluster.create(Program.ETCD, RoundTrip.MEMBERS);
         cluster.members()

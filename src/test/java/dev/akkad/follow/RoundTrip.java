@@ -8,6 +8,7 @@ import dev.akkad.backup.Subject;
 import dev.akkad.backup.Tools;
 import dev.akkad.it.cluster.ClusterExtension;
 import dev.akkad.it.cluster.ClusterMember;
+import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
@@ -24,8 +25,6 @@ import java.util.stream.Stream;
  */
 public final class RoundTrip {
     public static final int MEMBERS = 3;
-
-    private static final List<String> TIMEOUTS = List.of("--dial-timeout=60s", "--command-timeout=60s");
 
     private final Side etcd = new Side(Program.ETCD);
     private final Side akkad = new Side(Program.AKKAD);
@@ -168,7 +167,7 @@ public final class RoundTrip {
     }
 
     private Object[] line(List<String> command, String... flags) {
-        return Stream.of(command, List.of(flags), clientFlags, TIMEOUTS)
+        return Stream.of(command, List.of(flags), clientFlags, Etcdctl.PATIENCE)
                 .flatMap(List::stream)
                 .toArray();
     }

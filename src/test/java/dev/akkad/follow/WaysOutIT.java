@@ -16,6 +16,7 @@ import dev.akkad.backup.Hints;
 import dev.akkad.backup.RunningCommand;
 import dev.akkad.backup.Subject;
 import dev.akkad.backup.Tools;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Group.CutOver
 @SharesTheMachine
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@AsProcesses
 final class WaysOutIT {
     @TempDir
     private Path directory;

@@ -2,6 +2,7 @@ package dev.akkad.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Quiet;
 import dev.akkad.machine.request.Outcome;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A store that is slow to defragment. */
 @ExtendWith(Quiet.class)
+@Group.Units
 final class DefragmentTest {
     private static final long CLUSTER = 7;
     private static final long MEMBER = 1;

@@ -3,6 +3,7 @@ package dev.akkad.mvcc;
 import static dev.akkad.mvcc.HashSegments.REVISIONS_PER_SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.MemoryStore;
 import java.util.ArrayDeque;
@@ -124,6 +125,7 @@ class KeyspaceHasherTest {
     /** With unfinished deletions, compactions that are not hashed, and restarts. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
+    @Group.Units
     void randomHistoriesHashAsTheirBytesDo(long seed) {
         Random random = new Random(seed);
         fill();

@@ -3,6 +3,7 @@ package dev.akkad.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Judges;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ final class VersionScriptTest {
 
     @Test
     void commitsSortBetweenTheReleases() throws Exception {
+        Judges.installed("dpkg");
         String script = """
                 git init -q
                 former=0.1.0

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
+import dev.akkad.Tier;
 import dev.akkad.sim.options.Fault;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.options.Setting;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(Quiet.class)
 @Slow
 final class DeterminismTest {
-    private static final List<Long> SEEDS = List.of(3L, 5L, 12L);
+    private static final List<Long> SEEDS = List.of(3L, 5L, 12L).subList(0, Tier.size(1, 3));
     private static final long SECONDS = 6;
     private static final long STRIKES_PER_MINUTE = 30;
 
@@ -46,6 +47,8 @@ final class DeterminismTest {
     }
 
     @Test
+    @Tier.Check
+    @Group.Simulation
     void theSameSeedGivesTheSameRunTwice() {
         assertThat(digests()).isEqualTo(digests()).doesNotHaveDuplicates();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
 import dev.akkad.Quiet;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.sim.loop.Chance;
 import dev.akkad.sim.options.Options;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** How long writes stop when the leader crashes, by the simulated clock. {@code FaultsIT} kills real leaders. */
 @ExtendWith(Quiet.class)
 @Group.Crashes
+@SharesTheMachine
 final class FailoverTimeIT {
     private static final int SEEDS = 50;
 

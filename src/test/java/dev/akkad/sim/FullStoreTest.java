@@ -2,6 +2,7 @@ package dev.akkad.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
@@ -55,6 +56,7 @@ final class FullStoreTest {
 
     /** Of 130,000 obsolete revisions, a compaction may delete 100,000 between two store writes. */
     @Test
+    @Group.Simulation
     void aCompactionWaitsForTheStoreButItsCallerNotForEver() {
         play(stage -> {
             SimMember member = stage.leader();
@@ -111,6 +113,7 @@ final class FullStoreTest {
     /** Long keys with small values, whose tombstones are as large as the data. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
+    @Group.Simulation
     void disksThatWritesHaveFilledAreEmptiedByDeletingInParts(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         long capacity = random.nextLong(1 << 20, 4 << 20);
@@ -127,6 +130,7 @@ final class FullStoreTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 20})
+    @Group.Simulation
     void membersWithRoomDoNotFillASmallPeerWithDeletes(int keysAtATime) {
         play(Scenario.GUARDS.options(1), stage -> {
             stage.followers().get(0).trouble().limit(CAPACITY);
@@ -141,6 +145,7 @@ final class FullStoreTest {
     }
 
     @Test
+    @Group.Simulation
     void deletesThatFitOnlyAloneDoNotPassTogetherAtDifferentMembers() {
         play(Scenario.GUARDS.options(1), stage -> {
             List<SimMember> members = stage.world.members();
@@ -173,6 +178,7 @@ final class FullStoreTest {
     }
 
     @Test
+    @Group.Simulation
     void aLargeExpiryLeavesTheRoomThatItDidNotUse() {
         play(Scenario.GUARDS.options(1), stage -> {
             SimMember leader = stage.leader();
@@ -281,6 +287,7 @@ final class FullStoreTest {
     }
 
     @Test
+    @Group.Simulation
     void theNemesisLetsWritesFillDisksUntilDeletesAreRefused() {
         assertThat(LongStream.rangeClosed(1, 20)
                         .mapToObj(seed -> Simulation.run(Scenario.SMALL_VOLUMES.options(seed)))

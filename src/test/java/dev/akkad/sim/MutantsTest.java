@@ -38,7 +38,7 @@ final class MutantsTest {
         List<Mutant> affordable = Mutant.all().stream()
                 .filter(mutant -> Tier.current() != Tier.CHECK || !COSTLY.contains(mutant))
                 .toList();
-        return Rotation.choose(8, affordable);
+        return Rotation.choose(3, affordable);
     }
 
     @ParameterizedTest

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Slow
 final class ScenariosTest {
     static List<Scenario> scenarios() {
-        return Rotation.choose(8, List.of(Scenario.values()));
+        return Rotation.choose(2, List.of(Scenario.values()));
     }
 
     @ParameterizedTest

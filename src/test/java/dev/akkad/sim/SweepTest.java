@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
-import dev.akkad.Tier;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Report;
@@ -19,12 +18,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Slow
 final class SweepTest {
     @Test
-    @Tier.Check
     @Group.Simulation
     void aShortSweepIsSound() throws InterruptedException {
         List<Report> failed = new ArrayList<>();
-        long last = Tier.size(102, 112);
-        Sweep sweep = new Sweep(101, last, seed -> Options.of(seed).with(Setting.SECONDS, 20), null, report -> {
+        Sweep sweep = new Sweep(101, 112, seed -> Options.of(seed).with(Setting.SECONDS, 20), null, report -> {
             if (!report.findings().isEmpty()) {
                 failed.add(report);
             }

@@ -223,6 +223,7 @@ final class VerdictTest {
     }
 
     @Test
+    @Group.Simulation
     void transfersAreNoFlappingAndADeadLearnerIsNamed() {
         play(CALM, stage -> {
             SimMember learner = addLearner(stage);
@@ -276,6 +277,7 @@ final class VerdictTest {
     }
 
     @Test
+    @Group.Simulation
     void aStaleBackupIsKnownAfterRestartsAndOnANewMember() {
         play(CALM, stage -> {
             LastBackup backup = new LastBackup(stage.leader().clock().wallMillis(), 10_000);

@@ -3,6 +3,7 @@ package dev.akkad.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Slow;
 import dev.akkad.store.journal.Journals;
 import dev.akkad.store.journal.LevelJournal;
@@ -66,6 +67,7 @@ final class DriverFaultsTest {
 
     /** The Java driver keeps a segment on the heap. */
     @Test
+    @Group.Units
     void aSmallHeapHoldsTheJavaDriversMemtables() throws Exception {
         assertThat(appendInProcess(LevelDriver.JAVA, "plain", 400)).isEqualTo("400 records");
     }

@@ -130,6 +130,7 @@ final class PowerCutIT {
     private record Journal(LevelDriver driver, boolean keepsLog, boolean hasWalDir) {
         static Journal parse(String words) {
             LevelDriver driver = LevelDriver.valueOf(words.split(" ", -1)[0]);
+            NativeLevelDb.requireFor(driver.name());
             return new Journal(driver, words.contains("--keep-log"), words.contains("--wal-dir"));
         }
 

@@ -2,6 +2,7 @@ package dev.akkad.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.store.journal.JournalLog.Record;
@@ -53,6 +54,7 @@ final class PowerLossTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
+    @Group.Units
     void journalKeepsWhatWasAcknowledged(LevelDriver driver) throws IOException {
         LevelSettings settings = LevelSettings.journal().withDriver(driver);
         List<Record> records = new ArrayList<>();

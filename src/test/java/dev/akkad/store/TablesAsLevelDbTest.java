@@ -43,7 +43,7 @@ final class TablesAsLevelDbTest {
         Files.delete(directory.resolve("catalog"));
         Options options = new Options().compressionType(CompressionType.NONE).paranoidChecks(true);
         // LevelDB's own repair reads each table and writes a manifest for them. It moves aside what it cannot read.
-        LevelDriver.NATIVE.factory(directory).repair(directory.toFile(), options);
+        NativeLevelDb.require().factory(directory).repair(directory.toFile(), options);
         assertThat(directory.resolve("lost")).doesNotExist();
 
         ReadOptions verified = new ReadOptions().verifyChecksums(true);

@@ -3,6 +3,7 @@ package dev.akkad.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Damage;
+import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.Slow;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -117,6 +118,7 @@ final class BoringSslTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Ed25519", "Ed448", "P-521", "RSA-PSS", "keyUsage=keyEncipherment"})
+    @Group.Units
     void otherCertificatesGetTheJdk(String kind) throws Exception {
         TlsContext odd = peer(issue(kind));
         assertServed(link(odd, odd), false);

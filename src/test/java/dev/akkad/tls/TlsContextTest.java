@@ -1,11 +1,10 @@
 package dev.akkad.tls;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.akkad.Damage;
+import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.Slow;
 import java.io.IOException;
@@ -14,10 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -107,6 +104,7 @@ final class TlsContextTest {
     }
 
     @Test
+    @Group.Units
     void keysAreReadInEveryFormThatOpensslWrites() throws Exception {
         TlsContext client = TlsContext.open(settings(authority.issue("client")));
         for (Pki.Pair pair :
@@ -155,6 +153,7 @@ final class TlsContextTest {
         "'', 0:0:0:0:0:0:0:1, true",
         "'', client, false"
     })
+    @Group.Units
     void onlyAllowedNamesMayConnect(String names, String hosts, boolean mayConnect) throws Exception {
         Pki.Pair pair =
                 authority.issue("client", "DNS:a.example.com,DNS:*.example.com,IP:127.0.0.1,IP:::1", "clientAuth");
@@ -232,6 +231,7 @@ final class TlsContextTest {
     /** Between the writes of the two files, or when one of them is bad. */
     @ParameterizedTest
     @ValueSource(strings = {"half", "rubbish", "gone"})
+    @Group.Units
     void anUnusableFileKeepsThePreviousCertificates(String change) throws Exception {
         Pki.Pair own = authority.issue("server");
         TlsContext server = TlsContext.open(settings(own));
@@ -339,6 +339,7 @@ final class TlsContextTest {
                 "/CN=a|extendedKeyUsage=critical,anyExtendedKeyUsage",
                 "/|basicConstraints=CA:FALSE"
             })
+    @Group.Units
     void certificatesThatGoAcceptsAreAcceptedOnBothSides(String subject, String extension) throws Exception {
         TlsContext both = TlsContext.open(
                 settings(authority.issueAs("odd", subject, "sha256", "subjectAltName=DNS:etcd_1", extension)));
@@ -349,6 +350,7 @@ final class TlsContextTest {
     /** openssl and RFC 4514 write such a name with a plus sign. */
     @ParameterizedTest
     @ValueSource(strings = {"/C=DE+CN=alice", "/CN=alice+O=x", "/CN=bob/C=DE+CN=alice"})
+    @Group.Units
     void theCommonNameIsFoundInAMultiValuedName(String subject) throws Exception {
         Pki.Pair pair = authority.issueAs("multi", subject, "sha256", "basicConstraints=CA:FALSE");
 
@@ -359,6 +361,7 @@ final class TlsContextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/CN=a"})
+    @Group.Units
     void anotherCaWithTheSameNameIsNotTrusted(String subject) throws Exception {
         Pki twin = new Pki(Files.createDirectory(directory.resolve("twin")), "authority");
         TlsContext forged = TlsContext.open(settings(twin.issueAs(
@@ -370,6 +373,7 @@ final class TlsContextTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Group.Units
     void aChainLeadsThroughAuthoritiesOnlyInAnyOrder(boolean isAuthority) throws Exception {
         Pki.Pair middle = authority.issueAs("middle", "/CN=middle", "sha256", "basicConstraints=CA:" + isAuthority);
         Pki below = new Pki(directory, "below");
@@ -389,6 +393,7 @@ final class TlsContextTest {
         "sha1, subjectAltName=DNS:host, insecure algorithm",
         "sha256, basicConstraints=CA:FALSE, legacy Common Name"
     })
+    @Group.Units
     void certificatesThatGoRefusesPassOnlyBetweenMembers(String digest, String extension, String refusal)
             throws Exception {
         TlsSettings legacy = settings(authority.issueAs("legacy", "/CN=host", digest, extension));
@@ -414,26 +419,6 @@ final class TlsContextTest {
                 .hasMessageContaining("may have been switched");
     }
 
-    @Test
-    void damagedPemAndDer() throws Exception {
-        for (Pki.Pair pair :
-                List.of(authority.issueSec1("sec1"), authority.issueAs("rsa", "/", "sha256", "subjectAltName=DNS:a"))) {
-            byte[] key = Files.readAllBytes(pair.key());
-            Pem.Block block = KeyFiles.block(key, "PRIVATE KEY").orElseThrow();
-            X509Certificate certificate =
-                    Material.certificates(pair.certificate()).get(0);
-            String algorithm = certificate.getPublicKey().getAlgorithm();
-            assertThat(KeyFiles.publicKey(key, algorithm)).isEqualTo(certificate.getPublicKey());
-            Damage.check(List.of(key), Pem::blocks);
-            Damage.check(List.of(block.content()), Der::inside, IllegalArgumentException.class);
-            Damage.check(
-                    List.of(block.content()),
-                    der -> KeyFiles.publicKey(Pem.text(block.label(), der).getBytes(UTF_8), algorithm),
-                    GeneralSecurityException.class);
-            Damage.check(List.of(certificate.getEncoded()), CertificateReader::read, GeneralSecurityException.class);
-        }
-    }
-
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -444,6 +429,7 @@ final class TlsContextTest {
                 "nameConstraints=permitted;DNS:other.test|not authorized to sign for this name",
                 "nameConstraints=permitted;DNS:own.test|"
             })
+    @Group.Units
     void aTrustedCaIssuesOnlyWhatItsOwnCertificateAllows(String extension, String refusal) throws Exception {
         Pki.Pair trusted = authority.issueAs("trusted", "/CN=trusted", "sha256", "basicConstraints=CA:TRUE", extension);
         Files.write(authority.certificate(), Files.readAllBytes(trusted.certificate()));

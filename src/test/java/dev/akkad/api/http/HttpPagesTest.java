@@ -64,6 +64,7 @@ final class HttpPagesTest {
     }
 
     @Test
+    @Group.Units
     void slowScrapesDelayNoOtherRequestAndTheirNumberIsBounded() {
         CompletableFuture<Map<String, Long>> slow = new CompletableFuture<>();
         fixture.metrics.bindMailboxes(slow::join);

@@ -111,6 +111,7 @@ final class LockCallsTest {
     }
 
     @Test
+    @Group.Units
     void theDeadlineOfAWaiterRemovesItsKey() throws InterruptedException {
         queue.lock(1).next();
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(2, TimeUnit.SECONDS);

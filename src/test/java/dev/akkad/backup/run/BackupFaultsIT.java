@@ -11,6 +11,7 @@ import dev.akkad.backup.Spans;
 import dev.akkad.backup.Subject;
 import dev.akkad.backup.Tools;
 import dev.akkad.backup.storage.DirectoryStorage;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Shell;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Group.Backup
 @SharesTheMachine
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@AsProcesses
 final class BackupFaultsIT {
     private static final RunningBackup.Fault AWAY = name -> {
         throw new IOException("the storage is away");

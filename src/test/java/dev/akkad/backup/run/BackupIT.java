@@ -9,7 +9,6 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.backup.Catalog;
 import dev.akkad.backup.Name;
 import dev.akkad.backup.Name.Kind;
@@ -67,15 +66,14 @@ final class BackupIT {
     }
 
     @Test
-    @Tier.Check
     @Group.Backup
     void randomRevisionsRestoreWithTheClustersHash() {
         Random random = new Random(1);
         Map<Long, String> hashes = new TreeMap<>();
-        for (int round = 0; round < Tier.size(2, 5); round++) {
+        for (int round = 0; round < 5; round++) {
             try (RunningBackup backup = new RunningBackup(subject, Duration.ofMillis(50), Duration.ofSeconds(1))) {
                 backup.awaitCaughtUp();
-                for (int i = 0; i < Tier.size(5, 20); i++) {
+                for (int i = 0; i < 20; i++) {
                     IntStream.range(0, random.nextInt(30)).forEach(unused -> subject.writeRandomly(random));
                     hashes.put(subject.put("sample", ""), subject.hash());
                 }
@@ -99,6 +97,7 @@ final class BackupIT {
     }
 
     @Test
+    @Group.Backup
     void aRestoreDropsWhatTheClusterHasCompactedSinceTheSnapshot() throws IOException {
         subject.put("deleted", "x".repeat(500_000));
         subject.put("replaced", "x".repeat(500_000));
@@ -202,6 +201,7 @@ final class BackupIT {
     }
 
     @Test
+    @Group.Backup
     void aChangeOfUsersTakesASnapshotAndOnlyRootMayBackUp() throws IOException {
         subject.backUpOnce();
         assertThat(subject.backUpOnce()).doesNotContain("snapshot");

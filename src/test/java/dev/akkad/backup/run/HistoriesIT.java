@@ -12,6 +12,7 @@ import dev.akkad.backup.RunningCommand;
 import dev.akkad.backup.Subject;
 import dev.akkad.backup.storage.DirectoryStorage;
 import dev.akkad.backup.storage.Storage;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Shell;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 @Group.Backup
 @SharesTheMachine
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@AsProcesses
 final class HistoriesIT {
     private Subject subject;
 

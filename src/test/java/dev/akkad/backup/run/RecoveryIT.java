@@ -7,6 +7,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.backup.Subject;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.TestCluster;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 @Group.Backup
 @SharesTheMachine
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@AsProcesses
 final class RecoveryIT {
     private static final long BUMPED = 2_000_000_000L;
 
@@ -67,10 +69,7 @@ final class RecoveryIT {
             IntStream.range(0, cluster.size()).forEach(cluster::launch);
 
             cluster.member(0).awaitReady();
-            assertThat(cluster.etcdctl(0)
-                            .patient()
-                            .run("get", "k", "--print-value-only")
-                            .ok())
+            assertThat(cluster.etcdctl(0).run("get", "k", "--print-value-only").ok())
                     .isEqualTo("later");
             Eventually.holds(
                     "the member says why",

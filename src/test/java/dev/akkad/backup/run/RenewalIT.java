@@ -10,6 +10,7 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.backup.RunningCommand;
 import dev.akkad.backup.Subject;
 import dev.akkad.backup.Tools;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.TestCluster;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Group.Backup
 @SharesTheMachine
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@AsProcesses
 final class RenewalIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

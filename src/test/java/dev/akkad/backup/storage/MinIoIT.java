@@ -3,6 +3,7 @@ package dev.akkad.backup.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.backup.Subject;
 import dev.akkad.backup.Tools;
 import dev.akkad.it.cluster.Shell;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The programs, as processes, against MinIO. */
 @Group.S3
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@SharesTheMachine
 final class MinIoIT {
     private static MinIo server;
 

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Ports;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.backup.Subject;
 import dev.akkad.backup.Tools;
 import dev.akkad.it.cluster.Etcdctl;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The AWS SDK against SeaweedFS. */
 @Group.S3
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@SharesTheMachine
 final class S3StorageIT extends StorageContract {
     private static SeaweedFs server;
     private static int prefixes;

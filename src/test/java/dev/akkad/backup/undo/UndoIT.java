@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.backup.Subject;
 import dev.akkad.backup.Tools;
 import dev.akkad.client.Client;
@@ -90,10 +89,9 @@ final class UndoIT {
     }
 
     @Test
-    @Tier.Check
     @Group.Backup
     void undoingALargeDeleteSparesAKeyWrittenSince() {
-        subject.putMany("app/", Tier.size(600, 10_000));
+        subject.putMany("app/", 10_000);
         Map<String, String> expected = new HashMap<>(subject.keys());
         long deleted = subject.deletePrefix("app/");
         for (String key : List.of("app/77", "app", "apple")) {

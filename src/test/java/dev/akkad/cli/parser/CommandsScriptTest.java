@@ -2,6 +2,7 @@ package dev.akkad.cli.parser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.cli.command.CommandTree;
 import dev.akkad.cli.session.GlobalFlags;
 import dev.akkad.cli.session.LazyAction;
@@ -38,6 +39,7 @@ final class CommandsScriptTest {
     }
 
     @Test
+    @Group.Units
     void theScriptSelectsWhatTheParserSelects(@TempDir Path directory) throws IOException {
         Map<String, Boolean> isLazy = new LinkedHashMap<>();
         for (String flags : List.of("", "--debug", "--user undo", "--user=u", "-w get", "-wjson", "--rev 1", "--")) {

@@ -104,6 +104,7 @@ final class AuditIT {
     }
 
     @Test
+    @Group.Monitoring
     void oneCommandAtAnyMemberNamesWhoDeletedAKeyAndHowToRestoreIt() {
         run(three, 0, "put /app/config blue").ok();
         run(three, 1, "del /app/ --prefix").ok();
@@ -147,6 +148,7 @@ final class AuditIT {
     }
 
     @Test
+    @Group.Monitoring
     void aKeyIsTracedToItsExpiredLeaseThoughTheLineListsOnlySixteen() {
 
         TxnRequest.Builder attach = TxnRequest.newBuilder();
@@ -170,6 +172,7 @@ final class AuditIT {
     }
 
     @Test
+    @Group.Monitoring
     void underLoadWithKilledClientsEveryRevisionHasALine() {
         Random random = new Random(42);
         for (int round = 0; round < 30; round++) {
@@ -364,6 +367,7 @@ final class AuditIT {
     }
 
     @Test
+    @Group.Monitoring
     void aFullAuditDiskFailsNoRequestAndIsReported() {
         TestCluster cluster = TestCluster.of(1, "--audit-log=/dev/full");
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.AsProcesses;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @AsProcesses // the search for passwords must see their standard output and error
+@Group.Api
 final class AuthClusterIT {
     private static final String ROOT_PASSWORD = "root-has-a-long-password";
     private static final String ALICE_PASSWORD = "alice-has-a-long-password";

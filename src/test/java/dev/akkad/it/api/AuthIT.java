@@ -2,6 +2,7 @@ package dev.akkad.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.ClusterMember;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An operator's session with users and roles, run against akkad and etcd: the output must be identical. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Group.Api
 final class AuthIT {
     private static final Duration LIMIT = Duration.ofSeconds(20);
 
@@ -51,8 +53,7 @@ final class AuthIT {
     }
 
     private static Shell.Result run(ClusterMember member, String stdin, String line) {
-        List<String> command = new ArrayList<>(
-                List.of(Judges.etcdctl().toString(), "--endpoints=" + member.endpoint(), Etcdctl.PATIENT));
+        List<String> command = new ArrayList<>(new Etcdctl(member.endpoint()).command());
         for (String word : line.split(" ", -1)) {
             command.add(word.equals("''") ? "" : word);
         }

@@ -7,6 +7,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.api.GrpcClient;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
@@ -59,6 +60,7 @@ final class ClientLimitsIT {
     }
 
     @Test
+    @Group.Api
     void aBlockedClientWritesNothingButKeepsItsLeaseAndItsHealthChecks() throws IOException {
         start("- {client: 127.0.0.1, calls-per-second: 0, dry-run: true}");
         String lease = run("lease grant 600").ok().split(" ", -1)[1];
@@ -88,6 +90,7 @@ final class ClientLimitsIT {
     /** A lease that nobody renews shows when the other, which is older, would have expired. */
     @Test
     @Group.Limits
+    @AsProcesses
     void aLimitedClientKeepsItsLeaseBesideItsOwnFlood() throws IOException {
         start("- {client: 127.0.0.1, calls-per-second: 200}");
         String lease = run("lease grant 10").ok().split(" ", -1)[1];
@@ -173,6 +176,7 @@ final class ClientLimitsIT {
     }
 
     @Test
+    @Group.Api
     void topNamesTheUserWhoListsAndALimitHoldsOnlyThatUser() throws IOException {
         start("- {client: batch, bytes-per-second: 1KiB}\n- {client: 127.0.0.1, calls-per-second: 0}");
         for (String user : List.of("root", "batch")) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Shell;
@@ -98,6 +99,7 @@ final class EndpointsIT {
     }
 
     @Test
+    @Group.Api
     void anExpiredLeaseDeletesItsKeys() {
         Etcdctl etcdctl = cluster.etcdctl(cluster.follower());
         String key = "expiring";

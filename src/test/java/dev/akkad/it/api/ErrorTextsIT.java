@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.ClusterMember;
@@ -86,6 +87,7 @@ final class ErrorTextsIT {
     }
 
     @Test
+    @Group.Api
     void everyErrorOfTheAuthServiceOccurs() throws IOException {
         Path secret = Files.writeString(directory.resolve("secret"), "a shared secret");
         try (ClusterMember member = TestCluster.single(
@@ -197,6 +199,7 @@ final class ErrorTextsIT {
 
     /** All but a duplicate id, which no client can request, and a leader transfer that times out. */
     @Test
+    @Group.Api
     void theErrorsOfTheClusterServiceOccur() {
         try (TestCluster cluster = TestCluster.of(3)) {
             int leader = cluster.leader();

@@ -2,6 +2,7 @@ package dev.akkad.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
@@ -125,6 +126,7 @@ final class EtcdctlOutputIT {
     }
 
     @Test
+    @Group.Api
     void leases() {
         inEveryFormat("", "lease", "grant", "60");
         inEveryFormat("", "lease", "grant", "-1");

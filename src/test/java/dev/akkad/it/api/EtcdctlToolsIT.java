@@ -3,6 +3,7 @@ package dev.akkad.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Program;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 /** etcdctl's long-running commands behave the same on akkad and on etcd: watches, locks, elections, mirrors. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Group.Api
 final class EtcdctlToolsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -107,6 +107,7 @@ final class GatewayIT {
     }
 
     @Test
+    @Group.Api
     void aLeaseIsKeptOverOneOpenRequest() {
         String granted =
                 curl().post("/v3/lease/grant", "{\"TTL\":\"6\",\"ID\":\"777\"}").body();

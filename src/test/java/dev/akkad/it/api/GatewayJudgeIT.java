@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.RawHttp;
 import dev.akkad.SharesTheMachine;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 /** The same requests, in the same order, to akkad's gateway and to that of etcd. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Group.Api
 final class GatewayJudgeIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     /** The number of puts among the requests, from the revision at which the watch starts. */

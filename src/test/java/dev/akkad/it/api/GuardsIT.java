@@ -2,6 +2,7 @@ package dev.akkad.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @AsProcesses // the JDK has its options for server names and renegotiation only per process
+@Group.Api
 final class GuardsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -73,7 +75,7 @@ final class GuardsIT {
     private Shell.Result ctl(Etcdctl tool, Pki.Pair as, String line) {
         return tool.run(
                 LIMIT,
-                "--dial-timeout=20s --command-timeout=20s --cacert=%s --cert=%s --key=%s %s"
+                "--cacert=%s --cert=%s --key=%s %s"
                         .formatted(authority.certificate(), as.certificate(), as.key(), line)
                         .split(" ", -1));
     }

@@ -3,6 +3,7 @@ package dev.akkad.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.AlsoOnEtcd;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
@@ -28,6 +29,7 @@ final class HandOverIT {
 
     @ParameterizedTest
     @EnumSource(Program.class)
+    @Group.Api
     void aLeaderHandsOverAndKeepsServing(Program program) {
         try (TestCluster cluster = TestCluster.of(program, 3)) {
             int leader = cluster.leader();

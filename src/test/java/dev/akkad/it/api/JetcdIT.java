@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Jetcd;
 import dev.akkad.it.cluster.Program;
@@ -174,6 +175,7 @@ final class JetcdIT {
 
     @ParameterizedTest
     @EnumSource(Program.class)
+    @Group.Api
     void leases(Program program) throws InterruptedException {
         try (Client client = client(program)) {
             long lease = Jetcd.lease(client, 60);

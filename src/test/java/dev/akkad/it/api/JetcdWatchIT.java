@@ -3,6 +3,7 @@ package dev.akkad.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Jetcd;
 import dev.akkad.it.cluster.Program;
@@ -141,6 +142,7 @@ final class JetcdWatchIT {
     /** The member that serves the watcher is killed and comes back, while another takes writes all the time. */
     @ParameterizedTest
     @EnumSource(Program.class)
+    @Group.Api
     void aWatcherMissesAndRepeatsNothingWhenItsMemberDies(Program program) {
         TestCluster cluster = clusters.get(program);
         int victim = cluster.follower();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** akkad and etcd with the same keys and the same users: each accepts the other's tokens. (3.5 has no EdDSA.) */
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Group.Api
 final class JwtIT {
     private static final ObjectMapper JSON = new ObjectMapper();
 

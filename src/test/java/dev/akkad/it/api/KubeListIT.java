@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.AlsoOnEtcd;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.KubeChunk;
@@ -54,6 +55,7 @@ final class KubeListIT {
      * All pages show one revision: none skips a key or shows it twice, and each has the right count of remaining keys.
      */
     @Test
+    @Group.Api
     void pagesShowOneRevisionWhileOthersWrite() {
         List<KubeReflector> lists = new ArrayList<>();
         Map<Long, Long> counts = new HashMap<>();
@@ -156,6 +158,7 @@ final class KubeListIT {
 
     /** Every chunk was read at the revision of the first: nothing that is written meanwhile shows. */
     @Test
+    @Group.Api
     void aStreamedListShowsOneRevisionWhileOthersWrite() {
         if (Program.isEtcd35UnderTest()) {
             return; // it has no such call, see above

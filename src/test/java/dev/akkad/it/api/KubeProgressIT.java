@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.KubeStorage;
 import dev.akkad.it.cluster.KubeWatch;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Check
 @Group.Kubernetes
 final class KubeProgressIT {
     private static final String PODS = "/registry/pods/";
@@ -78,7 +76,7 @@ final class KubeProgressIT {
                     var unused = principal.scheduleWithFixedDelay(new Asker(stream), 0, 2, TimeUnit.MILLISECONDS);
                 }
             }
-            for (int round = 0; round < Tier.size(3, 5); round++) {
+            for (int round = 0; round < 5; round++) {
                 controllers.awaitMore(100);
                 long from = Math.max(2, controllers.acknowledged() - HISTORY_MAX);
                 streams.forEach(stream -> stream.create("/registry/", from, false));

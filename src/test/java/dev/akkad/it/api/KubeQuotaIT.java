@@ -51,7 +51,7 @@ final class KubeQuotaIT {
             Eventually.holds(
                     "the alarms end",
                     LIMIT,
-                    () -> cluster.etcdctl().patient().run("alarm", "list").ok().isEmpty());
+                    () -> cluster.etcdctl().run("alarm", "list").ok().isEmpty());
 
             create(api, "after");
             assertThat(api.get(MAPS + "/kept")).contains(VALUE);

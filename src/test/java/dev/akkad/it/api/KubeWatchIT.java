@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.AlsoOnEtcd;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.KubeStorage;
@@ -101,6 +102,7 @@ final class KubeWatchIT {
 
     /** The cache of an idle prefix learns that it is up to date while other keys are written. */
     @Test
+    @Group.Api
     void idleWatchesGetBookmarks() {
         List<KubeWatch> streams = new ArrayList<>();
         try (KubeControllers controllers = KubeControllers.start(cluster, NODES)) {
@@ -140,6 +142,7 @@ final class KubeWatchIT {
 
     /** Kubernetes events and master endpoints use shared leases that are never kept alive. */
     @Test
+    @Group.Api
     void objectsThatShareALeaseAreGoneInOneRevision() {
         String prefix = "/registry/events/";
         KubeStorage writer = STORAGES.get(0);

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.Changes;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Group.Monitoring
 final class LaterMetricsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String SENDS = "etcd_debugging_server_watch_send_loop_";

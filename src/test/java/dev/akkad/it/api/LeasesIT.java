@@ -2,6 +2,7 @@ package dev.akkad.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;
@@ -48,6 +49,7 @@ final class LeasesIT {
     }
 
     @Test
+    @Group.Crashes
     void noLeaseAppearsMissingWhileItsActorRestarts() {
         leasesAfter(new Request.LeaseGrant(7, TTL_SECONDS));
         for (int i = 0; i < DEATHS; i++) {

@@ -107,6 +107,7 @@ final class LockIT {
 
     @ParameterizedTest
     @EnumSource(Program.class)
+    @Group.Api
     void aWaiterThatCancelsOrTimesOutLeavesNoKey(Program program) {
         try (Client client = client(program)) {
             ManagedChannel channel = channel(program);

@@ -13,7 +13,6 @@ import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -68,6 +67,7 @@ final class MemberCommandsIT {
     }
 
     @Test
+    @Group.CommandLine
     void etcdctlPrintsTheSame() {
         memberCommandsPrintTheSame(Pairing.ETCDCTL);
     }
@@ -182,12 +182,8 @@ final class MemberCommandsIT {
         }
 
         private Shell.Result run(Program program, List<String> arguments) {
-            List<String> command = new ArrayList<>(List.of(
-                    pairing.program(program).toString(),
-                    "--endpoints=" + clusters.get(program).endpoints(),
-                    Etcdctl.PATIENT));
-            command.addAll(arguments);
-            return Shell.run(LIMIT, Map.of(), command);
+            return new Etcdctl(pairing.program(program), clusters.get(program).endpoints())
+                    .run(LIMIT, arguments.toArray(String[]::new));
         }
     }
 }

@@ -8,6 +8,7 @@ import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.cli.Akkadctl;
 import dev.akkad.cli.session.Io;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Changes;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
@@ -43,6 +44,7 @@ final class MemberReplaceIT {
 
     @Test
     @Group.Membership
+    @AsProcesses
     void replacesAMemberOfAkkad() {
         resumesAfterEachStepWithAuthenticationAndAlarms(Program.AKKAD);
     }
@@ -89,7 +91,7 @@ final class MemberReplaceIT {
                 .contains("m3")
                 .doesNotContain("true", Long.toHexString(oldId));
         assertThat(run(cluster, 0, "alarm list " + ROOT).strip()).isEqualTo("memberID:7 alarm:NOSPACE");
-        assertThat(cluster.etcdctl(2).patient().run("get", "k", ROOT).ok()).isEqualTo("k\nv");
+        assertThat(cluster.etcdctl(2).run("get", "k", ROOT).ok()).isEqualTo("k\nv");
         assertThat(directory).isEmptyDirectory();
     }
 
@@ -97,7 +99,7 @@ final class MemberReplaceIT {
     @Group.Membership
     void movesTheMemberButNeitherAddsNorClearsItsAlarmWhileTheOthersDiffer() {
         TestCluster cluster = TestCluster.of(3);
-        cluster.etcdctl(1).patient().run("put", "k", "right").ok();
+        cluster.etcdctl(1).run("put", "k", "right").ok();
         tamperWithTheSecond(cluster, "wrong");
         long oldId = cluster.client(2).status().getHeader().getMemberId();
         ClusterMember moved = cluster.member(2);

@@ -76,6 +76,7 @@ final class ParityIT {
     private static boolean allRan;
 
     @Test
+    @Group.CommandLine
     void theSameLinesPrintTheSameOnAkkad() {
         theSameLinesPrintTheSame(Program.AKKAD);
     }

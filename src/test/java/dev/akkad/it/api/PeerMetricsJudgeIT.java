@@ -3,6 +3,7 @@ package dev.akkad.it.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.MetricsPage;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Timeout;
 /** Peer metrics compared with the real etcd's: the same labels, and the same number of peers. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
+@Group.Monitoring
 final class PeerMetricsJudgeIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String FAMILIES = "etcd_network_";

@@ -110,7 +110,7 @@ final class SafeguardsIT {
         Path limits = Files.writeString(directory.resolve("limits.yaml"), "");
         TestCluster cluster = TestCluster.create(3);
         cluster.member(0).flags("--audit-log=/dev/full", "--client-limits=" + limits);
-        cluster.started().etcdctl(0).patient().run("put", "k", "").ok();
+        cluster.started().etcdctl(0).run("put", "k", "").ok();
 
         Files.writeString(limits, "- {client: batch, cals-per-second: 1}");
 

@@ -6,9 +6,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Runs the members of a test or a class as processes in every tier: for signals, heap limits, tracers, failpoints,
+ * Runs the members of a test or a class as processes: for real kills, signals, heap limits, tracers, failpoints,
  * other releases, and whatever the launcher does.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
-public @interface AsProcesses {}
+public @interface AsProcesses {
+    /** False if the default tier may run the members in the test's JVM, where a kill is imitated. */
+    boolean inCheck() default true;
+}

@@ -2,7 +2,6 @@ package dev.akkad.it.cluster;
 
 import dev.akkad.Eventually;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,9 +83,7 @@ public final class Changes {
     /** Retries until it succeeds, as an operator would. */
     public String insist(int index, String... command) {
         return Eventually.find(String.join(" ", command), LIMIT, () -> {
-            String[] patient = Arrays.copyOf(command, command.length + 1);
-            patient[command.length] = Etcdctl.PATIENT;
-            Shell.Result result = cluster.etcdctl(index).run(patient);
+            Shell.Result result = cluster.etcdctl(index).run(command);
             boolean passes = result.exit() != 0 && PASSING.stream().anyMatch(result.stderr()::contains);
             return passes ? Optional.empty() : Optional.of(result.ok());
         });

@@ -43,7 +43,8 @@ public final class ClusterExtension
 
         private boolean asksForProcesses() {
             return context.getElement()
-                    .filter(element -> element.isAnnotationPresent(AsProcesses.class))
+                    .map(element -> element.getAnnotation(AsProcesses.class))
+                    .filter(asked -> asked.inCheck() || Tier.current() != Tier.CHECK)
                     .isPresent();
         }
 
@@ -68,9 +69,7 @@ public final class ClusterExtension
 
     /** The form of a member whose test names none. */
     static Form form() {
-        boolean isAboutFaults = innermost().context.getTags().contains("faults");
-        boolean isLongForm = Tier.current() != Tier.CHECK && (isAboutFaults || Program.underTest() == Program.ETCD);
-        return isLongForm || SCOPES.stream().anyMatch(Scope::asksForProcesses) ? Form.PROCESS : Form.THIS_JVM;
+        return SCOPES.stream().anyMatch(Scope::asksForProcesses) ? Form.PROCESS : Form.THIS_JVM;
     }
 
     static Path newDirectory() {

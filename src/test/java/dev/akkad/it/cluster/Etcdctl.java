@@ -18,13 +18,13 @@ import java.util.stream.Stream;
  * @param flags precede each command's own, which override them
  */
 public record Etcdctl(Path program, String endpoints, List<String> flags) {
-    /** In a cold JVM on a busy machine, a member's first response can take longer than the default of 5 s. */
-    public static final String PATIENT = "--command-timeout=15s";
+    /**
+     * The time-outs of every command-line client in the tests. etcdctl allows 2 s to connect and log in, and 5 s for a
+     * command, which a cold member on a busy machine can exceed. A test of a time-out passes its own after these.
+     */
+    public static final List<String> PATIENCE = List.of("--dial-timeout=20s", "--command-timeout=20s");
 
-    /** A login counts as dialling, for which etcdctl allows 2 s. A member's first can take as long. */
-    public static final String PATIENT_LOGIN = "--dial-timeout=10s";
-
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration LIMIT = Duration.ofMinutes(1);
 
     public Etcdctl(String endpoints) {
         this(Judges.etcdctl(), endpoints);
@@ -32,11 +32,6 @@ public record Etcdctl(Path program, String endpoints, List<String> flags) {
 
     public Etcdctl(Path program, String endpoints) {
         this(program, endpoints, List.of());
-    }
-
-    /** With a longer time-out for each command. */
-    public Etcdctl patient() {
-        return with(PATIENT);
     }
 
     Etcdctl with(String flag) {
@@ -63,8 +58,10 @@ public record Etcdctl(Path program, String endpoints, List<String> flags) {
         return Shell.run(LIMIT, Map.of(), command(arguments), stdin);
     }
 
-    private List<String> command(String... arguments) {
+    /** The whole command line. */
+    public List<String> command(String... arguments) {
         List<String> command = new ArrayList<>(List.of(program.toString(), "--endpoints=" + endpoints));
+        command.addAll(PATIENCE);
         command.addAll(flags);
         command.addAll(Arrays.asList(arguments));
         return command;

@@ -8,22 +8,30 @@ import dev.akkad.check.Result;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Clients that continuously write and read a few keys, and record what they see.
  *
  * <p>Client {@code i} uses member {@code i mod N} as long as that responds, then the next. There are no retries: a
  * failed operation is recorded as failed or unknown. Values are unique.
+ *
+ * <p>Each client makes ten calls a second, except {@link #around} a fault and while the test waits for writes.
+ * At full speed they would take the processors from a JVM that starts, and all their history must be judged.
  */
 public final class Load implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
     private static final Duration PAUSE = Duration.ofMillis(1);
-    private static final Duration THROTTLED_PAUSE = Duration.ofMillis(100);
+    private static final Duration PACED_PAUSE = Duration.ofMillis(100);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final int WRITES_BEFORE_FAULT = 10;
     private static final int KEYS = 8;
 
     /** How one client divides its time. */
@@ -43,7 +51,11 @@ public final class Load implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger spreads = new AtomicInteger();
     private volatile boolean stopping;
-    private volatile Duration pause = PAUSE;
+    private final AtomicInteger writesInFlight = new AtomicInteger();
+    /** How many callers want full speed. */
+    private final AtomicInteger hurries = new AtomicInteger();
+
+    private final Set<Thread> clients = ConcurrentHashMap.newKeySet();
 
     private Load(Members cluster) {
         this.cluster = cluster;
@@ -78,16 +90,22 @@ public final class Load implements AutoCloseable {
         spreads.incrementAndGet();
     }
 
-    /**
-     * Runs {@code work} while each client makes ten calls a second. At full speed they take the processors from a JVM
-     * that starts, and the history that grows meanwhile must be replayed and judged.
-     */
-    public void throttled(Runnable work) {
-        pause = THROTTLED_PAUSE;
+    /** Injects a fault at full speed. Fails unless writes are being acknowledged, and one is in flight as it begins. */
+    public void around(Runnable fault) {
+        atFullSpeed(() -> {
+            awaitProgress(WRITES_BEFORE_FAULT, LIMIT);
+            Eventually.holds("a write is in flight at the fault", LIMIT, () -> writesInFlight.get() > 0);
+            fault.run();
+        });
+    }
+
+    public void atFullSpeed(Runnable work) {
+        hurries.incrementAndGet();
+        clients.forEach(LockSupport::unpark);
         try {
             work.run();
         } finally {
-            pause = PAUSE;
+            hurries.decrementAndGet();
         }
     }
 
@@ -99,7 +117,7 @@ public final class Load implements AutoCloseable {
     /** Waits until {@code count} more writes are acknowledged. */
     public void awaitProgress(long count, Duration limit) {
         long wanted = acknowledged() + count;
-        Eventually.holds(count + " more acknowledged writes", limit, () -> acknowledged() >= wanted);
+        atFullSpeed(() -> Eventually.holds(count + " more acknowledged writes", limit, () -> acknowledged() >= wanted));
     }
 
     /** What the clients did so far. */
@@ -142,6 +160,7 @@ public final class Load implements AutoCloseable {
         }
 
         private void run() {
+            clients.add(Thread.currentThread());
             int first = member;
             int spreadsSeen = 0;
             while (!stopping) {
@@ -150,7 +169,7 @@ public final class Load implements AutoCloseable {
                     member = first;
                 }
                 step(action());
-                Eventually.pass(pause);
+                LockSupport.parkNanos((hurries.get() > 0 ? PAUSE : PACED_PAUSE).toNanos());
             }
         }
 
@@ -180,11 +199,21 @@ public final class Load implements AutoCloseable {
             return "k" + random.nextInt(KEYS);
         }
 
+        private Result execute(Endpoint endpoint, Action action) {
+            int writes = action instanceof Action.Write ? 1 : 0;
+            writesInFlight.addAndGet(writes);
+            try {
+                return endpoint.execute(action, DEADLINE);
+            } finally {
+                writesInFlight.addAndGet(-writes);
+            }
+        }
+
         private void step(Action action) {
             History.Call call = history.call(id, cluster.incarnation(member), action);
             Endpoint endpoint = cluster.endpoint(member);
             try {
-                Result result = endpoint.execute(action, DEADLINE);
+                Result result = execute(endpoint, action);
                 call.returned(result);
                 if (result instanceof Result.Wrote wrote && wrote.changed()) {
                     acknowledged.incrementAndGet();

@@ -24,7 +24,7 @@ public final class LocalAkkadctl {
                 new PrintStream(out, true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 isTerminal);
-        List<String> words = List.of((Etcdctl.PATIENT + " " + line).split(" ", -1));
+        List<String> words = List.of((String.join(" ", Etcdctl.PATIENCE) + " " + line).split(" ", -1));
         try {
             int exit = Akkadctl.run("akkadctl", words, Map.of("ETCDCTL_ENDPOINTS", endpoints), io);
             return new Shell.Result(words, exit, out.toString(UTF_8), err.toString(UTF_8), Duration.ZERO);

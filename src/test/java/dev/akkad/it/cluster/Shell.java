@@ -110,7 +110,7 @@ public final class Shell {
     }
 
     public static void signal(String name, long pid) {
-        run(Duration.ofSeconds(30), Map.of(), List.of("kill", "-" + name, Long.toString(pid)))
+        run(Duration.ofSeconds(30), Map.of(), List.of("sh", "-c", "kill -" + name + " " + pid))
                 .ok();
     }
 }

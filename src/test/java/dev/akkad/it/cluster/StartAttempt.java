@@ -1,7 +1,6 @@
 package dev.akkad.it.cluster;
 
 import dev.akkad.Eventually;
-import dev.akkad.Judges;
 import dev.akkad.member.node.PortDecorator;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -104,11 +103,8 @@ public record StartAttempt(Path directory, int clientPort, List<String> flags, M
     }
 
     private boolean put(MemberRun member) {
-        String endpoint = "--endpoints=http://127.0.0.1:" + clientPort;
         ProcessRun put = ProcessRun.start(
-                List.of(Judges.etcdctl().toString(), endpoint, "--dial-timeout=15s", Etcdctl.PATIENT, "put", "k", "v"),
-                Map.of(),
-                putLog());
+                new Etcdctl("http://127.0.0.1:" + clientPort).command("put", "k", "v"), Map.of(), putLog());
         try {
             Eventually.holds("the end of the put", LIMIT, () -> !put.isAlive() || !member.isAlive());
             return !put.isAlive() && put.exitCode() == 0;

@@ -22,9 +22,7 @@ import java.util.stream.IntStream;
 /**
  * A cluster of 1 to 5 members on loopback, with free ports and new data directories.
  *
- * <p>Members of akkad run in this JVM. They are processes if the test says so ({@link AsProcesses}, {@link #in}), and
- * outside {@link dev.akkad.Tier#CHECK} also if the test's group is one of the tier {@code faults} or etcd is the
- * program under test.
+ * <p>Members of akkad run in this JVM. They are processes if the test says so ({@link AsProcesses}, {@link #in}).
  *
  * <p>{@link ClusterExtension} closes every cluster, and keeps the logs if the test failed.
  */
@@ -203,8 +201,7 @@ public final class TestCluster implements Members, AutoCloseable {
     /** Adds root with the password "secret". From now on {@link #etcdctl} logs in as root. */
     public void enableAuthentication() {
         List.of("user add root:secret", "user grant-role root root", "auth enable")
-                .forEach(command ->
-                        etcdctl(0).patient().run(command.split(" ", -1)).ok());
+                .forEach(command -> etcdctl(0).run(command.split(" ", -1)).ok());
         hasAuthentication = true;
         Eventually.holds(
                 "all members have applied it",
@@ -227,8 +224,7 @@ public final class TestCluster implements Members, AutoCloseable {
 
     private Etcdctl etcdctl(String endpoints) {
         Etcdctl etcdctl = new Etcdctl(endpoints);
-        Etcdctl timed = isInThisJvm() ? etcdctl.patient() : etcdctl;
-        return hasAuthentication ? timed.with("--user=root:secret").with(Etcdctl.PATIENT_LOGIN) : timed;
+        return hasAuthentication ? etcdctl.with("--user=root:secret") : etcdctl;
     }
 
     boolean isInThisJvm() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.LoggerContext;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
@@ -25,6 +26,7 @@ final class TestClusterIT {
 
     /** Without a hand-over, the other of two members gets no pre-vote and stays in its term. */
     @Test
+    @Group.Crashes
     void aKilledLeaderHandsNothingOver() {
         TestCluster cluster = inThisJvm(2).started();
         int leader = cluster.leader();
@@ -56,6 +58,7 @@ final class TestClusterIT {
     }
 
     @Test
+    @Group.Crashes
     void aClosedClusterLeavesNoThreadAndNoLogFilter() {
         TestCluster cluster = inThisJvm(2).started();
         cluster.client(0).execute(Action.Write.put("k", "v"), LIMIT);

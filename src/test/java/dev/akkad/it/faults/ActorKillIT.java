@@ -3,7 +3,9 @@ package dev.akkad.it.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.Tier;
 import dev.akkad.base.Bytes;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
@@ -51,8 +53,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 @SharesTheMachine
+@Group.Crashes
 final class ActorKillIT {
-    private static final int KILLS = Integer.getInteger("akkad.it.kills", 50);
+    private static final int KILLS = Integer.getInteger("akkad.it.kills", Tier.size(1, 50));
     private static final int LEASE_MANAGER_KILLS = 20;
     private static final int WRITES_BETWEEN_KILLS = 10;
     private static final int LOG_BYTES_MAX = 256 << 10;
@@ -99,6 +102,7 @@ final class ActorKillIT {
      * Members take turns, so that even in a thousand kills no actor reaches the hundred restarts that end its member.
      */
     @Test
+    @Tier.Check
     void nothingIsLostWhenActorsDieOfExceptions() throws IOException {
         underLoad(run -> {
             List<String> actors = new ArrayList<>(ACTORS);
@@ -186,7 +190,7 @@ final class ActorKillIT {
             awaitAkkaCluster(cluster); // its actors start late
             load.putLarge("large", 300_000, LIMIT); // so that a snapshot has more than one chunk
             try (Chores chores = new Chores(cluster, watchers)) {
-                kills.accept(new Run(cluster, load, chores));
+                load.around(() -> kills.accept(new Run(cluster, load, chores)));
                 load.awaitProgress(WRITES_BETWEEN_KILLS, LIMIT);
                 assertThat(chores.renew())
                         .as("the TTL of the lease that was kept alive")

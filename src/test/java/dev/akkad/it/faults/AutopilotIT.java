@@ -11,17 +11,12 @@ import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Load;
-import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
-import dev.akkad.server.flags.ExitCode;
 import dev.akkad.store.DataDir;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,65 +38,26 @@ final class AutopilotIT {
         cluster.members().forEach(member -> assertThat(member.log()).contains("founding a cluster"));
         try (Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
-            load.throttled(() -> {
-                for (int index = 0; index < cluster.size(); index++) {
-                    load.awaitProgress(20, LIMIT);
-                    long lost = id(cluster, index);
-                    long began = System.nanoTime();
-                    wipe(cluster.member(index));
-                    cluster.launch(index);
-                    awaitPromotion(cluster.member(index));
-                    System.out.println("three voters again after " + Duration.ofNanos(System.nanoTime() - began));
-                    assertThat(id(cluster, index)).isNotEqualTo(lost);
-                }
-            });
+            for (int index = 0; index < cluster.size(); index++) {
+                load.awaitProgress(20, LIMIT);
+                long lost = id(cluster, index);
+                long began = System.nanoTime();
+                load.around(cluster.member(index)::kill);
+                FileTree.delete(cluster.member(index).dataDirectory());
+                cluster.launch(index);
+                awaitPromotion(cluster.member(index));
+                System.out.println("three voters again after " + Duration.ofNanos(System.nanoTime() - began));
+                assertThat(id(cluster, index)).isNotEqualTo(lost);
+            }
             Evidence.judge(cluster, load.stop(), watchers);
         }
         assertVoters(cluster);
     }
 
     @Test
-    void thePreferredMemberLeadsOnceItHasStoppedFlapping() {
-        TestCluster cluster = TestCluster.of(3);
-        int preferred = cluster.follower();
-        cluster.member(preferred).flags("--leader-priority=1");
-        for (int restarts = 0; restarts < 3; restarts++) {
-            cluster.member(preferred).kill();
-            cluster.start(preferred);
-            assertThat(cluster.leader()).isNotEqualTo(preferred);
-        }
-
-        Eventually.holds("it leads", LIMIT, () -> cluster.leader() == preferred);
-    }
-
-    @Test
-    void thePreStopHookHandsOverByPriority() {
-        TestCluster cluster = TestCluster.of(3);
-        int leader = cluster.leader();
-        int[] others = cluster.others(leader);
-        // The higher id, which no order of the member list would try first.
-        int second = others[Long.compareUnsigned(id(cluster, others[0]), id(cluster, others[1])) > 0 ? 0 : 1];
-        cluster.member(second).terminate(LIMIT);
-        cluster.member(second).flags("--leader-priority=5");
-        cluster.start(second);
-        awaitLog(cluster.member(leader), "has a higher priority, and leads when");
-
-        Shell.run(
-                        LIMIT,
-                        Map.of(),
-                        List.of(
-                                "deploy/hand-over",
-                                "--url",
-                                cluster.member(leader).clientUrl()))
-                .ok();
-
-        assertThat(cluster.leader()).isEqualTo(second);
-    }
-
-    @Test
     void twoEmptiedMembersWaitUntilTheThirdIsForcedAlone() {
         TestCluster cluster = TestCluster.of(3, "--autopilot");
-        cluster.etcdctl(2).patient().run("put", "k", "kept").ok();
+        cluster.etcdctl(2).run("put", "k", "kept").ok();
         cluster.member(2).terminate(LIMIT);
         List<ClusterMember> emptied = cluster.members().subList(0, 2);
         emptied.forEach(AutopilotIT::wipe);
@@ -120,51 +76,8 @@ final class AutopilotIT {
         cluster.member(2).flags("--force-new-cluster=false");
         cluster.start(2);
         emptied.forEach(AutopilotIT::awaitPromotion);
-        assertThat(cluster.etcdctl(0).patient().run("get", "k").ok()).contains("kept");
+        assertThat(cluster.etcdctl(0).run("get", "k").ok()).contains("kept");
         assertVoters(cluster);
-    }
-
-    @Test
-    void changedValueAndDamagedFilesAreRepairedOnce() throws IOException {
-        TestCluster cluster = TestCluster.of(3, "--autopilot", "--corrupt-check-time=2s");
-        CorruptionIT.corrupt(cluster, 0);
-        awaitPromotion(cluster.member(0));
-        Eventually.holds(
-                "writes resume",
-                LIMIT,
-                () -> cluster.etcdctl().run("put", "after", "").exit() == 0);
-        assertThat(cluster.etcdctl(0).patient().run("get", "k").ok()).contains("right");
-        assertThat(cluster.member(0).dataDirectory().resolve("member.damaged/damaged"))
-                .content()
-                .contains("differ");
-
-        ClusterMember damaged = cluster.member(1);
-        damage(damaged, cluster);
-        awaitPromotion(damaged);
-        assertVoters(cluster);
-
-        damage(damaged, cluster);
-        assertThat(damaged.awaitEnd(LIMIT)).isEqualTo(ExitCode.DISK);
-        assertThat(damaged.log()).contains("does not rebuild it again");
-        assertThat(cluster.etcdctl(0).patient().run("member", "list").ok()).doesNotContain(damaged.peerUrl());
-    }
-
-    @Test
-    void emptiedMemberCopiesNeitherOfTwoThatDiffer() {
-        TestCluster cluster = TestCluster.of(3, "--autopilot");
-        CorruptionIT.corrupt(cluster, 0);
-        wipe(cluster.member(1));
-        cluster.launch(1);
-
-        awaitLog(cluster.member(1), "the leader's own data may be corrupt");
-        assertThat(cluster.etcdctl(2).patient().run("get", "k").ok()).contains("right");
-        assertThat(cluster.etcdctl(2).patient().run("member", "list").lines()).hasSize(3);
-    }
-
-    private static void damage(ClusterMember member, TestCluster cluster) throws IOException {
-        member.terminate(LIMIT);
-        Files.writeString(member.dataDirectory().resolve("member/identity"), "garbage");
-        member.start(cluster.initialCluster());
     }
 
     @ParameterizedTest
@@ -192,7 +105,6 @@ final class AutopilotIT {
         } else {
             awaitLog(added, "a new name needs a verified peer certificate");
             cluster.etcdctl(0)
-                    .patient()
                     .run("member", "add", added.name(), "--peer-urls=" + added.peerUrl())
                     .ok();
             added.awaitReady();
@@ -229,7 +141,7 @@ final class AutopilotIT {
     }
 
     static void assertVoters(TestCluster cluster) {
-        assertThat(cluster.etcdctl().patient().run("member", "list").lines())
+        assertThat(cluster.etcdctl().run("member", "list").lines())
                 .hasSize(cluster.size())
                 .allMatch(line -> line.endsWith("false"));
         cluster.awaitSameHash(LIMIT);

@@ -73,7 +73,7 @@ final class AutopilotIdentityIT {
         cluster.launch(2);
         assertThat(late.awaitEnd(LIMIT)).isZero();
         assertThat(late.log()).contains("permanently removed");
-        assertThat(cluster.etcdctl(0).patient().run("member", "list").lines()).hasSize(2);
+        assertThat(cluster.etcdctl(0).run("member", "list").lines()).hasSize(2);
         new Changes(cluster).remove(0, cluster.member(1));
         assertThat(cluster.member(1).awaitEnd(LIMIT)).isZero();
     }
@@ -81,7 +81,7 @@ final class AutopilotIdentityIT {
     @Test
     void realVolumesRefuseASecondFoundingAndServeOnceTheyAreTheMajority() throws IOException {
         TestCluster cluster = TestCluster.of(3, "--autopilot");
-        cluster.etcdctl().patient().run("put", "k", "real").ok();
+        cluster.etcdctl().run("put", "k", "real").ok();
         String real = awaitHistory(cluster, 0, 1, 2);
         cluster.members().forEach(ClusterMember::kill);
         for (ClusterMember member : cluster.members()) {
@@ -99,7 +99,7 @@ final class AutopilotIdentityIT {
         cluster.start(0);
 
         assertThat(cluster.member(2).awaitEnd(LIMIT)).isEqualTo(ExitCode.STARTUP);
-        assertThat(cluster.etcdctl(0).patient().run("get", "k").ok()).contains("real");
+        assertThat(cluster.etcdctl(0).run("get", "k").ok()).contains("real");
     }
 
     private void bringBack(TestCluster cluster, int index) throws IOException {
@@ -115,7 +115,7 @@ final class AutopilotIdentityIT {
         ClusterMember member = cluster.member(0);
         List<String> histories = new ArrayList<>(List.of(awaitHistory(cluster, 0)));
         String file = directory.resolve("snapshot.db").toString();
-        cluster.etcdctl().patient().run("snapshot", "save", file).ok();
+        cluster.etcdctl().run("snapshot", "save", file).ok();
         for (int restores = 0; restores < 2; restores++) {
             wipe(member);
             Shell.run(
@@ -149,8 +149,7 @@ final class AutopilotIdentityIT {
         cluster.members().forEach(member -> member.flags("--audit-log=" + directory.resolve(member.name() + ".audit")));
         cluster.startAll();
         List.of("user add root:secret", "user grant-role root root", "auth enable")
-                .forEach(line ->
-                        cluster.etcdctl(0).patient().run(line.split(" ")).ok());
+                .forEach(line -> cluster.etcdctl(0).run(line.split(" ")).ok());
         awaitFinding(cluster, "has no shared secret", ROOT);
         for (int i = 0; i < 2; i++) {
             cluster.member(i).terminate(LIMIT);
@@ -212,7 +211,7 @@ final class AutopilotIdentityIT {
         cluster.launch(2);
 
         awaitFinding(cluster, "m3 asks to join: autopilot is paused");
-        assertThat(cluster.etcdctl(0).patient().run("member", "list").ok()).contains(Long.toHexString(old));
+        assertThat(cluster.etcdctl(0).run("member", "list").ok()).contains(Long.toHexString(old));
         assertThat(cluster.member(1).metric("akkad_autopilot_paused")).isOne();
         String resume = akkadctl(cluster, 1, "status")
                 .stdout()
@@ -255,6 +254,6 @@ final class AutopilotIdentityIT {
     }
 
     private static Shell.Result akkadctl(TestCluster cluster, int index, String... arguments) {
-        return cluster.etcdctl(index).akkadctl().patient().run(arguments);
+        return cluster.etcdctl(index).akkadctl().run(arguments);
     }
 }

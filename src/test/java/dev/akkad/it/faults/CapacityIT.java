@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 @Group.Limits
 @AsProcesses
+@SharesTheMachine
 final class CapacityIT {
     private static final boolean FULL = "full".equals(System.getProperty("akkad.it.capacity"));
     private static final Duration LIMIT = Duration.ofMinutes(2);

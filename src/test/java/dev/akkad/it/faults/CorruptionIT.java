@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.check.Action;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Timeout;
 /** Hashes equal etcd's, and detect a member whose data differs from the others'. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Check
 @Group.Disk
+@AsProcesses
 final class CorruptionIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int STEPS = 120;

@@ -7,6 +7,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.TestCluster;
@@ -47,7 +48,7 @@ final class DamagedValueIT {
     /** Stores {@link #VALUE} at revision 4. The defragmentation moves it to a sealed table, which no start reads. */
     private static Place store(TestCluster cluster) throws IOException {
         ClusterMember member = cluster.member(0);
-        Etcdctl etcdctl = cluster.etcdctl().patient();
+        Etcdctl etcdctl = cluster.etcdctl();
         etcdctl.run("put", "other", "1").ok();
         etcdctl.run("put", "other", "2").ok();
         etcdctl.run("put", "key", VALUE).ok();
@@ -98,6 +99,7 @@ final class DamagedValueIT {
     @ParameterizedTest
     @ValueSource(strings = {"get key", "put key new --prev-kv", "watch key --rev=4", "snapshot save", "defrag"})
     @Group.Disk
+    @AsProcesses(inCheck = false)
     void isNeverServed(String command) throws IOException {
         try (TestCluster cluster = TestCluster.of(1)) {
             ClusterMember member = cluster.member(0);

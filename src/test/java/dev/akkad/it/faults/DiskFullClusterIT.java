@@ -124,11 +124,13 @@ final class DiskFullClusterIT {
                     Load load = Load.start(cluster)) {
                 load.awaitProgress(100, LIMIT);
 
-                volume.leave(STOPPED_BYTES);
-                assertAlarmOf(cluster, leader);
-                assertRefused(cluster, 0);
-                assertRefused(cluster, 1);
-                assertRefused(cluster, FULL);
+                load.around(() -> {
+                    volume.leave(STOPPED_BYTES);
+                    assertAlarmOf(cluster, leader);
+                    assertRefused(cluster, 0);
+                    assertRefused(cluster, 1);
+                    assertRefused(cluster, FULL);
+                });
                 volume.leave(EXHAUSTED_BYTES);
                 volume.awaitRest(LIMIT);
                 volume.leave(0);

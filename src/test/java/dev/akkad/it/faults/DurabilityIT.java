@@ -13,6 +13,7 @@ import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.SystemCalls;
 import dev.akkad.it.cluster.TestCluster;
+import dev.akkad.store.NativeLevelDb;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.PutResponse;
@@ -41,7 +42,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * value, the response that of the previous put.
  */
 @SharesTheMachine
-@Tier.Check
 @Group.Disk
 @AsProcesses
 final class DurabilityIT {
@@ -57,13 +57,15 @@ final class DurabilityIT {
     private static final Set<String> WRITES = Set.of("write", "sendto", "sendmsg", "writev");
 
     static Stream<String> drivers() {
-        return Stream.of("native", "java").limit(Tier.size(1, 2));
+        return Tier.current() == Tier.CHECK ? Stream.of("auto") : Stream.of("native", "java");
     }
 
     @ParameterizedTest
     @MethodSource("drivers")
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @Tier.Check
     void noPutIsAnsweredBeforeAQuorumHasSyncedItsJournal(String driver) throws Exception {
+        NativeLevelDb.requireFor(driver);
         assumeTrue(SystemCalls.mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
         try (TestCluster cluster = TestCluster.create(MEMBERS, PATIENT)) {
             for (int i = 0; i < MEMBERS; i++) {
@@ -88,6 +90,7 @@ final class DurabilityIT {
     @MethodSource("drivers")
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void unsafeNoFsyncAnswersWithoutSyncing(String driver) throws Exception {
+        NativeLevelDb.requireFor(driver);
         assumeTrue(SystemCalls.mayTrace(), "this machine's kernel lets nobody trace, some containers forbid it");
         try (TestCluster cluster = TestCluster.create(1, "--unsafe-no-fsync")) {
             cluster.member(0)

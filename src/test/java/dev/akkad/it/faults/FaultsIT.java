@@ -40,7 +40,6 @@ final class FaultsIT {
     private static final int WARM_UP_WRITES = Tier.size(100, 300);
 
     @Test
-    @Tier.Check
     @AlsoOnEtcd
     void everyAcknowledgedWriteSurvivesTheDeathOfTheLeader() {
         try (TestCluster cluster = TestCluster.of(3);
@@ -49,7 +48,7 @@ final class FaultsIT {
             assertAllUp(cluster); // under load the Akka Cluster would not have formed yet
             load.awaitProgress(WARM_UP_WRITES, LIMIT);
             int leader = cluster.leader();
-            cluster.member(leader).kill();
+            load.around(() -> cluster.member(leader).kill());
             load.awaitProgress(WARM_UP_WRITES, LIMIT);
             cluster.start(leader);
             load.awaitProgress(WARM_UP_WRITES, LIMIT);
@@ -63,15 +62,15 @@ final class FaultsIT {
     }
 
     @Test
-    @Tier.Check
     @AlsoOnEtcd
+    @Tier.Check
     void everyAcknowledgedWriteSurvivesTheDeathOfAllMembersAtOnce() {
         try (TestCluster cluster = TestCluster.of(3);
                 Watchers watchers = Watchers.start(cluster);
                 Load load = Load.start(cluster)) {
             for (int round = 0; round < Tier.size(1, 2); round++) {
                 load.awaitProgress(WARM_UP_WRITES, LIMIT);
-                cluster.members().parallelStream().forEach(ClusterMember::kill);
+                load.around(() -> cluster.members().parallelStream().forEach(ClusterMember::kill));
                 cluster.startAll();
             }
             load.awaitProgress(WARM_UP_WRITES, LIMIT);
@@ -111,15 +110,17 @@ final class FaultsIT {
             load.awaitProgress(WARM_UP_WRITES, LIMIT);
             int old = cluster.leader();
 
-            cluster.member(old).pause();
+            load.around(() -> cluster.member(old).pause());
             try (EtcdClient impatient = new EtcdClient(cluster.member(old).endpoint())) {
                 awaitOtherLeader(cluster, old);
                 load.awaitProgress(WARM_UP_WRITES, LIMIT);
                 assertThatThrownBy(() -> impatient.execute(Action.Read.of("k0"), Duration.ofSeconds(1)))
                         .isInstanceOf(CallFailedException.class);
                 Eventually.pass(Duration.ofSeconds(3));
-                cluster.member(old).resume();
-                readAtOnce(cluster, old);
+                load.around(() -> {
+                    cluster.member(old).resume();
+                    readAtOnce(cluster, old);
+                });
             }
             load.awaitProgress(WARM_UP_WRITES, LIMIT);
             List<Op> ops = load.stop();

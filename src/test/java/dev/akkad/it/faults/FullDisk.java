@@ -12,6 +12,7 @@ import dev.akkad.it.cluster.CallFailedException;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.EtcdClient;
 import dev.akkad.it.cluster.TestCluster;
+import dev.akkad.store.NativeLevelDb;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,6 +56,7 @@ public final class FullDisk {
 
     /** The member sees the volume from its next start on. */
     static ClusterMember under(ClusterMember member, SmallVolume volume, String driver) {
+        NativeLevelDb.requireFor(driver);
         return member.tracedBy(volume.entering()).environment("AKKAD_JAVA_OPTS", "-Xmx256m -Dakkad.leveldb=" + driver);
     }
 

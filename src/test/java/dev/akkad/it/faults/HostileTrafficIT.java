@@ -56,14 +56,16 @@ final class HostileTrafficIT {
             load.awaitProgress(WRITES, PROGRESS_LIMIT);
             cluster.awaitAllUp(PROGRESS_LIMIT); // so that the broken frames reach Artery
             for (ClusterMember member : cluster.members()) {
-                randomBytes(member.clientPort());
-                randomBytes(member.peerPort());
-                load.awaitProgress(WRITES, PROGRESS_LIMIT);
-                brokenFrames(member.clientPort());
-                brokenPeers(member.peerPort());
+                load.around(() -> {
+                    randomBytes(member.clientPort());
+                    randomBytes(member.peerPort());
+                    load.awaitProgress(WRITES, PROGRESS_LIMIT);
+                    brokenFrames(member.clientPort());
+                    brokenPeers(member.peerPort());
+                });
                 load.awaitProgress(WRITES, PROGRESS_LIMIT);
             }
-            tooLarge(cluster);
+            load.around(() -> tooLarge(cluster));
             load.awaitProgress(WRITES, PROGRESS_LIMIT);
             List<Op> ops = load.stop();
 

@@ -7,6 +7,7 @@ import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Changes;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.FileTree;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(240)
 @SharesTheMachine
 @Group.Membership
+@AsProcesses
 final class IdentityIT {
     private static final Duration LIMIT = Duration.ofSeconds(40);
 

@@ -86,9 +86,9 @@ final class LabIT {
             assertThat(cluster.client(0).status().getErrorsList()).contains(notice);
             assertThat(cluster.member(0).log()).contains(notice, "it is for tests, never for production");
 
-            killAndPauseActors(labs, load);
-            disturbLinks(labs, load);
-            slowTheJournal(labs, load);
+            load.around(() -> killAndPauseActors(labs, load));
+            load.around(() -> disturbLinks(labs, load));
+            load.around(() -> slowTheJournal(labs, load));
             setTheClocks(labs, load);
 
             assertThat(labs.ask(0, "heal")).contains("all is healed");
@@ -200,36 +200,64 @@ final class LabIT {
         }
     }
 
+    /** The member crashes under the full load, and restarts under the paced one. */
+    private static void crash(Labs labs, Load load, int member, Runnable cause, String lastWords) {
+        load.around(() -> {
+            cause.run();
+            labs.cluster().member(member).awaitEnd(LIMIT);
+        });
+        labs.awaitEndAndRestart(member, Labs.CRASHED, lastWords);
+    }
+
     private static void crashTwoLeaders(Labs labs, Load load) {
         int leader = labs.cluster().leader();
-        assertThat(labs.put(leader, "raftBeforeSave", "1*off->1*panic")).isEqualTo(204);
-        labs.awaitEndAndRestart(leader, Labs.CRASHED, "failpoint panic: raftBeforeSave");
+        crash(
+                labs,
+                load,
+                leader,
+                () -> assertThat(labs.put(leader, "raftBeforeSave", "1*off->1*panic"))
+                        .isEqualTo(204),
+                "failpoint panic: raftBeforeSave");
         load.awaitProgress(SOME_WRITES, LIMIT);
         int next = labs.cluster().leader();
-        labs.ask(next, "crash", "--at", "raftAfterSave");
-        labs.awaitEndAndRestart(next, Labs.CRASHED, "failpoint panic: raftAfterSave");
+        crash(
+                labs,
+                load,
+                next,
+                () -> labs.ask(next, "crash", "--at", "raftAfterSave"),
+                "failpoint panic: raftAfterSave");
         load.awaitProgress(SOME_WRITES, LIMIT);
     }
 
     /** From the second round on, the follower has just restarted and may still be catching up. */
     private static void failAFollowersJournal(Labs labs, Load load) {
         int follower = labs.cluster().follower();
-        labs.fault(follower, "disk", Map.of("file", "journal", "failNext", 1));
-        labs.cluster().member(follower).awaitEnd(LIMIT);
-        load.throttled(() -> labs.awaitEndAndRestart(follower, ExitCode.DISK, "cannot write the journal"));
+        load.around(() -> {
+            labs.fault(follower, "disk", Map.of("file", "journal", "failNext", 1));
+            labs.cluster().member(follower).awaitEnd(LIMIT);
+        });
+        labs.awaitEndAndRestart(follower, ExitCode.DISK, "cannot write the journal");
         load.awaitProgress(SOME_WRITES, LIMIT);
     }
 
     private static void crashAFollower(Labs labs, Load load) {
         int follower = labs.cluster().follower();
-        assertThat(labs.put(follower, "raftBeforeFollowerSend", "panic")).isEqualTo(204);
-        labs.awaitEndAndRestart(follower, Labs.CRASHED, "failpoint panic: raftBeforeFollowerSend");
+        crash(
+                labs,
+                load,
+                follower,
+                () -> assertThat(labs.put(follower, "raftBeforeFollowerSend", "panic"))
+                        .isEqualTo(204),
+                "failpoint panic: raftBeforeFollowerSend");
         load.awaitProgress(SOME_WRITES, LIMIT);
-        labs.ask(follower, "crash", "--at", "beforeCommit");
-        labs.awaitEndAndRestart(follower, Labs.CRASHED, "failpoint panic: beforeCommit");
+        crash(
+                labs,
+                load,
+                follower,
+                () -> labs.ask(follower, "crash", "--at", "beforeCommit"),
+                "failpoint panic: beforeCommit");
         load.awaitProgress(SOME_WRITES, LIMIT);
-        labs.ask(follower, "crash");
-        labs.awaitEndAndRestart(follower, Labs.CRASHED, "crash: the process ends here");
+        crash(labs, load, follower, () -> labs.ask(follower, "crash"), "crash: the process ends here");
         load.awaitProgress(SOME_WRITES, LIMIT);
     }
 
@@ -239,8 +267,12 @@ final class LabIT {
             labs.ask(behind, "link", "cut", "--peer", "all");
             labs.ask(behind, "crash", "--at", point);
             load.awaitProgress(5 * SOME_WRITES, LIMIT);
-            labs.ask(behind, "link", "heal", "--peer", "all");
-            labs.awaitEndAndRestart(behind, Labs.CRASHED, "failpoint panic: " + point);
+            crash(
+                    labs,
+                    load,
+                    behind,
+                    () -> labs.ask(behind, "link", "heal", "--peer", "all"),
+                    "failpoint panic: " + point);
             load.awaitProgress(SOME_WRITES, LIMIT);
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Jetcd;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Group.Crashes
+@AsProcesses
 final class LockFaultIT {
     private static final int LOCKERS = 18;
     private static final int SERVED_BEFORE_THE_KILL = 4;

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Judges;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.follow.Tripwire;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Group.Limits
 @AsProcesses
+@SharesTheMachine
 final class LongListsIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int VALUE_BYTES = 10_000;
@@ -129,7 +131,7 @@ final class LongListsIT {
                                 LIMIT,
                                 Map.of(),
                                 List.of(
-                                        "curl",
+                                        Judges.curl().toString(),
                                         "-sS",
                                         "--noproxy",
                                         "*",

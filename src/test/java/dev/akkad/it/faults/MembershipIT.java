@@ -9,6 +9,7 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Op;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Changes;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -38,12 +40,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Members join and leave while clients write and read, and nothing that was acknowledged is lost. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Check
 @Group.Membership
+@AsProcesses(inCheck = false)
 final class MembershipIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** About the time from the start of a member until it meets its peers. */
-    private static final int START_MILLIS = Tier.size(150, 1_000);
+    private static final int START_MILLIS = 1_000;
 
     private static final String REMOVED = "the member has been permanently removed from the cluster";
 
@@ -55,7 +57,9 @@ final class MembershipIT {
             Changes changes = new Changes(cluster);
             load.awaitProgress(20, LIMIT);
             while (cluster.size() < 5) {
-                changes.add(cluster.size() / 2);
+                ClusterMember joiner = cluster.enlarge();
+                load.around(() -> changes.begin(joiner, (cluster.size() - 1) / 2));
+                joiner.awaitReady();
                 load.awaitProgress(20, LIMIT);
             }
             cluster.awaitSameHash(LIMIT);
@@ -75,7 +79,8 @@ final class MembershipIT {
                                                     .exit()
                                             == 0);
                 }
-                changes.remove(last % 2 == 0 ? 0 : last, leaving);
+                int asked = last % 2 == 0 ? 0 : last;
+                load.around(() -> changes.remove(asked, leaving));
                 assertThat(leaving.awaitEnd(LIMIT)).isZero();
                 assertThat(leaving.log()).contains(REMOVED, "data-dir used by this member must be removed");
                 load.awaitProgress(20, LIMIT);
@@ -177,6 +182,7 @@ final class MembershipIT {
     }
 
     @Test
+    @Tier.Check
     void aLearnerFollowsAndIsPromoted() {
         try (TestCluster cluster = TestCluster.impatient(1)) {
             Changes changes = new Changes(cluster);
@@ -210,11 +216,11 @@ final class MembershipIT {
                 String url = "http://127.0.0.1:" + Ports.free(1).get(0);
                 int leader = cluster.leader();
                 int asked = cluster.others(leader)[0];
-                CompletableFuture<Shell.Result> adding = CompletableFuture.supplyAsync(() -> cluster.etcdctl(asked)
-                        .run("member", "add", "x", "--learner", "--peer-urls=" + url, "--command-timeout=15s"));
-                Eventually.pass(Duration.ofMillis(random.nextInt(120)));
-                cluster.member(leader).kill();
-                Shell.Result added = adding.join();
+                Shell.Result added = killDuring(
+                        load,
+                        random,
+                        cluster.member(leader),
+                        () -> cluster.etcdctl(asked).run("member", "add", "x", "--learner", "--peer-urls=" + url));
                 cluster.start(leader);
                 load.awaitProgress(20, LIMIT);
 
@@ -249,10 +255,10 @@ final class MembershipIT {
             joiner.awaitReady();
 
             String id = changes.id(0, joiner.name());
-            CompletableFuture<Shell.Result> promoting = later(cluster, "promote", id);
-            Eventually.pass(Duration.ofMillis(random.nextInt(120)));
-            joiner.kill();
-            boolean isPromoted = promoting.join().exit() == 0;
+            boolean isPromoted =
+                    killDuring(load, random, joiner, () -> cluster.etcdctl().run("member", "promote", id))
+                                    .exit()
+                            == 0;
             cluster.start(3);
             if (!isPromoted && changes.find(0, "true").isPresent()) {
                 changes.insist(1, "member", "promote", id);
@@ -265,10 +271,13 @@ final class MembershipIT {
             load.awaitProgress(20, LIMIT);
 
             int leader = cluster.leaderAmong(0, 1, 2).orElse(0);
-            CompletableFuture<Shell.Result> removing = later(cluster, "remove", id);
-            Eventually.pass(Duration.ofMillis(random.nextInt(120)));
-            cluster.member(leader).kill();
-            boolean isRemoved = removing.join().exit() == 0;
+            boolean isRemoved = killDuring(
+                                    load,
+                                    random,
+                                    cluster.member(leader),
+                                    () -> cluster.etcdctl().run("member", "remove", id))
+                            .exit()
+                    == 0;
             cluster.start(leader);
             if (!isRemoved && changes.list(leader).size() > 3) {
                 changes.insist(leader, "member", "remove", id);
@@ -282,9 +291,16 @@ final class MembershipIT {
         }
     }
 
-    private static CompletableFuture<Shell.Result> later(TestCluster cluster, String change, String id) {
-        return CompletableFuture.supplyAsync(
-                () -> cluster.etcdctl().run("member", change, id, "--command-timeout=15s"));
+    /** Kills a member at a random moment of a change, and returns how the change ended. */
+    private static Shell.Result killDuring(
+            Load load, Random random, ClusterMember victim, Supplier<Shell.Result> change) {
+        CompletableFuture<Shell.Result> result = new CompletableFuture<>();
+        load.around(() -> {
+            var unused = result.completeAsync(change);
+            Eventually.pass(Duration.ofMillis(random.nextInt(120)));
+            victim.kill();
+        });
+        return result.join();
     }
 
     /** Waits until all members agree about the member with this address, and returns that. */
@@ -324,8 +340,10 @@ final class MembershipIT {
             String url = "http://localhost:" + leader.peerPort();
             int logged = leader.log().length();
 
-            changes.insist(0, "member", "update", id, "--peer-urls=" + url);
-            Eventually.holds("it has its address", LIMIT, () -> leader.log().contains("own peer address is"));
+            load.around(() -> {
+                changes.insist(0, "member", "update", id, "--peer-urls=" + url);
+                Eventually.holds("it has its address", LIMIT, () -> leader.log().contains("own peer address is"));
+            });
             load.awaitProgress(20, LIMIT);
             List<Op> ops = load.stop();
 

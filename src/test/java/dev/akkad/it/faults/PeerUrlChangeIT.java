@@ -7,6 +7,7 @@ import dev.akkad.Group;
 import dev.akkad.LoggedLines;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.MortalCluster;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A follower whose peer URL changes restarts its node of the Akka Cluster, and goes on forwarding writes. */
 @SharesTheMachine
 @Group.Membership
+@AsProcesses
 final class PeerUrlChangeIT {
     private static final int CHANGES = 2;
     /** So that a write times out because it is lost, not because the machine is busy. */

@@ -7,9 +7,9 @@ import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.Tier;
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.CallFailedException;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.EtcdClient;
@@ -28,11 +28,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** More than half must be up: one of one, two of two or three, three of four or five. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
-@Tier.Check
 @Group.Crashes
+@AsProcesses
 final class QuorumIT {
     private static final Duration ELECTION = Duration.ofSeconds(30);
-    private static final Duration WITHOUT_QUORUM = Duration.ofMillis(Tier.size(500, 2_000));
+    private static final Duration WITHOUT_QUORUM = Duration.ofSeconds(2);
 
     /** A server gives up after 5 s and two election time-outs. */
     private static final Duration FAR = Duration.ofSeconds(60);

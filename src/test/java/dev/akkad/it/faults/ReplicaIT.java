@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Group.Membership
+@AsProcesses(inCheck = false)
 final class ReplicaIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
@@ -142,7 +143,7 @@ final class ReplicaIT {
     @AsProcesses
     void writesGoOnWithFiveReplicasStoppedFilledOrCorrupted() {
         TestCluster cluster = TestCluster.of(Program.AKKAD, 1, "--max-learners=5", "--corrupt-check-time=1s");
-        Etcdctl voter = cluster.etcdctl(0).patient();
+        Etcdctl voter = cluster.etcdctl(0);
         voter.run("put", "k", "right").ok();
         String unchecked = "--feature-gates=InitialCorruptCheck=false";
         List<ClusterMember> corrupt =

@@ -32,12 +32,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A member that lags behind the compacted log gets a snapshot, whichever member dies meanwhile. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Group.CatchUp
+@AsProcesses(inCheck = false)
 final class SnapshotIT {
     private static final Duration CATCH_UP_LIMIT = Duration.ofMinutes(3);
     private static final Duration MOMENT_LIMIT = Duration.ofMinutes(2);
@@ -158,7 +158,6 @@ final class SnapshotIT {
     }
 
     @Test
-    @Tier.Check
     void aMemberCatchesUpThoughTheLogIsTrimmedAllTheTime() {
         try (TestCluster cluster = cluster()) {
             int follower = cluster.follower();
@@ -185,14 +184,8 @@ final class SnapshotIT {
         }
     }
 
-    /** Only a process can be killed within the few milliseconds that a snapshot is received but not adopted. */
-    static Stream<Moment> moments() {
-        return Stream.of(Moment.values()).filter(moment -> moment != Moment.RECEIVED || Tier.current() != Tier.CHECK);
-    }
-
     @ParameterizedTest
-    @MethodSource("moments")
-    @Tier.Check
+    @EnumSource
     void aMemberThatDiesDuringTheInstallationCatchesUp(Moment moment) {
         try (TestCluster cluster = cluster()) {
             int follower = cluster.follower();
@@ -219,7 +212,6 @@ final class SnapshotIT {
     @EnumSource(
             value = Moment.class,
             names = {"FIRST_PIECES", "HALF_RECEIVED"})
-    @Tier.Check
     void aLeaderMayDieWhileItSends(Moment moment) {
         try (TestCluster cluster = cluster()) {
             for (int tries = 0; ; tries++) {

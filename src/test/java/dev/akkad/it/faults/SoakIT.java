@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every kind of fault, one after the other under load, in an order chosen by a seed. At the end no acknowledged write
- * is lost, no read was stale, and all members hold the same data.
+ * is lost, no read was stale, and all members hold the same data. The members run as they are shipped, and are
+ * warm before the first fault, because optimized code is the most likely to expose a race.
  *
  * <p>The suite runs part of one episode. {@code -Dit.test=SoakIT -Dakkad.it.soak.episodes=N} runs N whole episodes,
  * starting at {@code -Dakkad.it.soak.seed=S}; odd seeds have five members, even seeds three.
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class SoakIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final int SOME_WRITES = 100;
+    private static final int WARM_WRITES = 5_000;
     /** A seed whose first five faults are mostly ones that no other test covers. */
     private static final long SEED = 40;
 
@@ -66,10 +68,12 @@ final class SoakIT {
         // Small logs, so that a member that was down gets a snapshot.
         try (Labs labs = Labs.create(size, "--snapshot-count=500", "--snapshot-catchup-entries=50");
                 Cables cables = Cables.lay(labs.cluster())) {
+            WarmUp warmUp = WarmUp.of(labs.cluster());
             labs.cluster().startAll();
             try (Watchers watchers = Watchers.start(labs.cluster());
                     Load load = Load.start(labs.cluster())) {
-                load.awaitProgress(SOME_WRITES, LIMIT);
+                load.atFullSpeed(warmUp::await);
+                load.awaitProgress(WARM_WRITES, LIMIT);
 
                 new Episode(labs, cables, load, new Random(seed)).play();
 
@@ -105,7 +109,7 @@ final class SoakIT {
                     this::replaceOne));
             Collections.shuffle(deeds, random);
             deeds.stream().limit(EPISODES == 0 ? DEEDS_OF_SUITE : deeds.size()).forEach(deed -> {
-                deed.run();
+                load.around(deed);
                 progress();
             });
         }

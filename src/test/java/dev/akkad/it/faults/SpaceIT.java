@@ -7,6 +7,7 @@ import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.CallFailedException;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Group.Disk
+@AsProcesses
 final class SpaceIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final String DEFRAGMENTING = "etcd_disk_defrag_inflight";

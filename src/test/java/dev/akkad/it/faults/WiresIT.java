@@ -141,8 +141,10 @@ final class WiresIT {
                     Load load = Load.start(cluster)) {
                 load.awaitProgress(SOME_WRITES, LIMIT);
 
-                story.play(cluster, wires, load);
-                wires.heal();
+                load.around(() -> {
+                    story.play(cluster, wires, load);
+                    wires.heal();
+                });
 
                 load.awaitProgress(SOME_WRITES, LIMIT);
                 List<Op> ops = load.stop();

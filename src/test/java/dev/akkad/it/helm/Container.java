@@ -1,5 +1,6 @@
 package dev.akkad.it.helm;
 
+import static dev.akkad.base.Shell.quote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -86,7 +87,7 @@ final class Container {
                 mount -t proc proc proc; mount --rbind /dev dev; mount -t tmpfs tmpfs sys
                 mkdir -p sys/fs/cgroup; numfmt --from=iec %s >sys/fs/cgroup/memory.max
                 touch etc/hosts; mount --bind %s etc/hosts; echo nameserver 127.0.0.1 >etc/resolv.conf
-                """.formatted(root, limit, home.hosts()));
+                """.formatted(quote(root.toString()), limit, home.hosts()));
         for (JsonNode mount : spec.path("volumeMounts")) {
             // In the image, /var/run is a link that would lead out of it.
             Path point = root.resolve(mount.path("mountPath").asText().replaceFirst("^/(var/(?=run/))?", ""));
@@ -95,10 +96,10 @@ final class Container {
                     .formatted(
                             mount.path("readOnly").asBoolean() ? "ro" : "rw",
                             home.volumes().path(mount.path("name").asText()),
-                            point));
+                            quote(point.toString())));
         }
         if (spec.at("/securityContext/readOnlyRootFilesystem").asBoolean()) {
-            script.append("mount -o remount,bind,ro " + root + "\n");
+            script.append("mount -o remount,bind,ro " + quote(root.toString()) + "\n");
         }
         return script.toString();
     }

@@ -1,6 +1,6 @@
 package dev.akkad.it.packaging;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Judges;
 import dev.akkad.it.cluster.Shell;
@@ -28,9 +28,10 @@ final class DebianRoot implements AutoCloseable {
     DebianRoot(Path directory) throws IOException {
         this.directory = directory;
         Shell.Result probe = Shell.run(LIMIT, Map.of(), asRoot("true"));
-        assertThat(probe.exit())
-                .as("this test needs root, or Debian's uidmap and ranges in /etc/subuid and /etc/subgid: %s", probe)
-                .isZero();
+        assumeTrue(
+                probe.exit() == 0,
+                "this test needs root, or Debian's uidmap and ranges in /etc/subuid and /etc/subgid: "
+                        + probe.stderr());
         Shell.run(LIMIT, Map.of(), List.of("cp", "-a", Judges.debian().toString(), directory.toString()))
                 .ok();
         Files.writeString(resolve("/etc/hosts"), "127.0.0.1 localhost\n");

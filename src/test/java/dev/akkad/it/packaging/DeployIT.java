@@ -7,6 +7,7 @@ import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Manual;
 import dev.akkad.Ports;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @Group.Packages
 @AsProcesses
+@SharesTheMachine
 final class DeployIT {
     private static final Path PACKAGE = Program.CHECKOUT.resolve("target/akkad.deb");
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -97,9 +99,13 @@ final class DeployIT {
 
     @Test
     void thePackageHasTheExpectedContents() {
-        List<String> files = Shell.run(LIMIT, Map.of(), List.of("dpkg-deb", "--contents", PACKAGE.toString()))
+        List<String> files = Shell.run(
+                        LIMIT,
+                        Map.of(),
+                        List.of(Judges.installed("dpkg-deb").toString(), "--contents", PACKAGE.toString()))
                 .lines();
-        Shell.Result control = Shell.run(LIMIT, Map.of(), List.of("dpkg-deb", "--info", PACKAGE.toString()));
+        Shell.Result control = Shell.run(
+                LIMIT, Map.of(), List.of(Judges.installed("dpkg-deb").toString(), "--info", PACKAGE.toString()));
 
         assertThat(files).allMatch(line -> line.contains(" root/root ") || line.contains(" 0/0 "));
         for (String file : List.of(
@@ -134,7 +140,14 @@ final class DeployIT {
 
     @Test
     void whateverTheManualLinksToIsShipped() {
-        Shell.run(LIMIT, Map.of(), List.of("dpkg-deb", "--extract", PACKAGE.toString(), root.toString()))
+        Shell.run(
+                        LIMIT,
+                        Map.of(),
+                        List.of(
+                                Judges.installed("dpkg-deb").toString(),
+                                "--extract",
+                                PACKAGE.toString(),
+                                root.toString()))
                 .ok();
 
         assertThat(Manual.linkedFiles(inRoot("usr/share/doc/akkad")))
@@ -144,7 +157,14 @@ final class DeployIT {
 
     @Test
     void theServerShipsWithoutTheEmbeddedEngineAndItsLibraries() throws IOException {
-        Shell.run(LIMIT, Map.of(), List.of("dpkg-deb", "--extract", PACKAGE.toString(), root.toString()))
+        Shell.run(
+                        LIMIT,
+                        Map.of(),
+                        List.of(
+                                Judges.installed("dpkg-deb").toString(),
+                                "--extract",
+                                PACKAGE.toString(),
+                                root.toString()))
                 .ok();
         Path home = inRoot("usr/share/akkad");
 
@@ -217,7 +237,8 @@ final class DeployIT {
     /** The options of the manual are those of {@code --help}, which is that of the parser. */
     @Test
     void theManualNamesEveryFlagOfTheHelp() throws Exception {
-        Shell.run(LIMIT, Map.of(), List.of("deploy/man/pages", root.toString())).ok();
+        Shell.run(LIMIT, Map.of(), List.of("src/build/man-pages", root.toString()))
+                .ok();
         String page = Shell.run(
                         LIMIT,
                         Map.of(),

@@ -22,6 +22,7 @@ final class GuideIT {
     private Path directory;
 
     @Test
+    @Group.Manual
     void theCommandsOfTheGuideWork() throws IOException {
         theCommandsOfThePageWork("docs/GUIDE.md");
     }

@@ -347,9 +347,7 @@ final class ImageIT {
         Stream<String> tls = Stream.of(
                 "--cacert=" + pki.resolve("ca.crt"),
                 "--cert=" + pki.resolve("healthcheck-client.crt"),
-                "--key=" + pki.resolve("healthcheck-client.key"),
-                "--dial-timeout=15s",
-                "--command-timeout=15s");
+                "--key=" + pki.resolve("healthcheck-client.key"));
         return new Etcdctl(node.clientUrl())
                 .run(LIMIT, Stream.concat(tls, Stream.of(arguments)).toArray(String[]::new));
     }

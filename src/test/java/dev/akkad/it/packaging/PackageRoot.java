@@ -35,7 +35,7 @@ record PackageRoot(Path directory) {
 
     String dpkg(String... arguments) {
         List<String> command = new ArrayList<>(List.of(
-                "dpkg",
+                Judges.installed("dpkg").toString(),
                 "--root=" + directory,
                 "--force-not-root,script-chrootless,depends,unsafe-io",
                 "--no-force-confold,confdef",

@@ -1,6 +1,7 @@
 package dev.akkad.it.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
@@ -54,6 +55,9 @@ final class PackageScriptsIT {
         "active,     0,   prerm remove / postrm remove,                   stop-backup stop"
     })
     void onlyARunningMemberIsRestartedAndNothingWaitsForIt(String state, String policy, String steps, String calls) {
+        Shell.Result probe =
+                Shell.run(Duration.ofSeconds(60), Map.of(), List.of("unshare", "--map-root-user", "--mount", "true"));
+        assumeTrue(probe.exit() == 0, "this machine allows no user namespaces: " + probe.stderr());
         Map<String, String> variables =
                 Map.of("STATE", state, "POLICY", policy, "STEPS", steps, "SYSTEMCTL", SYSTEMCTL);
         List<String> command = List.of("unshare", "--map-root-user", "--mount", "sh", "-ec", RUN);

@@ -32,7 +32,7 @@ final class PageLoginIT {
     @BeforeEach
     void logIn() throws IOException {
         browser = new Browser();
-        Etcdctl etcdctl = new Etcdctl(member.endpoint()).patient();
+        Etcdctl etcdctl = new Etcdctl(member.endpoint());
         Stream.of("app/web", "flags/beta", "flags/beta-hidden", "hidden/a", "shard/b", "shard/hidden")
                 .forEach(key -> etcdctl.run("put", key, "value of " + key).ok());
         Stream.of(

@@ -110,10 +110,11 @@ final class PagePortIT {
     }
 
     @Test
+    @Group.Browser
     void withAuthenticationOnlyRootMayUseTheLab() {
         try (ClusterMember member = start(
                 "--lab", "--listen-lab-url=http://127.0.0.1:" + Ports.free(1).get(0))) {
-            Etcdctl etcdctl = new Etcdctl(member.endpoint()).patient();
+            Etcdctl etcdctl = new Etcdctl(member.endpoint());
             Stream.of("user add root:secret", "user grant-role root root", "user add guest:secret", "auth enable")
                     .forEach(command -> etcdctl.run(command.split(" ", -1)).ok());
             String guest = login("guest");
@@ -144,7 +145,7 @@ final class PagePortIT {
     private static Function<String, Shell.Result> etcdctl(Pki authority, Pki.Pair client, String url) {
         String flags = "--cacert=%s --cert=%s --key=%s "
                 .formatted(authority.certificate(), client.certificate(), client.key());
-        return command -> new Etcdctl(url).patient().run((flags + command).split(" ", -1));
+        return command -> new Etcdctl(url).run((flags + command).split(" ", -1));
     }
 
     @Test
@@ -184,6 +185,7 @@ final class PagePortIT {
     }
 
     @Test
+    @Group.Browser
     void overTlsItAcceptsTheCertificatesThatTheClientPortAccepts(@TempDir Path directory) {
         Pki authority = new Pki(directory, "authority");
         Pki.Pair client = authority.issue("client");
@@ -234,11 +236,12 @@ final class PagePortIT {
     }
 
     @Test
+    @Group.Browser
     void aPortThatIsTakenIsOnlyAWarning() throws IOException {
         try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
                 ClusterMember member = TestCluster.single(
                         Program.AKKAD, "--listen-page-url=http://127.0.0.1:" + taken.getLocalPort())) {
-            new Etcdctl(member.endpoint()).patient().run("put", "k", "v").ok();
+            new Etcdctl(member.endpoint()).run("put", "k", "v").ok();
 
             Eventually.holds("it warns", () -> member.log().contains("cannot serve the page"));
         }

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * An earlier release of akkad, to run beside this one: built from the history of this repository, once, and kept in the
@@ -31,6 +30,10 @@ enum Release {
             """),
     /** The first one of format 2. */
     THIRD("c37a5dea", """
+            ./mvnw -q -Dmaven.test.skip=true package
+            """),
+    /** The first one with history ids and the index cache. */
+    FOURTH("12081054", """
             ./mvnw -q -Dmaven.test.skip=true package
             """);
 
@@ -67,27 +70,19 @@ enum Release {
     }
 
     private Path home() {
-        buildMissing();
+        if (!Files.exists(directory())) {
+            assertHistoryIsThere();
+            try {
+                build(directory());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
         return directory();
     }
 
     private Path directory() {
         return userCache().resolve("akkad/packaged-releases").resolve(commit);
-    }
-
-    /** Side by side, because a compiler uses one processor. */
-    private static synchronized void buildMissing() {
-        Stream.of(values())
-                .parallel()
-                .filter(release -> !Files.exists(release.directory()))
-                .forEach(release -> {
-                    release.assertHistoryIsThere();
-                    try {
-                        release.build(release.directory());
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                });
     }
 
     private static Path userCache() {

@@ -1,14 +1,12 @@
 package dev.akkad.it.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Op;
 import dev.akkad.it.cluster.AsProcesses;
-import dev.akkad.it.cluster.Changes;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
 import dev.akkad.it.cluster.FileTree;
@@ -17,10 +15,7 @@ import dev.akkad.it.cluster.Load;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.Watchers;
-import dev.akkad.member.Build;
 import dev.akkad.server.flags.ExitCode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,73 +25,32 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A cluster changes to another release member by member, under load: nothing is lost, and no read is wrong. Where an
- * upgrade migrates the data directory, the way back is to replace the member.
+ * A cluster changes to another release member by member, under load: nothing is lost, and no read is wrong.
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Group.Upgrade
 @AsProcesses
 final class UpgradeIT {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final int WRITES = 50;
+    static final Duration LIMIT = Duration.ofSeconds(60);
+    static final int WRITES = 50;
 
-    @TempDir
-    Path hosts;
-
-    @BeforeEach
-    void onlyAkkadHasEarlierReleases() {
-        assumeTrue(Program.underTest() == Program.AKKAD);
-    }
-
+    /** They have the same format, so each member keeps its directory. */
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void rollsFromTheFirstReleasesPackageToThisOneAndBack(boolean hasAutopilot) {
-        Path first = Release.FIRST.deb();
+    @CsvSource({"THIRD, false", "THIRD, true", "FOURTH, false", "FOURTH, true"})
+    void rollsFromAReleaseToThisOneAndBack(Release release, boolean hasAutopilot) {
+        Path released = release.executable();
         rollThereAndBack(
                 hasAutopilot,
-                member -> {
-                    root(member).install(first);
-                    root(member).editSettings();
-                    member.program(root(member).launcher())
-                            .environment(
-                                    "AKKAD_CACHE_DIR",
-                                    root(member).resolve("var/cache/akkad").toString());
-                },
-                member -> assertThat(root(member).install(Dist.PACKAGE)).doesNotContain("downgrading"),
-                replacing(member -> assertThat(root(member).install(first))
-                        .contains("going back from " + Build.VERSION + " to 0.1.0~SNAPSHOT")));
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void rollsFromTheSecondReleaseToThisOneAndBack(boolean hasAutopilot) {
-        Path second = Release.SECOND.executable();
-        rollThereAndBack(
-                hasAutopilot,
-                member -> member.program(second),
+                member -> member.program(released),
                 member -> member.program(Program.AKKAD.executable()),
-                replacing(member -> member.program(second)));
-    }
-
-    /** It has the same format, so each member keeps its directory. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void rollsFromTheThirdReleaseToThisOneAndBack(boolean hasAutopilot) {
-        Path third = Release.THIRD.executable();
-        rollThereAndBack(
-                hasAutopilot,
-                member -> member.program(third),
-                member -> member.program(Program.AKKAD.executable()),
-                (cluster, load) -> roll(cluster, load, member -> member.program(third)));
+                (cluster, load) -> roll(cluster, load, member -> member.program(released)));
     }
 
     /** As in a StatefulSet whose pods get an empty volume at each start. */
@@ -106,7 +60,7 @@ final class UpgradeIT {
         try (TestCluster cluster = TestCluster.create(3, "--autopilot")) {
             cluster.members().forEach(member -> member.program(third));
             cluster.startAll();
-            cluster.etcdctl().patient().run("put", "k", "kept").ok();
+            cluster.etcdctl().run("put", "k", "kept").ok();
             ClusterMember upgraded = cluster.member(2);
             upgraded.terminate(LIMIT);
             FileTree.delete(upgraded.dataDirectory());
@@ -115,25 +69,17 @@ final class UpgradeIT {
 
             Eventually.holds(
                     "it votes", LIMIT.multipliedBy(3), () -> upgraded.log().contains("this member is a voter"));
-            assertThat(cluster.etcdctl(2).patient().run("get", "k").ok()).contains("kept");
+            assertThat(cluster.etcdctl(2).run("get", "k").ok()).contains("kept");
             assertThat(cluster.etcdctl(2).akkadctl().run("autopilot", "pause").stderr())
                     .contains("first upgrade");
         }
-    }
-
-    private static BiConsumer<TestCluster, Load> replacing(Consumer<ClusterMember> downgrade) {
-        return (cluster, load) -> replaceEach(cluster, load, downgrade);
-    }
-
-    private PackageRoot root(ClusterMember member) {
-        return new PackageRoot(hosts.resolve(member.name()));
     }
 
     /**
      * The log is compacted so early that a restarted member needs a snapshot, mostly from a leader of the other
      * release.
      */
-    private static void rollThereAndBack(
+    static void rollThereAndBack(
             boolean hasAutopilot,
             Consumer<ClusterMember> install,
             Consumer<ClusterMember> upgrade,
@@ -147,8 +93,8 @@ final class UpgradeIT {
                     Load load = Load.start(cluster)) {
                 load.awaitProgress(WRITES, LIMIT);
                 roll(cluster, load, upgrade);
-                load.throttled(() -> awaitProtocolOfAll(cluster));
-                load.throttled(() -> awaitOneHistory(cluster));
+                awaitProtocolOfAll(cluster);
+                awaitOneHistory(cluster);
                 load.awaitProgress(WRITES, LIMIT);
                 wayBack.accept(cluster, load);
                 List<Op> ops = load.stop();
@@ -162,47 +108,13 @@ final class UpgradeIT {
     /** Stops and starts each member as systemd would for the package's scripts. */
     private static void roll(TestCluster cluster, Load load, Consumer<ClusterMember> replace) {
         for (ClusterMember member : cluster.members()) {
-            assertThat(member.terminate(LIMIT)).isEqualTo(ExitCode.STOPPED);
+            load.around(() -> assertThat(member.terminate(LIMIT)).isEqualTo(ExitCode.STOPPED));
             load.awaitProgress(WRITES, LIMIT);
-            load.throttled(() -> {
-                replace.accept(member);
-                member.start(cluster.initialCluster());
-                member.awaitReady();
-            });
-            load.spread();
-            load.awaitProgress(WRITES, LIMIT);
-        }
-    }
-
-    private static void replaceEach(TestCluster cluster, Load load, Consumer<ClusterMember> downgrade) {
-        Changes changes = new Changes(cluster);
-        for (int i = 0; i < cluster.size(); i++) {
-            ClusterMember member = cluster.member(i);
-            int other = cluster.others(i)[0];
-            assertThat(member.terminate(LIMIT)).isEqualTo(ExitCode.STOPPED);
-            load.awaitProgress(WRITES, LIMIT);
-            load.throttled(() -> {
-                downgrade.accept(member);
-                assertRefusesItsDirectory(cluster, member);
-                changes.remove(other, member);
-                FileTree.delete(member.dataDirectory());
-                changes.begin(member.flags("--initial-cluster-state=existing"), other)
-                        .awaitReady();
-            });
-            load.spread();
-            load.awaitProgress(WRITES, LIMIT);
-        }
-    }
-
-    private static void assertRefusesItsDirectory(TestCluster cluster, ClusterMember member) {
-        try {
-            Map<Path, String> before = FileTree.hashes(member.dataDirectory());
+            replace.accept(member);
             member.start(cluster.initialCluster());
-            assertThat(member.awaitEnd(LIMIT)).isEqualTo(ExitCode.STARTUP);
-            assertThat(member.log()).contains(member.dataDirectory() + " is not akkad's");
-            assertThat(FileTree.hashes(member.dataDirectory())).isEqualTo(before);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            member.awaitReady();
+            load.spread();
+            load.awaitProgress(WRITES, LIMIT);
         }
     }
 

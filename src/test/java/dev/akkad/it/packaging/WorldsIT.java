@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.akkad.Group;
 import dev.akkad.Jdks;
+import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.engine.worlds.Trials;
 import dev.akkad.it.cluster.Shell;
@@ -40,15 +41,6 @@ final class WorldsIT {
     @TempDir
     Path directory;
 
-    /** A missing JDK fails the test: skipping would leave the worlds untested on most machines. */
-    private static Path jdk25() {
-        Path jdk = Jdks.newest();
-        assertThat(Jdks.feature(jdk))
-                .as("worlds need a JDK 25 or newer: run 'bin/check --long worlds', or set AKKAD_JDK25")
-                .isGreaterThanOrEqualTo(25);
-        return jdk;
-    }
-
     private String trials(Path jdk, String option, String... steps) {
         List<String> command = new ArrayList<>(List.of(
                 "env",
@@ -78,7 +70,7 @@ final class WorldsIT {
 
     @Test
     void programsRunReplayInAnotherJvmAndAreToldWhereTheyCannot() {
-        String output = trials(jdk25(), "-XX:hashCode=0", "ThreadTrials", "ClientTrials");
+        String output = trials(Judges.jdk25(), "-XX:hashCode=0", "ThreadTrials", "ClientTrials");
         Map<String, String> failures = byFirstGroup(FAILURE, output);
 
         assertThat(failures).as(output).hasSize(10);
@@ -102,7 +94,7 @@ final class WorldsIT {
         assertThat(output)
                 .containsPattern("ThreadTrials.java:\\d+ calls Instant.now\\(\\): it got its process's clock");
 
-        assertThat(byFirstGroup(SUMMARY, trials(jdk25(), "-XX:hashCode=2", "ThreadTrials", "ClientTrials")))
+        assertThat(byFirstGroup(SUMMARY, trials(Judges.jdk25(), "-XX:hashCode=2", "ThreadTrials", "ClientTrials")))
                 .hasSize(15)
                 .isEqualTo(byFirstGroup(SUMMARY, output));
     }
@@ -118,10 +110,10 @@ final class WorldsIT {
     }
 
     private void passAndReplay(String trials, int methods) {
-        String output = trials(jdk25(), "-XX:hashCode=0", trials);
+        String output = trials(Judges.jdk25(), "-XX:hashCode=0", trials);
 
         assertThat(output).doesNotContain("FAILED");
-        assertThat(byFirstGroup(SUMMARY, trials(jdk25(), "-XX:hashCode=2", trials)))
+        assertThat(byFirstGroup(SUMMARY, trials(Judges.jdk25(), "-XX:hashCode=2", trials)))
                 .hasSize(methods)
                 .isEqualTo(byFirstGroup(SUMMARY, output));
     }
@@ -142,7 +134,7 @@ final class WorldsIT {
                         LIMIT,
                         Map.of(),
                         List.of(
-                                jdk25().resolve("bin/javac").toString(),
+                                Judges.jdk25().resolve("bin/javac").toString(),
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 "-d",
@@ -157,7 +149,7 @@ final class WorldsIT {
 
     @Test
     void seededProgramsSeeTheSameAsOnTheRealJdk() {
-        String output = trials(jdk25(), "-XX:hashCode=0", "DifferentialTrials");
+        String output = trials(Judges.jdk25(), "-XX:hashCode=0", "DifferentialTrials");
         Function<String, List<String>> seenOn = side -> output.lines()
                 .filter(line -> line.startsWith(side))
                 .map(line -> line.substring(side.length()))
@@ -172,13 +164,13 @@ final class WorldsIT {
 
     @Test
     void anAssertionThatNobodyJoinsFailsTheWorld() {
-        assertThat(trials(jdk25(), "-XX:hashCode=0", "UnjoinedTrials").split("(?m)^FAILED ", -1))
+        assertThat(trials(Judges.jdk25(), "-XX:hashCode=0", "UnjoinedTrials").split("(?m)^FAILED ", -1))
                 .filteredOn(failure -> failure.contains(": the lost assertion"))
                 .hasSize(17);
     }
 
     private String run(String... steps) {
-        return trials(jdk25(), "-XX:+UseSerialGC", steps);
+        return trials(Judges.jdk25(), "-XX:+UseSerialGC", steps);
     }
 
     private static List<String> failures(String output, String method) {
@@ -335,8 +327,8 @@ final class WorldsIT {
             Files.writeString(source, Files.readString(source).replaceAll("@EtcdWorlds\\(\\d+\\)", "@EtcdWorlds(50)"));
         }
 
-        String output =
-                samples.run(jdk25(), project, "test", "-Dtest=!JetcdTest").stdout();
+        String output = samples.run(Judges.jdk25(), project, "test", "-Dtest=!JetcdTest")
+                .stdout();
 
         assertThat(output).containsPattern("Tests run: \\d+, Failures: 3, Errors: 0, Skipped: 0\\R");
         assertThat(output.lines().filter(line -> line.startsWith("mended: 50 worlds")))
@@ -354,7 +346,7 @@ final class WorldsIT {
         Samples samples = new Samples(directory);
 
         Shell.Result build = samples.run(
-                jdk25(),
+                Judges.jdk25(),
                 samples.copy("worlds"),
                 "test",
                 "-Dtest=JetcdTest",

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Program;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
 @SharesTheMachine
 @Group.Disk
+@AsProcesses
 final class KeepLogIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     /** Together more than a segment of the journal, which is moved whole. */

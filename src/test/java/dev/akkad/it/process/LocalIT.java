@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Ports;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Program;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code bin/akkad local}: a whole cluster as one process. */
 @Timeout(value = 540, unit = TimeUnit.SECONDS)
 @Group.Lifecycle
+@SharesTheMachine
 final class LocalIT {
     private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
     private static final Duration REFUSAL_LIMIT = Duration.ofSeconds(60);

@@ -108,7 +108,7 @@ final class ObserveIT {
     private void failAGuardAndRefuseConnections() throws IOException {
         try (TestCluster cluster = TestCluster.create(1, "--audit-log=/dev/full")) {
             ClusterMember member = cluster.member(0).tracedBy(List.of("prlimit", "--nofile=256"));
-            cluster.started().etcdctl().patient().run("put", "k", "").ok();
+            cluster.started().etcdctl().run("put", "k", "").ok();
             List<Socket> idle = new ArrayList<>();
             while (idle.size() < 256) {
                 idle.add(new Socket(InetAddress.getLoopbackAddress(), member.clientPort()));
@@ -132,7 +132,7 @@ final class ObserveIT {
     private void holdUpAutopilot() throws IOException {
         try (TestCluster cluster = TestCluster.of(1, "--autopilot")) {
             String founders = cluster.initialCluster();
-            cluster.etcdctl().akkadctl().patient().run("autopilot", "pause").ok();
+            cluster.etcdctl().akkadctl().run("autopilot", "pause").ok();
             Files.createDirectory(cluster.member(0).dataDirectory().resolve("member.damaged"));
             cluster.enlarge().flags("--autopilot").start(founders); // a stranger, which has to wait
             Eventually.holds(
@@ -379,7 +379,6 @@ final class ObserveIT {
             ClusterMember member = cluster.member(0);
             // A snapshot waits for the store. A write that is already under way would fail with another text.
             cluster.etcdctl()
-                    .patient()
                     .run("snapshot", "save", directory.resolve("snapshot.db").toString())
                     .ok();
             // In one step: while files are deleted one by one, the member may create its reserve file again.

@@ -6,6 +6,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.TestCluster;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Group.Network
+@AsProcesses
 final class PeerNamesIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

@@ -8,6 +8,7 @@ import dev.akkad.Judges;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.check.Action;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.CallFailedException;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Shell;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 540, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Group.Network
+@AsProcesses
 final class PeerTlsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 

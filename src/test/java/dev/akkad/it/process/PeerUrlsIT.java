@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.TestCluster;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(540)
 @SharesTheMachine
 @Group.Network
+@AsProcesses
 final class PeerUrlsIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -136,7 +138,6 @@ final class PeerUrlsIT {
             assertThat(moved.terminate(LIMIT)).isZero();
             put(cluster, 0, "down");
             cluster.etcdctl(0)
-                    .patient()
                     .run(
                             "member",
                             "update",
@@ -166,7 +167,6 @@ final class PeerUrlsIT {
         for (ClusterMember member : cluster.members()) {
             change.accept(member);
             cluster.etcdctl()
-                    .patient()
                     .run("member", "update", id(member), "--peer-urls=" + member.peerUrl())
                     .ok();
             restart(member, founders);
@@ -187,7 +187,6 @@ final class PeerUrlsIT {
     private static void add(TestCluster cluster, int index) {
         ClusterMember added = cluster.member(index);
         cluster.etcdctl(0)
-                .patient()
                 .run("member", "add", added.name(), "--peer-urls=" + added.peerUrl())
                 .ok();
     }

@@ -37,6 +37,7 @@ final class RefusedStartIT {
     private static final int LOG_WRITES = 60;
 
     @Test
+    @Group.Lifecycle
     void aSecondProcessDoesNotGetTheDirectory() throws IOException {
         assumeTrue(Program.underTest() == Program.AKKAD, "etcd waits for the lock instead");
         try (TestCluster cluster = TestCluster.of(1);
@@ -62,6 +63,7 @@ final class RefusedStartIT {
 
     @Test
     @AlsoOnEtcd
+    @Group.Lifecycle
     void anOccupiedPortIsNamedAndNothingWritten() throws IOException {
         for (boolean peerPort : new boolean[] {false, true}) {
             try (TestCluster cluster = TestCluster.create(1)) {

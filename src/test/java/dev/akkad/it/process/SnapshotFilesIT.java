@@ -325,14 +325,13 @@ final class SnapshotFilesIT {
 
     private Path saved(String endpoint, String name) {
         Path file = directory.resolve(name);
-        run(endpoint, "snapshot save " + file + " --user root:root-password " + Etcdctl.PATIENT_LOGIN)
-                .ok();
+        run(endpoint, "snapshot save " + file + " --user root:root-password").ok();
         return file;
     }
 
     /** @return what etcdctl shows of users and roles */
     private static List<String> assertOldRights(String endpoint) {
-        String alice = " --user alice:alice-password " + Etcdctl.PATIENT_LOGIN;
+        String alice = " --user alice:alice-password";
         assertThat(run(endpoint, "put a by-alice" + alice).ok()).isEqualTo("OK");
         assertThat(run(endpoint, "get a --print-value-only" + alice).ok()).isEqualTo("by-alice");
         assertThat(run(endpoint, "put secret 2" + alice).stderr()).contains("etcdserver: permission denied");
@@ -347,7 +346,7 @@ final class SnapshotFilesIT {
     }
 
     private static Shell.Result run(String endpoint, String line) {
-        return tool(Judges.etcdctl(), ("--endpoints=" + endpoint + " " + line).split(" ", -1));
+        return new Etcdctl(endpoint).run(line.split(" ", -1));
     }
 
     @Test

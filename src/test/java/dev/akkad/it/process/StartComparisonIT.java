@@ -6,6 +6,7 @@ import dev.akkad.Group;
 import dev.akkad.Manual;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.StartAttempt;
 import dev.akkad.it.cluster.StartAttempt.Outcome;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * akkad.starts.only} selects cases by a regular expression.
  */
 @Group.Lifecycle
+@SharesTheMachine
 final class StartComparisonIT {
     private static final int DRAWS = Integer.getInteger("akkad.starts.draws", 30);
     private static final long SEED = Long.getLong("akkad.starts.seed", 1);

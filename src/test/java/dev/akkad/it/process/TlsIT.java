@@ -10,6 +10,7 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
+import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
@@ -41,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
 @SharesTheMachine
 final class TlsIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final List<Path> CLIENTS = List.of(Judges.etcdctl(), Program.CHECKOUT.resolve("bin/akkadctl"));
 
     @TempDir
     private static Path directory;
@@ -76,11 +76,7 @@ final class TlsIT {
     }
 
     private static Shell.Result etcdctl(Path program, String url, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(program.toString(), "--endpoints=" + url));
-        command.add("--dial-timeout=10s");
-        command.add("--command-timeout=10s");
-        command.addAll(Arrays.asList(arguments));
-        return Shell.run(LIMIT, Map.of(), command);
+        return new Etcdctl(program, url).run(arguments);
     }
 
     /** Whether a client is rejected that retries as long as the real etcdctl does. */
@@ -109,6 +105,7 @@ final class TlsIT {
     }
 
     @Test
+    @Group.Api
     void httpHttpsUnixAndUnixsServeSideBySide() throws IOException {
         String https = url();
         String http = url().replace("https", "http");
@@ -119,7 +116,7 @@ final class TlsIT {
         try (ClusterMember member = TestCluster.single(
                 Program.AKKAD, flags(String.join(",", https, http, unix, unixs), "--listen-metrics-urls=" + metrics))) {
             assertThat(member.endpoint()).isNotEmpty();
-            for (Path program : CLIENTS) {
+            for (Path program : List.of(Judges.etcdctl(), Program.CHECKOUT.resolve("bin/akkadctl"))) {
                 String cacert = "--cacert=" + authorityFile;
                 assertThat(etcdctl(program, https, cacert, "put", "k", "over https")
                                 .ok())
@@ -180,6 +177,7 @@ final class TlsIT {
     }
 
     @Test
+    @Group.Api
     void onlyClientsCertifiedByTheAuthorityAreAccepted() throws IOException {
         String url = url();
         Path list = authority.revoke(directory.resolve("clients.crl"));
@@ -221,6 +219,7 @@ final class TlsIT {
     }
 
     @Test
+    @Group.Api
     void aKeyThatBoringSslCannotVerifyIsServedByTheJdk() {
         String url = url();
         Pki.Pair edwards = authority.issueWithKey("edwards", "Ed25519");
@@ -330,6 +329,7 @@ final class TlsIT {
     }
 
     @Test
+    @Group.Api
     void versionsCipherSuitesAndAutoTls() {
         String modern = url();
         try (ClusterMember member = TestCluster.single(Program.AKKAD, flags(modern, "--tls-min-version=TLS1.3"))) {

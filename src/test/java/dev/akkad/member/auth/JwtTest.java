@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Damage;
+import dev.akkad.Group;
 import dev.akkad.Slow;
 import dev.akkad.auth.Accounts;
 import dev.akkad.auth.Role;
@@ -102,6 +103,7 @@ final class JwtTest {
     }
 
     @Test
+    @Group.Units
     void mismatchedKeysAreRefused() throws GeneralSecurityException {
         KeyPair other = KeyPairGenerator.getInstance("RSA").generateKeyPair();
 

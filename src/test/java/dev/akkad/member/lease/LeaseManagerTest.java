@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import dev.akkad.Group;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
@@ -141,6 +142,7 @@ final class LeaseManagerTest {
     }
 
     @Test
+    @Group.Units
     void aLeaseIsNotRevokedWhileItsRenewalIsUnderWay() {
         leads(true);
         knowsALease(3);
@@ -230,6 +232,7 @@ final class LeaseManagerTest {
 
     /** Until then it cannot confirm its leadership, so no client can renew. */
     @Test
+    @Group.Units
     void leasesAreArmedOnceTheNewLeaderCanAnswer() {
         leads(false);
         knowsALease(3);

@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.ManualTime;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.DispatcherSelector;
+import dev.akkad.Group;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
@@ -148,6 +149,7 @@ final class AutoCompactorTest {
     }
 
     @Test
+    @Group.Units
     void onlyALeaderCompactsAndANewOneAtOnce() {
         MemberContext member = start(Mode.PERIODIC, Duration.ofMinutes(1).toMillis());
         lead(member, false);

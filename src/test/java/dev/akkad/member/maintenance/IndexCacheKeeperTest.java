@@ -2,6 +2,7 @@ package dev.akkad.member.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
@@ -61,6 +62,7 @@ final class IndexCacheKeeperTest {
     }
 
     @Test
+    @Group.Units
     void itRewritesAfterManyChangesAtOnceAndAfterFewLater() throws IOException {
         assertThat(isFreshAfterWork()).isTrue();
 
@@ -108,6 +110,7 @@ final class IndexCacheKeeperTest {
     }
 
     @Test
+    @Group.Units
     void aCacheThatWasInTheWayOfItsSuccessorIsReplacedWithoutAnotherCompaction() throws IOException {
         assertThat(isFreshAfterWork()).isTrue();
         putAndCompact(KEYS / 4);

@@ -2,6 +2,7 @@ package dev.akkad.member.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
@@ -175,6 +176,7 @@ final class ActorDeathsTest {
     }
 
     @Test
+    @Group.Units
     void noCallHangsWhenAnyActorFails() throws Exception {
         List<String> ends = new ArrayList<>();
         MemberSystem system = start(deaths.of(0), ends::add);
@@ -257,6 +259,7 @@ final class ActorDeathsTest {
     }
 
     @Test
+    @Group.Units
     void anErrorInAnyActorStopsTheMemberAndLosesNoData() throws Exception {
         int keys = 0;
         for (String actor : ACTORS) {

@@ -3,6 +3,7 @@ package dev.akkad.member.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.Behavior;
+import dev.akkad.Group;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.ClusterMember;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 final class MemberSystemTest {
     /** Otherwise its first message may start Artery, in every member, while they elect a leader. */
     @Test
+    @Group.Units
     void theFoundersAreResolvedBeforeRaftStarts() {
         List<String> steps = new CopyOnWriteArrayList<>();
         try (TestCluster cluster = TestCluster.create(Program.AKKAD, 2)) {

@@ -100,6 +100,7 @@ final class RemotingTest {
     }
 
     @Test
+    @Group.Units
     void aQuarantineAndADowningCostClientsNothing() {
         heals(leader, () -> quarantine(follower.akka, leader.akka));
         assertThat(leader.akka.settings().config().getDuration("akka.remote.artery.advanced.inject-handshake-interval"))
@@ -109,7 +110,7 @@ final class RemotingTest {
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void theAkkaClusterCarriesReportsAndAMemberThatOthersReachIsNotAbsent() {
         Observed third = members.get(follower.id % SIZE);
         Inspection seen = third.system.inspection();
@@ -134,7 +135,7 @@ final class RemotingTest {
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void reportsThatTheAkkaClusterLosesAreFetchedOnThePeerLink() {
         members.forEach(member -> member.system.node().exchange.publishThrough((to, lost) -> true));
 
@@ -151,7 +152,7 @@ final class RemotingTest {
 
     /** The member's threads outlive the system, and must not keep it and its buffers in a thread-local cache. */
     @Test
-    @Group.Network
+    @Group.Units
     void aReplacedActorSystemIsGarbageCollected() {
         WeakReference<Object> replaced = new WeakReference<>(leader.akka.classicSystem());
 
@@ -165,20 +166,20 @@ final class RemotingTest {
 
     /** Akka removes the downed node only once its failure detector has given up on it. */
     @Test
-    @Group.Network
+    @Group.Units
     void aDownedNodeJoinsAgain() {
         heals(follower, this::downTheFollower);
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void theEndOfTheActorSystemThatRunsArteryCostsNothing() {
         heals(leader, () -> leader.akka.terminate());
         heals(follower, () -> follower.akka.terminate());
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void aQuarantineOfEveryMemberCostsNothing() {
         List<ActorSystem<?>> before =
                 members.stream().<ActorSystem<?>>map(member -> member.akka).toList();
@@ -190,7 +191,7 @@ final class RemotingTest {
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void aNewPeerUrlOfTheLeaderCostsNothing() {
         heals(leader, () -> move(leader, "http://localhost:" + ports.get(leader.id - 1)));
 
@@ -200,7 +201,7 @@ final class RemotingTest {
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void aLeaderReturnsFromAPeerUrlWhereItDoesNotListen() {
         move(leader, url(SIZE + 1));
         serveUntil("it has moved", () -> leader.akka.address().getPort().get().equals(ports.get(SIZE)));

@@ -14,6 +14,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import dev.akkad.Eventually;
+import dev.akkad.Group;
 import dev.akkad.LoggedLines;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
@@ -438,6 +439,7 @@ final class PeerPortTest {
     }
 
     @Test
+    @Group.Units
     void aPeerWithAKeyThatBoringSslCannotVerifyIsReached() throws Exception {
         useTls(true);
         Peer one = dialler();
@@ -466,6 +468,7 @@ final class PeerPortTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Group.Units
     void arteryIsReachedThroughThePortAndAloneCountsAsAFormerRelease(boolean tls) throws Exception {
         useTls(tls);
         Peer one = peer(1);
@@ -485,6 +488,7 @@ final class PeerPortTest {
     }
 
     @Test
+    @Group.Units
     void aConnectionForArteryWaitsUntilItHasStarted() throws Exception {
         useTls(true);
         Peer one = peer(1);
@@ -504,6 +508,7 @@ final class PeerPortTest {
 
     /** The order of {@code Remoting}: the new system takes over, then the old one ends. */
     @Test
+    @Group.Units
     void nothingThatIsSentByArteryIsLostWhileItsSystemIsReplaced() throws Exception {
         useTls(false);
         Peer one = peer(1);

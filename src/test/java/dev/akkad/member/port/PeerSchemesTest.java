@@ -6,6 +6,7 @@ import static dev.akkad.member.remote.PeerTransport.Lane.RAFT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Judges;
 import dev.akkad.LoggedLines;
 import dev.akkad.Pki;
 import dev.akkad.Ports;
@@ -176,7 +177,7 @@ final class PeerSchemesTest {
 
     private String curl(String... arguments) {
         List<String> command = new ArrayList<>(List.of(
-                "curl",
+                Judges.curl().toString(),
                 "-s",
                 "--noproxy",
                 "*",

@@ -52,6 +52,7 @@ class ClusterJoinerTest {
     }
 
     @Test
+    @Group.Units
     void aQuarantineIsReportedAlthoughItsWatchDiesOfIt() throws Exception {
         startAll(1);
         Node node = nodes.get(0);
@@ -86,7 +87,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void aSilentMemberDoesNotKeepTheOthersApart() throws Exception {
         startAll(3);
         kill(3);
@@ -113,7 +114,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void allRestartedTogetherBecomeOneClusterAgain() throws Exception {
         startAll(3);
         leader(1);
@@ -129,7 +130,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void raftTrafficFlowsAtOnceWhenOneRestartsWhileAnotherIsGone() throws Exception {
         startAll(3);
         leader(1);
@@ -154,7 +155,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void aMemberRemovedFromRaftIsDownedByTheLeaderAndMakesRoomForARestartedOne() throws Exception {
         startAll(3);
         leader(1);
@@ -173,7 +174,7 @@ class ClusterJoinerTest {
      * It could not move to its registered address. A member removed at the same time shows when the leader has decided.
      */
     @Test
-    @Group.Network
+    @Group.Units
     void aMemberThatConnectsFromAnotherAddressIsNotDowned() throws Exception {
         startAll(4);
         leader(1);
@@ -190,7 +191,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void anUnreachableMemberIsNeverDowned() throws Exception {
         startAll(3);
         leader(1);
@@ -207,6 +208,7 @@ class ClusterJoinerTest {
     }
 
     @Test
+    @Group.Units
     void aQuarantinedSystemAsksToBeRebuilt() throws Exception {
         startAll(2);
         leader(1);
@@ -236,7 +238,7 @@ class ClusterJoinerTest {
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void anIslandAsksToBeRebuilt() throws Exception {
         startAll(2);
         Node one = nodes.get(0);
@@ -254,7 +256,7 @@ class ClusterJoinerTest {
 
     /** The founder welcomed the third and died before the second learned of it, so the second ignores its gossip. */
     @Test
-    @Group.Network
+    @Group.Units
     void aMemberThatDoesNotKnowTheLeaderAsksToBeRebuiltAlthoughTheLeaderKnowsIt() throws Exception {
         startAll(2);
         leader(2);

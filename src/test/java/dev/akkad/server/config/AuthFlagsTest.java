@@ -3,6 +3,7 @@ package dev.akkad.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.auth.Jwt;
 import dev.akkad.server.flags.StartupException;
@@ -72,6 +73,7 @@ final class AuthFlagsTest {
     }
 
     @Test
+    @Group.Units
     void rsaKeysAreReadInBothForms() throws IOException, GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);

@@ -87,6 +87,7 @@ final class TracingIT {
     TracingIT() throws IOException {}
 
     @Test
+    @Group.Monitoring
     void aSampledCallerGetsEtcdsSpans() throws InterruptedException {
         assertSpans(Program.AKKAD);
     }
@@ -136,6 +137,7 @@ final class TracingIT {
     }
 
     @Test
+    @Group.Monitoring
     void theRateDecidesWithoutAValidCaller() {
         try (TestCluster cluster = TestCluster.create(1, collector.flags(RATE_MAX))) {
             cluster.member(0).flags("--warning-unary-request-duration=1ns");

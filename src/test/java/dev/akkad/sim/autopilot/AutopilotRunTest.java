@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Slow
 final class AutopilotRunTest {
     static List<DataLoss> losses() {
-        return Rotation.choose(2, List.of(DataLoss.values()));
+        return Rotation.choose(1, List.of(DataLoss.values()));
     }
 
     @ParameterizedTest

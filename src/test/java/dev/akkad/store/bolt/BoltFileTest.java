@@ -3,6 +3,7 @@ package dev.akkad.store.bolt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.Slow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -133,6 +134,7 @@ final class BoltFileTest {
 
     @ParameterizedTest
     @EnumSource
+    @Group.Units
     void aChangedByteInAnyPageIsRefusedOrChangesOneValue(RealFiles real) throws IOException {
         int pages = real.bytes().length / PAGE;
         // Every number in the header of a live page, and most of its elements, must be unchanged.

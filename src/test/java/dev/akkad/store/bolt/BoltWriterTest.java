@@ -3,6 +3,7 @@ package dev.akkad.store.bolt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.Slow;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -161,6 +162,7 @@ final class BoltWriterTest {
     /** Pages of branches are full at about 120 children of this size, so the second level begins somewhere here. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 119, 120, 121, 122, 123, 124, 125, 126, 239, 241, 243, 245, 7_400, 14_700})
+    @Group.Units
     void everyNumberOfLeavesAroundTheSizeOfABranchWorks(int leaves) throws IOException {
         SortedMap<String, Records> buckets = new TreeMap<>();
         // Four of these fill a leaf.

@@ -3,6 +3,7 @@ package dev.akkad.store.format1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.LoggedLines;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.FileTree;
@@ -138,6 +139,7 @@ final class FormatUpgradeTest {
 
     @ParameterizedTest
     @MethodSource("ofFormat1")
+    @Group.Units
     void theNewStoreHoldsWhatLevelDbReadsFromTheOldOneAndTheLogIsKept(Released released) throws IOException {
         Path copy = released.unpackTo(temp.resolve("copy")).resolve("member/store-0");
         List<Integer> stored = new ArrayList<>();
@@ -326,6 +328,7 @@ final class FormatUpgradeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Group.Units
     void aBackupOfFormat2ThatDoesNotFitTheWalDirIsRefusedWithNothingDeleted(boolean isMigrated) throws IOException {
         Path backup = SMALL.unpackTo(temp.resolve("backup"));
         goOn(backup);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.store.BothDrivers;
@@ -59,12 +60,14 @@ final class JournalDamageTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
+    @Group.Units
     void noFlippedByteOfTheLogShortensTheJournal(LevelDriver driver) throws IOException {
         assertThat(flipEveryByte(journal("journal", driver), driver)).isGreaterThan(200);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"NATIVE", "JAVA"})
+    @Group.Units
     void noFlippedByteOfAFormat1TableShortensTheJournal(LevelDriver driver) throws IOException {
         Path root = Files.createDirectory(temp.resolve("journal"));
         Format1Journal.write(root, driver, records(), 1, 1);

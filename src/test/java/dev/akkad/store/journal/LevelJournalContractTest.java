@@ -2,6 +2,7 @@ package dev.akkad.store.journal;
 
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Fixtures;
+import dev.akkad.store.NativeLevelDb;
 import dev.akkad.store.directory.Identity;
 import dev.akkad.store.level.LevelDriver;
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class LevelJournalContractTest {
     @Nested
     final class Native extends OnDisk {
         Native() {
-            super(LevelDriver.NATIVE);
+            super(NativeLevelDb.require());
         }
     }
 

@@ -9,6 +9,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.store.BothDrivers;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Fixtures;
+import dev.akkad.store.NativeLevelDb;
 import dev.akkad.store.directory.Identity;
 import dev.akkad.store.format1.Format1Journal;
 import dev.akkad.store.journal.JournalLog.Record;
@@ -78,7 +79,7 @@ final class LevelJournalTest {
     }
 
     private static LevelDriver other(LevelDriver driver) {
-        return driver == LevelDriver.NATIVE ? LevelDriver.JAVA : LevelDriver.NATIVE;
+        return driver == LevelDriver.NATIVE ? LevelDriver.JAVA : NativeLevelDb.require();
     }
 
     @BothDrivers

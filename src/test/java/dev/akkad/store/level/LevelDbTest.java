@@ -3,6 +3,7 @@ package dev.akkad.store.level;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.akkad.store.NativeLevelDb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,8 @@ final class LevelDbTest {
     @Test
     void smallWritesCostTheNativeDriverNoMoreBytesThanTheJavaOne() throws IOException {
         assumeTrue(Files.exists(THREAD_IO), "the kernel counts a thread's writes");
-        assertThat(bytesWrittenBy(LevelDriver.NATIVE)).isLessThanOrEqualTo(bytesWrittenBy(LevelDriver.JAVA) * 5 / 4);
+        assertThat(bytesWrittenBy(NativeLevelDb.require()))
+                .isLessThanOrEqualTo(bytesWrittenBy(LevelDriver.JAVA) * 5 / 4);
     }
 
     private long bytesWrittenBy(LevelDriver driver) throws IOException {

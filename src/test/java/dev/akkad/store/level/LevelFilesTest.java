@@ -4,7 +4,9 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.base.Bytes;
+import dev.akkad.store.NativeLevelDb;
 import dev.akkad.store.format1.Format1Journal;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -93,8 +95,9 @@ final class LevelFilesTest {
     }
 
     @Test
+    @Group.Units
     void aValueMayBeLongerThanAnyBuffer() throws IOException {
-        writeTable(LevelDriver.NATIVE, 65 << 20);
+        writeTable(NativeLevelDb.require(), 65 << 20);
         assertWhole();
         try (RandomAccessFile table = new RandomAccessFile(file(".sst").toFile(), "rw")) {
             table.seek(table.length() / 2);
@@ -105,7 +108,7 @@ final class LevelFilesTest {
 
     @Test
     void anUntrimmedTableAndAnUnfinishedOneAreNoDamage() throws IOException {
-        writeTable(LevelDriver.NATIVE, 100);
+        writeTable(NativeLevelDb.require(), 100);
         Files.write(file(".sst"), new byte[5000], APPEND);
         Files.write(root.resolve("999999.sst"), new byte[5000]);
         assertWhole();
@@ -129,7 +132,7 @@ final class LevelFilesTest {
     /** Too many open files look the same. */
     @Test
     void aTableThatCannotBeOpenedIsNoDamage() throws IOException {
-        writeTable(LevelDriver.NATIVE, 100);
+        writeTable(NativeLevelDb.require(), 100);
         Path table = file(".sst");
         Files.delete(table);
         Files.createDirectory(table);
@@ -138,7 +141,7 @@ final class LevelFilesTest {
 
     @Test
     void noChangedByteChangesWhatIsRead() throws IOException {
-        writeTable(LevelDriver.NATIVE, 20);
+        writeTable(NativeLevelDb.require(), 20);
         int harmless = 0;
         for (Path file : List.of(file("CURRENT"), file("MANIFEST"), file(".sst"))) {
             byte[] bytes = Files.readAllBytes(file);
@@ -177,7 +180,7 @@ final class LevelFilesTest {
 
     @Test
     void aWriteAfterATornOrMissingLogIsDamage() throws IOException {
-        writeTable(LevelDriver.NATIVE, 100);
+        writeTable(NativeLevelDb.require(), 100);
         Path first = Files.write(file(".log"), new byte[] {1, 2, 3});
         try (SyncedLog later = new SyncedLog(root.resolve("000110.log").toFile(), 110)) {
             assertWhole();

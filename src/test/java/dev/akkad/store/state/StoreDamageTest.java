@@ -3,6 +3,7 @@ package dev.akkad.store.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.Slow;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.store.Fixtures;
@@ -74,6 +75,7 @@ final class StoreDamageTest {
     }
 
     @Test
+    @Group.Units
     void noFlippedByteChangesTheContents() throws IOException {
         for (Path file : files) {
             byte[] sound = Files.readAllBytes(file);
@@ -90,6 +92,7 @@ final class StoreDamageTest {
     }
 
     @Test
+    @Group.Units
     void aShortenedFileIsRefused() throws IOException {
         for (Path file : files) {
             byte[] sound = Files.readAllBytes(file);

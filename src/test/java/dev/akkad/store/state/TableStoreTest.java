@@ -3,6 +3,7 @@ package dev.akkad.store.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.Fixtures;
@@ -165,6 +166,7 @@ final class TableStoreTest {
     }
 
     @Test
+    @Group.Units
     void diskIsFreedByCompactingWhatWasRemoved() throws IOException {
         Random random = new Random(3);
         try (Tables tables = Fixtures.tables(root.resolve("db"));

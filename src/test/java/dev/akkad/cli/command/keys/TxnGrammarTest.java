@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.akkad.Damage;
+import dev.akkad.Group;
 import dev.akkad.Slow;
 import dev.akkad.cli.parser.Failure;
 import dev.akkad.cli.session.Io;
@@ -80,6 +81,7 @@ final class TxnGrammarTest {
     }
 
     @Test
+    @Group.Units
     void damagedInput() {
         Damage.check(
                 Damage.utf8(List.of("value(\"a b\\x00\") = \"x\\ty\"")),

@@ -6,6 +6,7 @@ import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.backup.Hints;
 import dev.akkad.backup.Tools;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Advice about data directories, pasted into a shell. {@link StatusIT} does the same for the verdict. */
 @SharesTheMachine
 @Group.Monitoring
+@AsProcesses
 final class PastedAdviceIT {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
@@ -31,7 +33,7 @@ final class PastedAdviceIT {
     void aDirectoryThatWasGivenAsASnapshotIsSavedAsOne() {
         Path data = directory.resolve("it's here");
         ClusterMember member = TestCluster.single(Program.AKKAD, "--data-dir=" + data);
-        new Etcdctl(member.endpoint()).patient().run("put", "k", "v").ok();
+        new Etcdctl(member.endpoint()).run("put", "k", "v").ok();
         member.terminate(LIMIT);
 
         Hints.run(

@@ -10,6 +10,7 @@ import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.cli.Akkadctl;
 import dev.akkad.cli.session.Io;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Form;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code akkadctl status} against real members. Its advice is pasted into a shell. */
 @SharesTheMachine
 @Group.Monitoring
+@AsProcesses
 final class StatusIT {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final int WARNING = 7;

@@ -256,7 +256,7 @@ class ArteryPeerTransportTest {
 
     /** Akka compresses frequently used references, and may have seen this one before its actor existed. */
     @Test
-    @Group.Network
+    @Group.Units
     void aPeerContactedBeforeItListensStaysReachable() throws Exception {
         one.transport.resolve(3, List.of(Node.peerUrl(ports.get(2))));
         Config config = ConfigFactory.parseString(
@@ -305,7 +305,7 @@ class ArteryPeerTransportTest {
     }
 
     @Test
-    @Group.Network
+    @Group.Units
     void anAbsentPeerBlocksNoOther() throws Exception {
         connect();
         two.close();
