@@ -10,6 +10,7 @@ import dev.akkad.api.http2.ConnectionLimiter;
 import dev.akkad.api.http2.Descriptors;
 import dev.akkad.api.http2.Front;
 import dev.akkad.api.http2.GuardedTransport;
+import dev.akkad.api.http2.LibraryHooks;
 import dev.akkad.api.http2.RejectionLog;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.metrics.RuntimeMetrics;
@@ -31,13 +32,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The port clients connect to: gRPC over HTTP/2 and plain HTTP on each listen address, with TLS or without.
  *
  * <p>Each event loop runs a {@code PortVerticle} that listens on every address; connections are assigned round-robin.
- * {@link #start} fails as a whole if one address cannot be bound.
+ * {@link #start} fails as a whole if one address cannot be bound or guarded.
  */
 public final class ClientPort {
     private static final long DESCRIPTORS_MILLIS = 600_000;
@@ -147,13 +150,20 @@ public final class ClientPort {
         Function<EventLoop, Loop> loops = thread -> new Loop(thread, member, settings, metrics, answerLoss, oversight);
         Queue<PortVerticle> started = new ConcurrentLinkedQueue<>();
         DeploymentOptions options = new DeploymentOptions().setInstances(settings.eventLoops());
-        return vertx.deployVerticle(
-                        () -> {
-                            PortVerticle verticle = new PortVerticle(settings, listen, metricsListen, methods, loops);
-                            started.add(verticle);
-                            return verticle;
-                        },
-                        options)
+        Supplier<PortVerticle> verticles = () -> {
+            PortVerticle verticle = new PortVerticle(settings, listen, metricsListen, methods, loops);
+            started.add(verticle);
+            return verticle;
+        };
+        long listeners = Stream.concat(listen.stream(), metricsListen.stream())
+                .map(PortVerticle.Bind::address)
+                .distinct()
+                .count();
+        return LibraryHooks.requirePresent()
+                .compose(present -> vertx.deployVerticle(verticles, options))
+                .compose(id -> LibraryHooks.requireGuarded(vertx, listeners)
+                        .recover(refusal -> vertx.undeploy(id).transform(closed -> Future.failedFuture(refusal)))
+                        .map(id))
                 .map(id -> new ClientPort(vertx, id, List.copyOf(started), listen.size()));
     }
 

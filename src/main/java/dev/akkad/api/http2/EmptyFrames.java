@@ -8,7 +8,6 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import java.lang.reflect.Field;
-import java.lang.reflect.InaccessibleObjectException;
 
 /** Drops empty DATA frames: Netty closes a connection at the third in a row, and Vert.x hides that option. */
 final class EmptyFrames extends Http2FrameListenerDecorator {
@@ -19,16 +18,21 @@ final class EmptyFrames extends Http2FrameListenerDecorator {
     /** In front of Netty's guards, which decorate the decoder. */
     static void install(Http2ConnectionDecoder guarded) {
         try {
-            Field delegate = DecoratingHttp2ConnectionDecoder.class.getDeclaredField("delegate");
-            delegate.setAccessible(true);
+            Field delegate = delegateField();
             Http2ConnectionDecoder decoder = guarded;
             while (decoder instanceof DecoratingHttp2ConnectionDecoder) {
                 decoder = (Http2ConnectionDecoder) delegate.get(decoder);
             }
             decoder.frameListener(new EmptyFrames(decoder.frameListener()));
-        } catch (ReflectiveOperationException | InaccessibleObjectException e) {
-            // An embedding application brought another Netty version: its default limit applies.
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("LibraryHooks has found this field", e);
         }
+    }
+
+    static Field delegateField() throws NoSuchFieldException {
+        Field delegate = DecoratingHttp2ConnectionDecoder.class.getDeclaredField("delegate");
+        delegate.setAccessible(true);
+        return delegate;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.spi.transport.Transport;
 import java.net.StandardSocketOptions;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,13 @@ public final class GuardedTransport implements io.vertx.core.transport.Transport
     private final boolean isEpoll = EPOLL != null && EPOLL.available();
     private final ConnectionLimiter limiter;
     private final List<Front> fronts;
+    private final AtomicInteger guarded = new AtomicInteger();
+
+    /** What {@link LibraryHooks} finds in a Vert.x that uses this transport. */
+    interface Guarding {
+        /** How many listeners have got their guards. */
+        int listeners();
+    }
 
     public GuardedTransport(ConnectionLimiter limiter, List<Front> fronts) {
         this.limiter = limiter;
@@ -55,6 +63,7 @@ public final class GuardedTransport implements io.vertx.core.transport.Transport
                         .filter(front -> front.isAt(options.getHost(), options.getPort()))
                         .forEach(listener.pipeline()::addLast);
                 listener.pipeline().addLast(limiter.acceptor());
+                guarded.incrementAndGet();
             }
         });
         if (!options.isSsl() && options.getSslEngineOptions() instanceof ListenTlsOptions optional) {
@@ -62,7 +71,12 @@ public final class GuardedTransport implements io.vertx.core.transport.Transport
         }
     }
 
-    private final class Epoll extends EpollTransport {
+    private final class Epoll extends EpollTransport implements Guarding {
+        @Override
+        public int listeners() {
+            return guarded.get();
+        }
+
         @Override
         public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
             super.configure(options, domainSocket, bootstrap);
@@ -70,7 +84,12 @@ public final class GuardedTransport implements io.vertx.core.transport.Transport
         }
     }
 
-    private final class Nio extends NioTransport {
+    private final class Nio extends NioTransport implements Guarding {
+        @Override
+        public int listeners() {
+            return guarded.get();
+        }
+
         @Override
         public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
             super.configure(options, domainSocket, bootstrap);
