@@ -255,6 +255,7 @@ class LauncherScriptTest {
         Files.delete(java);
         // Like Java, a shell cannot handle a signal that was ignored when it started.
         Files.writeString(java, "#!/bin/sh\ntrap 'echo handled' HUP\nkill -HUP $$\n");
+        forbidArchives();
         Path maven = Files.writeString(directory.resolve("mvnw"), "#!/bin/sh\nkill -HUP $LAUNCHER $$\n");
         assertThat(List.of(java, maven)).allMatch(file -> file.toFile().setExecutable(true));
         String start = "export LAUNCHER=$$; exec env --default-signal=HUP \"$0\" \"$@\"";
@@ -269,6 +270,7 @@ class LauncherScriptTest {
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/echo"));
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
+        forbidArchives();
         Path maven = Files.writeString(directory.resolve("mvnw"), """
                 #!/bin/sh
                 mkdir -p target/lib
@@ -285,6 +287,7 @@ class LauncherScriptTest {
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/true"));
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=17\n");
+        forbidArchives();
         Path maven = Files.writeString(directory.resolve("mvnw"), """
                 #!/bin/sh
                 echo '[INFO] --- compiler:3.14.0:compile (default-compile) @ akkad ---'
@@ -301,5 +304,42 @@ class LauncherScriptTest {
                         "akkad:   compile (N s)",
                         "akkad:   jar (N s)");
         assertThat(directory.resolve("target/build.log")).content().contains("Compiling 500 source files");
+    }
+
+    @Test
+    void aJavaBehindAShimIsFound() throws Exception {
+        Path script = echoingLauncher();
+        Files.writeString(script, Files.readString(script).replace("/usr/lib/jvm/", "/nonexistent/"));
+        Path shims = Files.createDirectory(directory.resolve("shims"));
+        Path shim =
+                Files.writeString(shims.resolve("java"), "#!/bin/sh\necho '    java.home = " + directory + "' >&2\n");
+        assertThat(shim.toFile().setExecutable(true)).isTrue();
+        environment.putAll(Map.of("JAVA_HOME", "", "PATH", shims + ":" + System.getenv("PATH")));
+
+        assertThat(run(script, 0, "local")).endsWith("/akkad.jar local\n");
+    }
+
+    @Test
+    void onlyTheSimulatorWaitsForTheMutants() throws Exception {
+        Path script = echoingLauncher();
+        environment.remove("AKKAD_NO_BUILD");
+        forbidArchives();
+        Path maven = Files.writeString(directory.resolve("mvnw"), """
+                #!/bin/sh
+                mkdir -p target/lib
+                touch target/akkad-ctl.jar
+                case "$*" in *-Pcluster*) ;; *) touch target/mutants.jar ;; esac
+                """);
+        assertThat(maven.toFile().setExecutable(true)).isTrue();
+
+        assertThat(run(script, 0, "local")).contains("building");
+        assertThat(run(script, 0, "local")).doesNotContain("building");
+        assertThat(run(script, 0, "sim")).contains("building");
+        assertThat(run(script, 0, "sim")).doesNotContain("building");
+    }
+
+    /** They are made in the background, which would outlive the test and its directory. */
+    private void forbidArchives() throws IOException {
+        Files.createFile(Files.createDirectories(directory.resolve("target")).resolve("archive"));
     }
 }
