@@ -39,6 +39,12 @@ final class NativeLibrary {
     }
 
     private static boolean load() {
+        String arch = System.getProperty("os.arch", "");
+        if (System.getProperty(PATH_PROPERTY) == null && !arch.matches("amd64|x86(_64)?|i.86")) {
+            // leveldbjni would unpack its x86 library all the same, and a kill would leave that behind.
+            LOG.info("there is no native LevelDB library for {}, using the Java driver", arch);
+            return false;
+        }
         Path directory = null;
         try {
             directory = System.getProperty(PATH_PROPERTY) == null && isLinuxOnAmd64() ? unpack() : null;
