@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReleasedDataTest {
     private static final long LIMIT_SECONDS = 60;
     private static final Path BACKUPS = Path.of("src/test/resources/released-backups");
+    private static final Map<String, Long> HISTORIES = Map.of("12081054", 0x1dbe7bfa12e32321L);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root;
@@ -40,17 +41,18 @@ final class ReleasedDataTest {
     void releasedDataOpensUnchangedAndSurvivesARestart(Released released) throws Exception {
         Path dataDirectory = released.unpackTo(root.resolve("data"));
 
-        assertThat(contents(dataDirectory)).isEqualTo(released.expected());
-        assertThat(contents(dataDirectory)).as("after a restart").isEqualTo(released.expected());
+        long history = HISTORIES.getOrDefault(released.release(), 0L);
+        assertThat(contents(dataDirectory, history)).isEqualTo(released.expected());
+        assertThat(contents(dataDirectory, history)).as("after a restart").isEqualTo(released.expected());
     }
 
     /** The hashes are those that the cluster gave while it was backed up. */
     @ParameterizedTest
-    @ValueSource(strings = {"format-1", "format-1-indexed", "c37a5dea", "encrypted"})
+    @ValueSource(strings = {"format-1", "format-1-indexed", "c37a5dea", "encrypted", "12081054"})
     void aReleasedBackupRestoresEveryRevision(String name) throws IOException {
         Path sample = BACKUPS.resolve(name);
         Path backup = sample.resolve("backup");
-        String identity = "--identity=" + BACKUPS.resolve("encrypted/sample.key");
+        String identity = identityFor(sample);
         Path file = root.resolve("out.db");
 
         assertThat(Tools.akkadutl("backup", "list", backup).lines())
@@ -84,16 +86,24 @@ final class ReleasedDataTest {
         }
     }
 
-    @Test
-    void aMemberRestoredFromAReleasedBackupHasItsKeysLeasesAndUsers() throws Exception {
-        Path sample = BACKUPS.resolve("c37a5dea");
+    /** A plain backup must ignore the key that it is given. */
+    private static String identityFor(Path sample) {
+        Path own = sample.resolve("sample.key");
+        return "--identity=" + (Files.exists(own) ? own : BACKUPS.resolve("encrypted/sample.key"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"c37a5dea", "12081054"})
+    void aMemberRestoredFromAReleasedBackupHasItsKeysLeasesAndUsers(String name) throws Exception {
+        Path sample = BACKUPS.resolve(name);
         Path file = root.resolve("out.db");
         Path data = root.resolve("data");
 
-        Tools.akkadutl("backup", "restore", sample.resolve("backup"), file).ok();
+        Tools.akkadutl("backup", "restore", sample.resolve("backup"), file, identityFor(sample))
+                .ok();
         Tools.akkadutl("snapshot", "restore", file, "--data-dir=" + data).ok();
 
-        assertThat(contents(data)).isEqualTo(Files.readString(sample.resolve("expected.txt")));
+        assertThat(contents(data, 0)).isEqualTo(Files.readString(sample.resolve("expected.txt")));
     }
 
     @Test
@@ -115,8 +125,8 @@ final class ReleasedDataTest {
         assertThat(DataDir.isFormat1(data)).isTrue();
     }
 
-    /** Starts the member, asks it for all it holds, and stops it. */
-    private static String contents(Path dataDirectory) throws Exception {
+    /** Starts the member, asks it for all it holds, and stops it. @param history its id; 0 = it draws one */
+    private static String contents(Path dataDirectory, long history) throws Exception {
         List<Integer> ports = Ports.free(2);
         String client = "http://127.0.0.1:" + ports.get(0);
         String peer = "http://127.0.0.1:" + ports.get(1);
@@ -132,6 +142,9 @@ final class ReleasedDataTest {
                 Map.of()));
         try {
             member.ready().toCompletableFuture().get(LIMIT_SECONDS, TimeUnit.SECONDS);
+            if (history != 0) {
+                assertThat(member.system().node().history()).isEqualTo(history);
+            }
             return MemberContents.of(member.system().node());
         } finally {
             member.stop();
