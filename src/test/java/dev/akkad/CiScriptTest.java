@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code .ci/run} in a repository of its own, where {@code bin/check} only moves a clock and writes a report. */
+@Group.Units
 final class CiScriptTest {
     private static final String GROUPS = """
             # name tier time forks subject
@@ -53,6 +54,7 @@ final class CiScriptTest {
     }
 
     @Test
+    @Tier.Check
     void groupsFillTheHour() throws IOException {
         assertThat(run(1).ok()).contains("in 59 minutes").endsWith("\n12 passed, 0 failed, 0 skipped");
 

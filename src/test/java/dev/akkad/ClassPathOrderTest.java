@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** akkad replaces classes of two libraries. A member refuses to start if either library's own class was loaded. */
 @Slow
+@Group.Units
 final class ClassPathOrderTest {
     @TempDir
     Path directory;

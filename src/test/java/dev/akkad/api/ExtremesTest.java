@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.akkad.Group;
 import dev.akkad.Slow;
 import dev.akkad.machine.Machine;
 import dev.akkad.wire.pb.etcdserverpb.RpcProto;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every request that the port accepts can be read back from the log, and has the same effect on every member. */
 @Timeout(120)
 @Slow
+@Group.Units
 final class ExtremesTest {
     private static final int REQUESTS = 400;
     /** Requests that go through the log and need no password. */

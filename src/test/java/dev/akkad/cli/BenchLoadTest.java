@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Slow;
+import dev.akkad.Tier;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ServerSettings;
 import java.io.IOException;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Short loads on a real member: the counts must match what was done. */
 @Slow
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Group.Units
 class BenchLoadTest {
     private static final int REQUEST_BYTES_MAX = 1_000;
 
@@ -81,6 +84,7 @@ class BenchLoadTest {
     }
 
     @Test
+    @Tier.Check
     void putsBesideListsAreCountedAndTheListsAreNot() throws Exception {
         long before = revision();
 

@@ -3,7 +3,9 @@ package dev.akkad.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.Group;
 import dev.akkad.Ports;
+import dev.akkad.Tier;
 import dev.akkad.backup.Tools;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +39,17 @@ final class ReleasedDataTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root;
 
+    /** The default tier opens the oldest format and the current one. */
+    static Stream<Released> directories() throws IOException {
+        return Released.all().stream()
+                .filter(released ->
+                        Tier.current() != Tier.CHECK || released.release().matches("31d0aa7|c37a5dea"));
+    }
+
     @ParameterizedTest(name = "{0}")
-    @MethodSource("dev.akkad.store.Released#all")
+    @MethodSource("directories")
+    @Group.Units
+    @Tier.Check
     void releasedDataOpensUnchangedAndSurvivesARestart(Released released) throws Exception {
         Path dataDirectory = released.unpackTo(root.resolve("data"));
 

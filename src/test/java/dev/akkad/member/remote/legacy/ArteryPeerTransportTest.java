@@ -13,6 +13,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Slow;
+import dev.akkad.Tier;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.member.meter.Drops;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @Slow
+@Group.Units
 class ArteryPeerTransportTest {
     private final List<Integer> ports = Ports.free(3);
     private Node one = new Node(1, ports.get(0));
@@ -56,6 +58,7 @@ class ArteryPeerTransportTest {
     }
 
     @Test
+    @Tier.Check
     void smallPayloadsArriveInOrderOnBothLanes() throws Exception {
         connect();
 
@@ -256,7 +259,6 @@ class ArteryPeerTransportTest {
 
     /** Akka compresses frequently used references, and may have seen this one before its actor existed. */
     @Test
-    @Group.Units
     void aPeerContactedBeforeItListensStaysReachable() throws Exception {
         one.transport.resolve(3, List.of(Node.peerUrl(ports.get(2))));
         Config config = ConfigFactory.parseString(
@@ -305,7 +307,6 @@ class ArteryPeerTransportTest {
     }
 
     @Test
-    @Group.Units
     void anAbsentPeerBlocksNoOther() throws Exception {
         connect();
         two.close();
