@@ -16,6 +16,8 @@ function scan(file,    line, words, i) {
   while ((getline line < file) > 0) {
     if (line ~ /^ *(\/\/|\/\*|\*)/) continue
     if (line ~ /docs[\/"]|\.md"/) reads_manual = 1
+    # The annotation of a group may have the name of a class, as Manual does.
+    gsub(/@(interface |Group\.)[A-Za-z0-9]+/, "", line)
     for (i = split(line, words, /[^A-Za-z0-9_]+/); i > 0; i--) {
       if (words[i] in sources_of) need_all(sources_of[words[i]])
     }

@@ -53,7 +53,7 @@ final class CheckScriptTest {
         checkout.write("src/test/groups", "check check 100 2 -\none faults 50 2 -\ntwo judges 50 2 -\n");
         checkout.write("src/test/java/OneIT.java", "@Group.One\nnew Rig();\n");
         checkout.write("src/test/java/Rig.java", "Clock.start();\n");
-        checkout.write("src/test/java/Clock.java", "");
+        checkout.write("src/test/java/Clock.java", "@interface TwoIT {}\n");
         checkout.write("src/test/java/TwoIT.java", "@Group.Two\nread(\"docs/a.md\");\n");
         checkout.commit("src/main/Main.java");
     }
