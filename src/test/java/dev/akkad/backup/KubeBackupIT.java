@@ -10,6 +10,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.backup.storage.MinIo;
 import dev.akkad.bench.kube.ControlPlane;
 import dev.akkad.bench.kube.Pki;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @Group.Kubernetes
 @AsProcesses
+@SharesTheMachine
 final class KubeBackupIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String TARGET = "s3://" + MinIo.BUCKET + "/prod";

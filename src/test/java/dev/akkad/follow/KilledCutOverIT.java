@@ -9,6 +9,7 @@ import static dev.akkad.it.cluster.Program.ETCD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.backup.RunningCommand;
 import dev.akkad.backup.Subject;
 import dev.akkad.it.cluster.AsProcesses;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Group.CutOver
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @AsProcesses
+@SharesTheMachine
 final class KilledCutOverIT {
     @ParameterizedTest
     @CsvSource({"ETCD,AKKAD", "AKKAD,AKKAD", "AKKAD,ETCD"})

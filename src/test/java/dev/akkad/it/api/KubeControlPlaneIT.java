@@ -6,6 +6,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.bench.kube.ControlPlane;
 import dev.akkad.bench.kube.Pki;
 import dev.akkad.bench.kube.Programs;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @Group.Kubernetes
 @AsProcesses
+@SharesTheMachine
 final class KubeControlPlaneIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     /** The second kill leaves a majority only with the member that has recovered from the first. */

@@ -7,6 +7,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.bench.kube.ControlPlane;
 import dev.akkad.bench.kube.Pki;
 import dev.akkad.bench.kube.Programs;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Group.Kubernetes
 @AsProcesses
+@SharesTheMachine
 final class KubeQuotaIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String MAPS = "/api/v1/namespaces/kube-system/configmaps";

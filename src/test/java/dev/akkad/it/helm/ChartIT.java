@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Judges;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The chart, as the real helm renders it and a real API server judges it. No pod runs. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Group.Kubernetes
+@SharesTheMachine
 final class ChartIT {
     private static final String IMAGE = "image.repository=" + Image.REPOSITORY;
 

@@ -6,6 +6,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.Ports;
+import dev.akkad.SharesTheMachine;
 import dev.akkad.bench.kube.ControlPlane;
 import dev.akkad.bench.kube.Pki;
 import dev.akkad.bench.kube.Programs;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Group.Kubernetes
 @AsProcesses
+@SharesTheMachine
 final class KubeTracingIT {
     private static final String KEY = "/registry/namespaces/traced";
 
