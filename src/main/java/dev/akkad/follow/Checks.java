@@ -124,7 +124,8 @@ final class Checks implements AutoCloseable {
             };
         } catch (RpcException e) {
             // A call that began just before the replicator enabled authentication on the target counts as anonymous.
-            return isFirstTry && e.isStaleToken()
+            // And the source may compact the revision that the target had when the check began.
+            return isFirstTry && (e.isStaleToken() || e.isCompacted())
                     ? risks(check, false)
                     : List.of(Risk.failure("cannot be checked: " + Task.describe(e), ""));
         } catch (IOException e) {

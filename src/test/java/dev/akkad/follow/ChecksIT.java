@@ -86,12 +86,15 @@ final class ChecksIT {
         Eventually.holds(
                 "the source compacts", Subject.LIMIT, () -> move.source.hash().endsWith(", " + revision));
         RunningCommand replicator = move.seeded().follow();
+        move.awaitEqual(replicator); // the source keeps its history for only a second
         try (Etcdctl.Running holder = new Etcdctl(move.fronts()).start("lock", "short", "--ttl=20")) {
             Eventually.holds(
                     "the lock is held", Subject.LIMIT, () -> holder.output().contains("short/"));
+            move.awaitEqual(replicator);
 
             Shell.Result check = move.run("--check");
             assertThat(failed(check))
+                    .as(check.stdout())
                     .containsExactly("max-txn-ops", "max-request-bytes", "quota", "compaction", "leases");
             assertThat(check.stdout())
                     .contains(
