@@ -1,6 +1,6 @@
 /**
- * A step of the build, left out of {@code akkad.jar}: rewrites the server's jars for a quicker start. Start with
- * {@code JarRewriter}.
+ * Steps of the build, left out of {@code akkad.jar}. {@code JarRewriter} rewrites the server's jars for a quicker
+ * start, and {@code JarIndex} lists those inside {@code akkad-embed}.
  */
 @NullMarked
 package dev.akkad.startup.jars;
