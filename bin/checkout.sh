@@ -13,7 +13,7 @@ is_stale() {
 
 # Maven keeps a jar whose contents would not change. Its date changes only if it must, because the archives depend on it.
 mark_jar_current() {
-  ! is_jar_stale || touch "$jar"
+  ! is_jar_stale || touch -c "$jar"
 }
 
 # Filters Maven's output down to the start of each step.

@@ -25,10 +25,20 @@ remove_deleted_resources() {
   find src -type f \( -path 'src/main/resources/*' -o -path 'src/test/resources/*' \) >target/resources
 }
 
+# The build goes by dates, and would miss a source that was put back with its old one.
+touch_changed_sources() {
+  local file
+  mkdir -p target
+  find "${program_sources[@]}" src/test/{java,resources} -type f -exec cksum {} + | LC_ALL=C sort >target/sources.part
+  [ ! -f target/sources ] || LC_ALL=C comm -13 target/sources{,.part} | while read -r _ _ file; do touch "$file"; done
+  mv target/sources{.part,}
+}
+
 # The jars, the tests and the class-data archives.
 build_tests() {
   local settings
   settings=$(build_settings "$@")
+  touch_changed_sources
   if ! list_outputs | cmp -s - target/outputs ||
     ! is_current target/tests.stamp "$settings" "${program_sources[@]}" src/test/{java,resources}; then
     say 'building akkad and its tests'

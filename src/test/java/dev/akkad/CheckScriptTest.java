@@ -145,4 +145,23 @@ final class CheckScriptTest {
         assertThat(inCi.exit()).isOne();
         assertThat(inCi.stdout()).contains("CI could not fetch: etcd");
     }
+
+    @Test
+    void aFailureOfThePlainCommandTakesTheGreenAway() throws IOException {
+        checkout.run("bin/check --all").ok();
+        checkout.write("check.sh", "exit 1");
+
+        assertThat(checkout.run("bin/check").exit()).isOne();
+        assertThat(green()).containsExactly("one", "two");
+    }
+
+    @Test
+    void helpBuildsNothingAndAChangeWithAnOldDateIsBuilt() throws IOException {
+        assertThat(checkout.run("bin/check --help").ok()).contains("bin/check --long NAME");
+        assertThat(checkout.home().resolve("target/tests.stamp")).doesNotExist();
+
+        checkout.run("bin/check && echo >>pom.xml && touch -t 200001010000 pom.xml && bin/check")
+                .ok();
+        assertThat(checkout.ran()).containsExactly("build", "check", "build", "check");
+    }
 }
