@@ -167,6 +167,24 @@ groups:
           severity: critical
         annotations:
           summary: "the store of {{ $labels.instance }} takes {{ $value }} % of its quota: compact, or raise the quota"
+      - alert: HeapNearlyFull
+        expr: |
+          akkad_heap_advised_bytes{job="akkad"} / 1048576
+          and akkad_heap_data_bytes{job="akkad"} / akkad_heap_data_limit_bytes{job="akkad"} > 0.8
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the heap of {{ $labels.instance }} is nearly full: compact, delete keys, or set -Xmx{{ $value }}m"
+      - alert: HeapFull
+        expr: |
+          akkad_heap_advised_bytes{job="akkad"} / 1048576
+          and akkad_heap_data_bytes{job="akkad"} / akkad_heap_data_limit_bytes{job="akkad"} > 0.97
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "the heap of {{ $labels.instance }} is full: compact, delete keys, or set -Xmx{{ $value }}m"
       - alert: ExcessiveDatabaseGrowth
         expr: predict_linear(akkad_quota_used_ratio{job="akkad"}[4h], 4 * 60 * 60) > 1
         for: 10m

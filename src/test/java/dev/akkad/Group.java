@@ -63,6 +63,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Limits {}
 
+    @Tag("heap")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Heap {}
+
     @Tag("lifecycle")
     @Tag("faults")
     @Target({ElementType.TYPE, ElementType.METHOD})

@@ -22,7 +22,9 @@ public final class Accounts {
     private final long revision;
     private final SortedMap<String, User> users;
     private final SortedMap<String, Role> roles;
-    private final Map<String, Rights> rightsOfUser = new ConcurrentHashMap<>();
+
+    /** Users with the same roles share them, or their size would be that of users times permissions. */
+    private final Map<List<String>, Rights> rightsOfRoles = new ConcurrentHashMap<>();
 
     private record Rights(KeySet read, KeySet write) {}
 
@@ -85,7 +87,7 @@ public final class Accounts {
         if (user.isRoot()) {
             return true;
         }
-        Rights rights = rightsOfUser.computeIfAbsent(user.name(), name -> rights(user));
+        Rights rights = rightsOfRoles.computeIfAbsent(user.roles(), names -> rights(user));
         return (wanted.equals(Permission.Type.WRITE) || rights.read().covers(key, end))
                 && (wanted.equals(Permission.Type.READ) || rights.write().covers(key, end));
     }
@@ -95,8 +97,8 @@ public final class Accounts {
         User user = users.get(userName);
         return user == null
                 ? List.of()
-                : rightsOfUser
-                        .computeIfAbsent(userName, name -> rights(user))
+                : rightsOfRoles
+                        .computeIfAbsent(user.roles(), names -> rights(user))
                         .read()
                         .asPermissions(Permission.Type.READ);
     }

@@ -165,4 +165,19 @@ final class LabStore implements CheckpointStore {
     public void close() throws IOException {
         real.close();
     }
+
+    @Override
+    public void scanRevisionsFrom(Revision from, long toMain, RevisionVisitor visitor) {
+        real.scanRevisionsFrom(from, toMain, visitor);
+    }
+
+    @Override
+    public long heapBytes() {
+        return real.heapBytes();
+    }
+
+    @Override
+    public void release() {
+        real.release();
+    }
 }

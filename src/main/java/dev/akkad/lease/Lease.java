@@ -19,6 +19,10 @@ public record Lease(long id, long ttlSeconds, long remainingTtlSeconds) {
 
     /** Eight bytes, big endian, two's complement: the key in the store. */
     public Bytes key() {
+        return keyOf(id);
+    }
+
+    static Bytes keyOf(long id) {
         byte[] key = new byte[Long.BYTES];
         for (int i = 0; i < Long.BYTES; i++) {
             key[i] = (byte) (id >>> (56 - 8 * i));

@@ -76,6 +76,15 @@ public final class LeaseClock {
 
     public void revoked(long id) {
         timers.remove(id);
+        // Otherwise a revoked lease would stay on the heap for the rest of its TTL.
+        if (queue.size() > 2 * timers.size() + BURST) {
+            queue.removeIf(this::isStale);
+        }
+    }
+
+    private boolean isStale(Due due) {
+        Timer timer = due.timer();
+        return timers.get(timer.lease.id()) != timer || timer.queuedAtMillis != due.atMillis();
     }
 
     /** Call on becoming leader: arms every lease with its full TTL plus {@code extensionMillis}. */
@@ -157,7 +166,7 @@ public final class LeaseClock {
             }
             queue.remove();
             Timer timer = due.timer();
-            if (timers.get(timer.lease.id()) != timer || timer.queuedAtMillis != due.atMillis()) {
+            if (isStale(due)) {
                 continue;
             }
             if (timer.dueMillis <= nowMillis && isHeld.test(timer.lease.id())) {

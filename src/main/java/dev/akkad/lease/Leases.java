@@ -2,15 +2,18 @@ package dev.akkad.lease;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
+import java.util.AbstractCollection;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +25,12 @@ public final class Leases {
     /** Longest TTL that may be granted, in seconds. */
     public static final long TTL_SECONDS_MAX = 9_000_000_000L;
 
-    private record Holder(Lease lease, ConcurrentSkipListSet<Bytes> keys, long startIndex) {}
+    private record Holder(Lease lease, AtomicInteger keys, long startIndex) {}
 
     private final ConcurrentNavigableMap<Long, Holder> holders = new ConcurrentSkipListMap<>();
-    /** Never iterated, so its order cannot affect determinism. */
-    private final Map<Bytes, Long> leaseOfKey = new HashMap<>();
+
+    /** Null once it is released. */
+    private volatile @Nullable LeasedKeys attached = new LeasedKeys();
 
     public void grant(Lease lease) {
         grant(lease, 0);
@@ -34,7 +38,7 @@ public final class Leases {
 
     /** @param index of the entry that grants it */
     public void grant(Lease lease, long index) {
-        Holder before = holders.put(lease.id(), new Holder(lease, new ConcurrentSkipListSet<>(), index));
+        Holder before = holders.put(lease.id(), new Holder(lease, new AtomicInteger(), index));
         Checks.check(before == null, "lease %d granted twice", lease.id());
     }
 
@@ -57,24 +61,19 @@ public final class Leases {
 
     /** Forgets a lease; its keys must have been detached. */
     public void revoke(long id) {
-        Checks.check(holder(id).keys().isEmpty(), "lease %d revoked while it holds keys", id);
+        Checks.check(holder(id).keys().get() == 0, "lease %d revoked while it holds keys", id);
         holders.remove(id);
     }
 
     /** Attaches {@code key} to {@code lease} (0 = none), detaching it from its previous lease. */
     public void attach(Bytes key, long lease) {
-        if (lease == 0) {
-            detach(key);
-            return;
+        long before = attached().attach(key, lease);
+        if (before != lease && before != 0) {
+            holder(before).keys().decrementAndGet();
         }
-        Long before = leaseOfKey.put(key, lease);
-        if (before != null && before == lease) {
-            return;
+        if (before != lease && lease != 0) {
+            holder(lease).keys().incrementAndGet();
         }
-        if (before != null) {
-            holder(before).keys().remove(key);
-        }
-        holder(lease).keys().add(key);
     }
 
     /**
@@ -86,18 +85,12 @@ public final class Leases {
     }
 
     public void detach(Bytes key) {
-        if (leaseOfKey.isEmpty()) {
-            return;
-        }
-        Long before = leaseOfKey.remove(key);
-        if (before != null) {
-            holder(before).keys().remove(key);
-        }
+        attach(key, 0);
     }
 
-    /** The lease that {@code key} is attached to, 0 = none. Writer thread only. */
+    /** The lease that {@code key} is attached to, 0 = none. */
     public long leaseOf(Bytes key) {
-        return leaseOfKey.getOrDefault(key, 0L);
+        return attached().leaseOf(key);
     }
 
     public int size() {
@@ -125,16 +118,53 @@ public final class Leases {
         return Collections.unmodifiableSet(holders.keySet());
     }
 
-    /** The keys attached to a lease, in key order; empty for an unknown lease. */
-    public List<Bytes> keys(long id) {
+    /** The keys attached to a lease, in key order; empty for an unknown lease. It changes with the lease. */
+    public Collection<Bytes> keys(long id) {
         Holder holder = holders.get(id);
-        return holder == null ? List.of() : List.copyOf(holder.keys());
+        LeasedKeys keys = attached(); // second, so that a released lease cannot pass for one without keys
+        if (holder == null) {
+            return List.of();
+        }
+        return new AbstractCollection<>() {
+            @Override
+            public Iterator<Bytes> iterator() {
+                return keys.keysOf(id);
+            }
+
+            @Override
+            public Spliterator<Bytes> spliterator() {
+                return Spliterators.spliteratorUnknownSize(iterator(), Spliterator.ORDERED);
+            }
+
+            @Override
+            public int size() {
+                return holder.keys().get();
+            }
+        };
     }
 
-    /** The same without a copy; it changes with the lease. */
-    public Set<Bytes> keysView(long id) {
-        Holder holder = holders.get(id);
-        return holder == null ? Set.of() : Collections.unmodifiableSet(holder.keys());
+    /** Of all leases. Writer thread only. */
+    public long attachedKeys() {
+        return attached().count();
+    }
+
+    /** What those keys take of the heap here. Writer thread only. */
+    public long attachedBytes() {
+        return attached().heapBytes();
+    }
+
+    /** Frees its memory; every later question about keys throws. */
+    public void release() {
+        attached = null;
+        holders.clear();
+    }
+
+    private LeasedKeys attached() {
+        LeasedKeys seen = attached;
+        if (seen == null) {
+            throw new IllegalStateException("the leases are being replaced");
+        }
+        return seen;
     }
 
     private Holder holder(long id) {

@@ -243,7 +243,7 @@ class AuthRules {
 
     /** Checks that {@code principal} may see these key names, such as those attached to a lease. */
     @Nullable
-    EtcdError listKeys(Accounts accounts, Principal principal, List<Bytes> keys) {
+    EtcdError listKeys(Accounts accounts, Principal principal, Iterable<Bytes> keys) {
         if (root(accounts, principal) == null) {
             return null;
         }

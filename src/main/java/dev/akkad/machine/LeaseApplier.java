@@ -76,7 +76,7 @@ final class LeaseApplier {
 
     /** Never makes a revision. */
     void revokeIfUnused(long id) {
-        if (leases.keysView(id).isEmpty()) {
+        if (leases.keys(id).isEmpty()) {
             revoke(new Request.LeaseRevoke(id));
         }
     }

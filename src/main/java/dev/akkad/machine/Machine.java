@@ -5,6 +5,9 @@ import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
 import dev.akkad.lease.Leases;
 import dev.akkad.machine.browse.KeyBrowser;
+import dev.akkad.machine.heap.BoundedLoad;
+import dev.akkad.machine.heap.HeapAccount;
+import dev.akkad.machine.kv.History;
 import dev.akkad.machine.kv.KvApplier;
 import dev.akkad.machine.kv.ReadBudget;
 import dev.akkad.machine.kv.Reads;
@@ -27,18 +30,17 @@ import dev.akkad.machine.storage.CompactionHashes;
 import dev.akkad.machine.storage.CompactionRecords;
 import dev.akkad.machine.storage.HashedStore;
 import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.machine.storage.MetaRecords;
 import dev.akkad.machine.storage.StateHash;
 import dev.akkad.machine.storage.StateHashes;
 import dev.akkad.machine.storage.StoreHash;
 import dev.akkad.mvcc.Event;
-import dev.akkad.mvcc.HistoryVisitor;
 import dev.akkad.mvcc.IndexCache;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.KeyspaceHash;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,20 +78,19 @@ public final class Machine {
     private final CompactionHashes compactionHashes = new CompactionHashes();
     private final StateHashes stateHashes = new StateHashes();
     private final Reads reads;
+    private final HeapAccount heap;
 
     private volatile long appliedIndex;
     private volatile long appliedTerm;
+    private volatile boolean isReleased;
 
     private Machine(MachineStore store, MachineSettings settings, Function<Leases, AuthRules> rules) {
         this.store = store;
         this.settings = settings;
         this.leases = new Leases();
-        store.scan(Bucket.LEASE, (key, value) -> {
-            leases.grant(Lease.decode(value));
-            return true;
-        });
+
         this.compactions = new CompactionRecords(store);
-        this.keyspace = Keyspace.open(store, compactions.load(), leases::restore);
+        this.keyspace = new BoundedLoad(store, settings.heapBytesMax()).load(compactions.load(), leases);
         MachineStore records = HashedStore.over(store, stateHashes);
         this.alarms = new Alarms(records);
         this.members = new Members(records, settings.learnersMax());
@@ -106,6 +107,8 @@ public final class Machine {
         this.guard = new AuthLayer(auth, rules.apply(leases).forLog(), standby);
         this.applier = new CorruptLayer(alarms, new NoSpaceLayer(alarms, guard));
         this.reads = new Reads(keyspace, compactionHashes);
+        this.heap = new HeapAccount(store, keyspace, leases, settings.checkpointsLeases());
+        heap.update(auth.accounts());
         this.appliedIndex = store.appliedIndex();
         this.appliedTerm = store.appliedTerm();
         stateHashes.applied(appliedIndex);
@@ -177,6 +180,15 @@ public final class Machine {
     public void applied() {
         leaseCheckpoints.endBatch();
         store.applied(appliedIndex, appliedTerm);
+        heap.update(auth.accounts());
+    }
+
+    /** Frees the heap for a successor. Whatever needs keys or leases throws from now on. */
+    public void release() {
+        isReleased = true;
+        keyspace.release();
+        leases.release();
+        store.release();
     }
 
     /** Records the initial members. Allowed only while there are none. */
@@ -201,6 +213,11 @@ public final class Machine {
         return more;
     }
 
+    /** The revision of the removal that is under way, or else of the last. */
+    public long removingUpTo() {
+        return keyspace.removingUpTo();
+    }
+
     /** Revisions that {@link #compactSome} has removed since this machine was opened. */
     public long removedRevisions() {
         return keyspace.removedRevisions();
@@ -212,6 +229,8 @@ public final class Machine {
         }
         advance(index, term);
         keyspace.begin();
+        long puts = keyspace.puts();
+        long deletes = keyspace.deletes();
         Outcome outcome = effect.get();
         List<Event> replayed = standby.drainEvents();
         List<Event> events = replayed.isEmpty() ? keyspace.end() : replayed;
@@ -220,7 +239,14 @@ public final class Machine {
             throw new AssertionError(
                     "entry " + index + " changed " + events.size() + " keys but ended with " + outcome);
         }
-        return new Applied(outcome, keyspace.revision(), events, leaseApplier.drainChanges(), auth.drainChanges());
+        return new Applied(
+                outcome,
+                keyspace.revision(),
+                events,
+                keyspace.puts() - puts,
+                keyspace.deletes() - deletes,
+                leaseApplier.drainChanges(),
+                auth.drainChanges());
     }
 
     private static boolean tookEffect(Outcome outcome) {
@@ -379,7 +405,10 @@ public final class Machine {
 
     /** {@code Response.Hash} over everything in the store. */
     public Outcome hash() {
-        return new Outcome.Done(new Response.Hash(keyspace.revision(), StoreHash.of(store)));
+        int hash = StoreHash.of(store);
+        return isReleased
+                ? new Outcome.Refused(EtcdError.TIMEOUT)
+                : new Outcome.Done(new Response.Hash(keyspace.revision(), hash));
     }
 
     /** The version that an event replaced; null if the event created the key or that version is compacted. */
@@ -387,13 +416,16 @@ public final class Machine {
         return keyspace.before(event);
     }
 
-    /**
-     * Visits the revisions with {@code fromMain} ≤ main &lt; {@code toMain}, each with all its events.
-     *
-     * @return false if a compaction removed the revisions after the last one visited
-     */
-    public boolean history(long fromMain, long toMain, HistoryVisitor visitor) {
-        return keyspace.history(fromMain, toMain, visitor);
+    public History history() {
+        return new History(keyspace);
+    }
+
+    public HeapAccount heap() {
+        return heap;
+    }
+
+    public boolean isReleased() {
+        return isReleased;
     }
 
     // Any thread: permissions.
@@ -449,7 +481,7 @@ public final class Machine {
     }
 
     /** Why {@code principal} may not list these keys of a lease, or null. */
-    public @Nullable EtcdError hearRefusal(Principal principal, List<Bytes> keys) {
+    public @Nullable EtcdError hearRefusal(Principal principal, Iterable<Bytes> keys) {
         return rules.listKeys(accounts(), principal, keys);
     }
 
@@ -540,8 +572,8 @@ public final class Machine {
         return leaseCheckpoints.inheritedBy(term);
     }
 
-    /** The keys attached to a lease, in key order. */
-    public List<Bytes> leaseKeys(long id) {
+    /** The keys attached to a lease, in key order. It changes with the lease. */
+    public Collection<Bytes> leaseKeys(long id) {
         return leases.keys(id);
     }
 }

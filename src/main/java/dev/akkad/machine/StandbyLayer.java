@@ -122,7 +122,10 @@ final class StandbyLayer implements Applier {
                         revision.revokedLease() == 0
                                 ? new Request.Txn(List.of(), revision.ops(), List.of())
                                 : new Request.LeaseRevoke(revision.revokedLease()));
-                replayed.addAll(keyspace.end());
+                List<Event> events = keyspace.end();
+                if (replayed.size() < Keyspace.LISTED_EVENTS_MAX) {
+                    replayed.addAll(events);
+                }
             }
         }
         replay.endedLeases().forEach(leases::revokeIfUnused);

@@ -1,10 +1,12 @@
 package dev.akkad.member;
 
+import dev.akkad.base.Bytes;
 import dev.akkad.machine.kv.ReadBudget;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,16 +27,26 @@ public final class AnswerMemory {
 
     private final AtomicLong held = new AtomicLong();
     private volatile long bytesMax = Long.MAX_VALUE;
+    private volatile LongSupplier freeBytes = () -> Long.MAX_VALUE;
 
     /** Sets the limit; unlimited until then. */
     public void bytesMax(long bytes) {
         bytesMax = bytes;
     }
 
+    /** Responses never get more than half of what is free in this heap. */
+    public void shrinkWith(MemberHeap heap) {
+        freeBytes = heap::freeBytes;
+    }
+
+    private long limit() {
+        return Math.min(bytesMax, freeBytes.getAsLong() / 2);
+    }
+
     /** @return false if not enough is left; nothing is reserved then */
     public boolean take(long bytes) {
         long before = held.get();
-        while (bytes <= bytesMax - before) {
+        while (bytes <= limit() - before) {
             if (held.compareAndSet(before, before + bytes)) {
                 return true;
             }
@@ -54,7 +66,7 @@ public final class AnswerMemory {
 
     /** Whether the limit is reached. */
     public boolean isFull() {
-        return held.get() >= bytesMax;
+        return held.get() >= limit();
     }
 
     public long heldBytes() {
@@ -70,7 +82,25 @@ public final class AnswerMemory {
 
     /** Estimated memory of a response that is encoded as a single message, as all but ranges are. */
     public static long bytes(Outcome outcome) {
-        return outcome instanceof Outcome.Done done ? COPIES * keptBytes(done.response()) : 0;
+        if (!(outcome instanceof Outcome.Done done)) {
+            return 0;
+        }
+        return done.response() instanceof Response.LeaseTimeToLive lease
+                ? ofKeys(lease.keys())
+                : COPIES * keptBytes(done.response());
+    }
+
+    /** Whether a response may list these keys of a lease now. */
+    public boolean hasRoomFor(Iterable<Bytes> keys) {
+        return ofKeys(keys) <= Math.max(SMALL_BYTES, limit() - held.get());
+    }
+
+    private static long ofKeys(Iterable<Bytes> keys) {
+        long bytes = 0;
+        for (Bytes key : keys) {
+            bytes += ReadBudget.OBJECT_BYTES / 2 + (long) COPIES * key.length();
+        }
+        return bytes;
     }
 
     private static long keptBytes(Response response) {

@@ -1,6 +1,7 @@
 package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.HeapBudget;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Privilege;
@@ -91,6 +92,16 @@ public interface Member {
 
     /** Memory accounting for responses. The receiver of a large one must reserve for it at once, on the same thread. */
     AnswerMemory answers();
+
+    /** Only on the member itself, like {@link #pin}. */
+    default MemberHeap heap() {
+        return new MemberHeap(HeapBudget.UNLIMITED);
+    }
+
+    /** Call before a read whose response may come in parts, and close the pin when that has ended. */
+    default ReadPins.Pin pin(Request read) {
+        return ReadPins.none();
+    }
 
     Diagnosis diagnosis();
 

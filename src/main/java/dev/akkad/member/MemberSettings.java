@@ -2,6 +2,7 @@ package dev.akkad.member;
 
 import static dev.akkad.base.Checks.require;
 
+import dev.akkad.base.HeapBudget;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.Machine;
 import dev.akkad.member.auth.AuthSettings;
@@ -112,7 +113,8 @@ public record MemberSettings(
             long catchUpEntries,
             long logBytesMax,
             QueueLimits queues,
-            SizeLimits sizes) {
+            SizeLimits sizes,
+            Heap heap) {
         public Limits {
             require(
                     requestBytesMax <= sizes.entryBytesMax(),
@@ -137,8 +139,17 @@ public record MemberSettings(
                     catchUpEntries,
                     logBytesMax,
                     QueueLimits.forLog(logBytesMax),
-                    SizeLimits.FORMER);
+                    SizeLimits.FORMER,
+                    Heap.UNLIMITED);
         }
+    }
+
+    /**
+     * @param isEnforced whether this member refuses its clients' writes at the limit
+     * @param compactionHold for how long a running read may keep compacted revisions from being removed
+     */
+    public record Heap(HeapBudget budget, boolean isEnforced, Duration compactionHold) {
+        public static final Heap UNLIMITED = new Heap(HeapBudget.UNLIMITED, true, Duration.ofMinutes(5));
     }
 
     /** @param retention PERIODIC: milliseconds; REVISION: revisions to keep; 0 = off */

@@ -1,12 +1,16 @@
 package dev.akkad.mvcc;
 
+import dev.akkad.base.Bytes;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
 import java.util.PrimitiveIterator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes compacted revisions, in steps small enough to run between requests.
  *
- * <p>One pass over the changed keys finds their obsolete revisions. They are deleted from the store one by one, oldest
+ * <p>One pass over the deleted keys, and then over the unsettled ones, finds their obsolete revisions. They are deleted from the store one by one, oldest
  * first, so a crash in between leaves a history without gaps, and the next start repeats the pass. They leave the index
  * last, because a concurrent hash learns from it which stored revisions to omit.
  */
@@ -21,17 +25,22 @@ final class Compaction {
     private final RevisionStore store;
     private final long revision;
 
-    /** Keys that first change during the pass have nothing to drop, and could keep it from ending. */
-    private final PrimitiveIterator.OfInt handles;
+    private final Deque<Bytes> deleted = new ArrayDeque<>();
+
+    /** Where the search for deleted keys goes on; null once it has ended. */
+    private @Nullable Bytes searchFrom;
+
+    /** Taken after that search, which misses a key that is put again meanwhile. Keys that first change later have nothing to drop, and could keep the pass from ending. */
+    private PrimitiveIterator.@Nullable OfInt handles;
 
     private @Nullable Obsolete obsolete;
     private long removed;
 
-    Compaction(KeyIndex index, RevisionStore store, long revision) {
+    Compaction(KeyIndex index, RevisionStore store, long revision, boolean hasDeleted) {
         this.index = index;
         this.store = store;
         this.revision = revision;
-        this.handles = index.unsettled().handles().stream().iterator();
+        this.searchFrom = hasDeleted ? Bytes.EMPTY : null;
     }
 
     long revision() {
@@ -50,6 +59,13 @@ final class Compaction {
             if (obsolete != null) {
                 removeNext(obsolete);
                 budget -= KEYS_PER_REVISION;
+            } else if (!deleted.isEmpty()) {
+                budget -= Math.max(1, KEYS_PER_REVISION * dropIfSettled(deleted.remove()));
+            } else if (searchFrom != null) {
+                deleted.addAll(index.deletedFrom(searchFrom));
+                searchFrom = deleted.isEmpty() ? null : deleted.getLast().successor();
+            } else if (handles == null) {
+                handles = index.unsettled().handles().stream().iterator();
             } else if (handles.hasNext()) {
                 examine(handles.nextInt());
                 budget--;
@@ -58,6 +74,21 @@ final class Compaction {
             }
         }
         return true;
+    }
+
+    /** In one step, so that no request finds a packable history attached. Returns how many revisions that removed. */
+    private int dropIfSettled(Bytes key) {
+        KeyHistory history = Objects.requireNonNull(index.find(key));
+        int count = history.isPackable() ? history.droppable(revision) : 0;
+        if (count > 0) {
+            KeyHistory.Prefix left = history.prefix(count);
+            do {
+                store.deleteRevision(left.first(), left.isFirstTombstone());
+            } while (left.advance());
+            index.dropFirst(history, count);
+            removed += count;
+        }
+        return count;
     }
 
     private void examine(int handle) {

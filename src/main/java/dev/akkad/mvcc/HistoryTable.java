@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * a {@code HashMap} of a million keys doubles the garbage collector's work during a start.
  */
 final class HistoryTable {
+    /** What a key takes here, also while the table grows. */
+    static final int ENTRY_BYTES = 48;
+
     /** Keys that collide more often go to a tree, so that chosen keys cannot make a start quadratic. */
     private static final int PROBES_MAX = 64;
 

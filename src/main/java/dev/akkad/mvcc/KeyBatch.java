@@ -8,8 +8,8 @@ import java.util.function.Consumer;
  * used again and again, because the garbage collector would copy objects several times before they are packed.
  */
 final class KeyBatch {
-    /** Of a single put: main, sub, create revision, version and size. Of a longer history: 0 and its handle. */
-    private static final int NUMBERS = 5;
+    /** Of a packed key: main, sub, create revision, version, size or the sub of its delete, and the main of that. Of a longer history: 0 and its handle. */
+    private static final int NUMBERS = 6;
 
     private static final int FIRST_CAPACITY = 64;
 
@@ -26,12 +26,13 @@ final class KeyBatch {
         System.arraycopy(piece.key, 0, keys, bounds[count], piece.keyLength);
         bounds[count + 1] = bounds[count] + piece.keyLength;
         int at = NUMBERS * count++;
-        if (piece.isPut()) {
+        if (piece.isPacked()) {
             numbers[at] = piece.main;
             numbers[at + 1] = piece.sub;
             numbers[at + 2] = piece.create;
             numbers[at + 3] = piece.version;
-            numbers[at + 4] = piece.size;
+            numbers[at + 4] = piece.isDeleted() ? piece.deleteSub : piece.size;
+            numbers[at + 5] = piece.deleteMain;
         } else {
             numbers[at] = 0;
             numbers[at + 1] = piece.handle;
@@ -69,6 +70,9 @@ final class KeyBatch {
             into.handle = (int) numbers[at + 1];
         } else {
             into.setPut(numbers[at], numbers[at + 1], numbers[at + 2], numbers[at + 3], (int) numbers[at + 4]);
+            if (numbers[at + 5] != 0) {
+                into.setDelete(numbers[at + 5], numbers[at + 4]);
+            }
         }
     }
 }

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * hold the size of the live value.
  */
 final class KeyHistory {
+    /** The headers of the history and its arrays, their padding, and its handle. */
+    private static final int OBJECT_BYTES = 64;
+
     private static final int HEADER = 2;
     private static final int SLOT = 2;
     private static final long TOMBSTONE = 1L << 31;
@@ -41,9 +44,15 @@ final class KeyHistory {
     /** Slots in use; writer thread only. */
     private int size;
 
+    private KeyHistory(byte[] key, long... cells) {
+        this.key = key;
+        this.cells = cells;
+        this.size = (cells.length - HEADER) / SLOT;
+    }
+
     private KeyHistory(byte[] key, long main, long sub, long create, long version, boolean tombstone) {
         this.key = key;
-        int distance = tombstone ? 0 : (int) Math.min(version - 1, DISTANCE_MAX);
+        int distance = tombstone ? 0 : distanceOf(version);
         this.cells = new long[] {create, version, main, detail(sub, tombstone, distance)};
         this.size = 1;
     }
@@ -63,6 +72,20 @@ final class KeyHistory {
         KeyHistory history = new KeyHistory(key, main, sub, create, version, false);
         history.cells[1] |= rounded(bytes) << VERSION_BITS;
         return history;
+    }
+
+    /** The history of a deleted key that is packed. @param version 0 = the put is compacted */
+    static KeyHistory ofDeleted(
+            byte[] key, long main, long sub, long create, long version, long deleteMain, long deleteSub) {
+        long tombstone = detail(deleteSub, true, 0);
+        return version == 0
+                ? new KeyHistory(key, 0, 0, deleteMain, tombstone)
+                : new KeyHistory(
+                        key, create, version, main, detail(sub, false, distanceOf(version)), deleteMain, tombstone);
+    }
+
+    private static int distanceOf(long version) {
+        return (int) Math.min(version - 1, DISTANCE_MAX);
     }
 
     /** Must not be changed. */
@@ -86,7 +109,7 @@ final class KeyHistory {
         boolean continues = !tombstone && !isTombstone(current, last);
         int distance = continues ? (int) Math.min(distance(current, last) + 1L, DISTANCE_MAX) : 0;
         if (HEADER + SLOT * size == current.length) {
-            current = grown(current);
+            current = grown(current, tombstone);
         }
         int at = HEADER + SLOT * size;
         current[at + 1] = detail(revision.sub(), tombstone, distance);
@@ -179,12 +202,17 @@ final class KeyHistory {
         return sub(cells, 0);
     }
 
+    long lastSub() {
+        return sub(cells, size - 1);
+    }
+
     long firstCreate() {
         return create(cells, 0);
     }
 
+    /** 0 for a tombstone. */
     long firstVersion() {
-        return version(cells, 0);
+        return isTombstone(cells, 0) ? 0 : version(cells, 0);
     }
 
     long liveBytes() {
@@ -200,13 +228,22 @@ final class KeyHistory {
         return size == 1 && isLive();
     }
 
+    /** Whether a leaf can hold it without an object: it is a put, a tombstone, or a put and its tombstone. */
+    boolean isPackable() {
+        return size == 1 || size == 2 && !isTombstone(cells, 0) && !isLive();
+    }
+
+    long heapBytes() {
+        return OBJECT_BYTES + key.length + (long) Long.BYTES * cells.length;
+    }
+
     /** The oldest {@code count} revisions, at least one. */
     Prefix prefix(int count) {
         return new Prefix(cells, count);
     }
 
     /** A cursor over the oldest revisions of a history; later changes of the history do not affect it. */
-    static final class Prefix {
+    static final class Prefix implements RevisionCursor {
         private final long[] cells;
         private final int count;
         private int slot;
@@ -218,7 +255,8 @@ final class KeyHistory {
             this.first = revisionOf(cells, 0);
         }
 
-        Revision first() {
+        @Override
+        public Revision first() {
             return first;
         }
 
@@ -226,8 +264,8 @@ final class KeyHistory {
             return isTombstone(cells, slot);
         }
 
-        /** Moves to the next revision. @return false if there is none */
-        boolean advance() {
+        @Override
+        public boolean advance() {
             if (slot + 1 == count) {
                 return false;
             }
@@ -308,9 +346,10 @@ final class KeyHistory {
         return high;
     }
 
-    private static long[] grown(long[] cells) {
+    /** By no more than a tombstone needs, so that the cost of a delete follows from the number of its keys. */
+    private static long[] grown(long[] cells, boolean tombstone) {
         int slots = (cells.length - HEADER) / SLOT;
-        int more = Math.max(1, slots / 2);
+        int more = tombstone ? 1 : 1 + Math.max(slots / 8, Math.min(slots / 3, 8));
         long[] grown = Arrays.copyOf(cells, HEADER + SLOT * (slots + more));
         Arrays.fill(grown, cells.length, grown.length, Long.MAX_VALUE);
         return grown;

@@ -1,8 +1,10 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -13,12 +15,13 @@ import org.jspecify.annotations.Nullable;
  * matter whether the scan sees them.
  */
 final class KeyIndex {
-    private final UnsettledKeys unsettled;
-    private final KeyTree tree;
+    /** Null once it is released. */
+    private volatile @Nullable KeyTree tree;
+
     private final AtomicLong size = new AtomicLong();
 
     KeyIndex(LeafLevel leaves, UnsettledKeys unsettled) {
-        this.unsettled = unsettled;
+
         this.tree = new KeyTree(leaves, unsettled);
         size.set(leaves.keys());
     }
@@ -31,35 +34,88 @@ final class KeyIndex {
     /** Of a settled key, a copy; only {@link #append} makes a change of it take effect. */
     @Nullable
     KeyHistory find(Bytes key) {
-        return tree.find(key);
+        return tree().find(key);
     }
 
     /** Adds a key's first put. Later changes of this object do not reach the index. */
     void add(KeyHistory history) {
-        tree.put(history);
+        tree().put(history);
         size.incrementAndGet();
     }
 
     /** @param history as {@link #find} has returned it since the last change of the index */
     void append(KeyHistory history, Revision revision, boolean tombstone) {
-        tree.append(history, revision, tombstone);
+        tree().append(history, revision, tombstone);
     }
 
     /** Drops the oldest revisions of the history with this handle. */
     void dropFirst(int handle, int count) {
-        KeyHistory history = unsettled.require(handle);
+        KeyHistory history = unsettled().require(handle);
+        long before = history.heapBytes();
         history.dropFirst(count);
+        unsettled().resized(before, history.heapBytes());
         if (history.isEmpty()) {
-            tree.remove(handle);
+            tree().remove(handle);
             size.decrementAndGet();
-        } else if (history.isSinglePut()) {
-            tree.settle(handle);
+        } else if (history.isPackable()) {
+            tree().settle(handle);
         }
+    }
+
+    /** The same for a settled key. @param history as for {@link #append} */
+    void dropFirst(KeyHistory history, int count) {
+        dropFirst(tree().attach(history), count);
+    }
+
+    /** Visits each key that is more or less than one put. It walks the leaves, because deleted keys have no handle. */
+    void visitChanged(Consumer<KeyHistory> visitor) {
+        KeyTree seen = tree();
+        seen.visitLeaves(Bytes.EMPTY, null, (leaf, from, to) -> {
+            if (leaf.hasChanged()) {
+                leaf.visitChanged(null, seen, visitor);
+            }
+            return true;
+        });
+    }
+
+    /** The next few deleted keys, of one leaf; empty if there are no more. Writer thread only. */
+    List<Bytes> deletedFrom(Bytes first) {
+        List<Bytes> keys = new ArrayList<>();
+        tree().visitLeaves(first, null, (leaf, from, to) -> {
+            if (leaf.hasDeleted()) {
+                leaf.visitChanged(from, tree(), history -> {
+                    if (!history.isLive()) {
+                        keys.add(history.key());
+                    }
+                });
+            }
+            return keys.isEmpty();
+        });
+        return keys;
+    }
+
+    /** Writer thread only. */
+    IndexSize heapSize() {
+        return new IndexSize(
+                tree().heapBytes(), unsettled().heapBytes(), unsettled().slackBytes());
+    }
+
+    /** Frees its memory. Scans that have begun finish, and every later use throws. */
+    void release() {
+        tree = null;
+    }
+
+    private KeyTree tree() {
+        KeyTree seen = tree;
+        if (seen == null) {
+            throw new IllegalStateException("the index is being replaced");
+        }
+        return seen;
     }
 
     /** Only for reading. */
     UnsettledKeys unsettled() {
-        return unsettled;
+        return tree().unsettled();
     }
 
     /** Visits what a reader at {@code atMain} sees of {@code range}, in key order, until the visitor returns false. */
@@ -83,10 +139,10 @@ final class KeyIndex {
 
     long count(KeyRange range, long atMain) {
         if (range.isSingle()) {
-            KeyHistory history = tree.find(range.key());
+            KeyHistory history = tree().find(range.key());
             return history != null && history.isLiveAt(atMain) ? 1 : 0;
         }
-        return range.isEmpty() ? 0 : tree.count(range.key(), end(range), atMain);
+        return range.isEmpty() ? 0 : tree().count(range.key(), end(range), atMain);
     }
 
     private static @Nullable Bytes end(KeyRange range) {
@@ -96,9 +152,9 @@ final class KeyIndex {
     /** @return false if the visitor stopped the scan */
     boolean within(KeyRange range, Predicate<KeyHistory> visitor) {
         if (range.isSingle()) {
-            KeyHistory history = tree.find(range.key());
+            KeyHistory history = tree().find(range.key());
             return history == null || visitor.test(history);
         }
-        return range.isEmpty() || tree.visit(range.key(), end(range), visitor);
+        return range.isEmpty() || tree().visit(range.key(), end(range), visitor);
     }
 }

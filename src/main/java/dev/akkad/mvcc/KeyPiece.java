@@ -3,7 +3,7 @@ package dev.akkad.mvcc;
 import java.util.Arrays;
 
 /**
- * A key with one put or with a longer history, on its way into a leaf. One object is filled again for each key, because
+ * A key with a packable history or with a longer one, on its way into a leaf. One object is filled again for each key, because
  * a start packs every key twice, which would take six objects for each. Whoever is passed one must copy it to keep it.
  */
 final class KeyPiece {
@@ -15,7 +15,7 @@ final class KeyPiece {
     int keyLength;
 
     /** Of the longer history. If there is none, the following numbers are those of the put. */
-    int handle;
+    int handle = UnsettledKeys.NONE;
 
     long main;
     long sub;
@@ -23,19 +23,21 @@ final class KeyPiece {
     long version;
     int size;
 
-    static KeyPiece ofPut(KeyHistory put) {
-        KeyPiece piece = ofKey(put);
-        piece.setPut(put);
+    /** Of the tombstone after the put; 0 = none. If the put is compacted, its version is 0. */
+    long deleteMain;
+
+    long deleteSub;
+
+    static KeyPiece ofPackable(KeyHistory history) {
+        KeyPiece piece = ofKey(history);
+        piece.setPackable(history);
         return piece;
     }
 
     /** Gives a handle to a history that needs one. */
     static KeyPiece of(KeyHistory history, UnsettledKeys unsettled) {
-        if (history.isSinglePut()) {
-            return ofPut(history);
-        }
         KeyPiece piece = ofKey(history);
-        piece.handle = unsettled.add(history);
+        piece.setHistory(history, unsettled);
         return piece;
     }
 
@@ -54,8 +56,18 @@ final class KeyPiece {
         System.arraycopy(rest, from, key, kept, to - from);
     }
 
-    void setPut(KeyHistory put) {
-        setPut(put.firstMain(), put.firstSub(), put.firstCreate(), put.firstVersion(), (int) put.liveBytes());
+    void setPackable(KeyHistory history) {
+        setPut(history.firstMain(), history.firstSub(), history.firstCreate(), history.firstVersion(), (int)
+                history.liveBytes());
+        if (!history.isLive()) {
+            setDelete(history.lastMain(), history.lastSub());
+        }
+    }
+
+    void setDelete(long tombstoneMain, long tombstoneSub) {
+        size = 0;
+        deleteMain = tombstoneMain;
+        deleteSub = tombstoneSub;
     }
 
     void setPut(long main, long sub, long create, long version, int size) {
@@ -65,6 +77,7 @@ final class KeyPiece {
         this.create = create;
         this.version = version;
         this.size = size;
+        this.deleteMain = 0;
     }
 
     /** @param recordBytes as {@link RevisionHead#length} */
@@ -78,12 +91,22 @@ final class KeyPiece {
                 KeyHistory.asKept(recordBytes));
     }
 
-    /** Keeps its handle, if it has one. */
+    /** Keeps its handle, if it has one. A history that has one is never packable. */
     void setHistory(KeyHistory longer, UnsettledKeys unsettled) {
-        if (isPut()) {
+        if (longer.isPackable()) {
+            setPackable(longer);
+        } else if (isPacked()) {
             handle = unsettled.add(longer);
         } else {
             unsettled.replace(handle, longer);
+        }
+    }
+
+    /** Frees its handle, if it has one. */
+    void detach(UnsettledKeys unsettled) {
+        if (!isPacked()) {
+            unsettled.remove(handle);
+            handle = UnsettledKeys.NONE;
         }
     }
 
@@ -91,6 +114,8 @@ final class KeyPiece {
         setKey(0, other.key, 0, other.keyLength);
         setPut(other.main, other.sub, other.create, other.version, other.size);
         handle = other.handle;
+        deleteMain = other.deleteMain;
+        deleteSub = other.deleteSub;
     }
 
     byte[] copyOfKey() {
@@ -101,12 +126,22 @@ final class KeyPiece {
         return Arrays.compareUnsigned(key, 0, keyLength, other.key, 0, other.keyLength);
     }
 
-    boolean isPut() {
+    boolean isPacked() {
         return handle == UnsettledKeys.NONE;
     }
 
-    /** Of a put, a new history. */
+    /** Of a packed key. */
+    boolean isDeleted() {
+        return deleteMain != 0;
+    }
+
+    /** Of a packed key, a new history. */
     KeyHistory history(UnsettledKeys unsettled) {
-        return isPut() ? KeyHistory.ofPut(copyOfKey(), main, sub, create, version, size) : unsettled.require(handle);
+        if (!isPacked()) {
+            return unsettled.require(handle);
+        }
+        return isDeleted()
+                ? KeyHistory.ofDeleted(copyOfKey(), main, sub, create, version, deleteMain, deleteSub)
+                : KeyHistory.ofPut(copyOfKey(), main, sub, create, version, size);
     }
 }

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sorts more histories than would fit into the heap as objects. Each run of them is sorted and packed, and at the end
  * the runs are merged. A key may come in several pieces, which must be added in the order of their revisions.
- * Only the last may be more than one put.
+ *
  */
 final class KeyRuns {
     /** It lets go of each leaf that it has read, so that merging needs little more memory than its result. */
-    private static final class Run implements Comparable<Run> {
+    private final class Run implements Comparable<Run> {
         private final int number;
         private final Queue<KeyLeaf> leaves;
         private final KeyPiece head = new KeyPiece();
@@ -23,8 +23,13 @@ final class KeyRuns {
         Run(int number, Queue<KeyLeaf> ascending) {
             this.number = number;
             this.leaves = ascending;
-            this.leaf = leaves.remove().cursor();
+            this.leaf = nextLeaf();
             advance();
+        }
+
+        private PackedKeys.Cursor nextLeaf() {
+            packedBytes -= leaves.element().heapBytes();
+            return leaves.remove().cursor();
         }
 
         /** Returns false at the end. */
@@ -33,7 +38,7 @@ final class KeyRuns {
                 if (leaves.isEmpty()) {
                     return false;
                 }
-                leaf = leaves.remove().cursor();
+                leaf = nextLeaf();
             }
             return true;
         }
@@ -49,6 +54,7 @@ final class KeyRuns {
     private final UnsettledKeys unsettled;
     private final KeyBatch batch = new KeyBatch();
     private final Queue<Run> runs = new PriorityQueue<>();
+    private long packedBytes;
 
     /** @param runBytes the memory in which one run is sorted */
     KeyRuns(long runBytes, UnsettledKeys unsettled) {
@@ -63,10 +69,28 @@ final class KeyRuns {
         }
     }
 
+    /** Of the runs that are packed and not yet merged. */
+    long heapBytes() {
+        return packedBytes;
+    }
+
     private void endRun() {
+        addRun(batch::drain, () -> {});
+    }
+
+    /** Merges the runs so far into one, which holds each key and each shared prefix only once. */
+    void consolidate(Runnable afterEachLeaf) {
+        addRun(this::merge, afterEachLeaf);
+    }
+
+    private void addRun(Consumer<Consumer<KeyPiece>> sorted, Runnable afterEachLeaf) {
         Queue<KeyLeaf> ascending = new ArrayDeque<>();
-        KeyLeaves leaves = new KeyLeaves(unsettled, filled -> ascending.add(filled.leaf()));
-        batch.drain(leaves::add);
+        KeyLeaves leaves = new KeyLeaves(unsettled, filled -> {
+            ascending.add(filled.leaf());
+            packedBytes += filled.leaf().heapBytes();
+            afterEachLeaf.run();
+        });
+        sorted.accept(leaves::add);
         leaves.flush();
         if (!ascending.isEmpty()) {
             runs.add(new Run(runs.size(), ascending));
@@ -92,6 +116,7 @@ final class KeyRuns {
         }
         KeyHistory history = whole.history(unsettled);
         for (; run != null && whole.compareKeys(run.head) == 0; run = lowestAfter(run)) {
+            whole.detach(unsettled);
             if (!history.extend(run.head.history(unsettled))) {
                 throw Checks.violation("a stored version of %s does not follow the one before", history.key());
             }

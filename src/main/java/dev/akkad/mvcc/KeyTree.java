@@ -38,11 +38,11 @@ final class KeyTree {
 
     sealed interface Node permits KeyLeaf, Inner {
         /** Returns what takes its place once the key is settled with this put, whether or not the key was there. */
-        Grown with(KeyHistory settled, UnsettledKeys unsettled);
+        Grown with(KeyHistory settled, KeyTree tree);
 
         /** Returns what takes its place without a deleted key, or null if that would be empty. */
         @Nullable
-        Node without(Bytes key);
+        Node without(Bytes key, KeyTree tree);
 
         /** @param from inclusive, null = unbounded; @param to exclusive, null = unbounded */
         boolean visit(@Nullable Bytes from, @Nullable Bytes to, LeafVisitor visitor);
@@ -64,9 +64,9 @@ final class KeyTree {
         }
 
         @Override
-        public Grown with(KeyHistory settled, UnsettledKeys unsettled) {
+        public Grown with(KeyHistory settled, KeyTree tree) {
             int at = separators.childFor(settled.key());
-            Grown grown = children[at].with(settled, unsettled);
+            Grown grown = children[at].with(settled, tree);
             Sibling right = grown.right();
             if (right == null) {
                 return new Grown(replace(at, grown.left()), null);
@@ -87,15 +87,18 @@ final class KeyTree {
         }
 
         @Override
-        public @Nullable Node without(Bytes key) {
+        public @Nullable Node without(Bytes key, KeyTree tree) {
             int at = separators.childFor(key);
-            Node rest = children[at].without(key);
+            Node rest = children[at].without(key, tree);
             if (rest != null) {
                 return replace(at, rest);
             }
-            return children.length == 1
-                    ? null
-                    : new Inner(removed(separators.keys(), Math.max(0, at - 1)), removed(children, at));
+            if (children.length == 1) {
+                return null;
+            }
+            int separator = Math.max(0, at - 1);
+            tree.grow(-separators.keys()[separator].length);
+            return new Inner(removed(separators.keys(), separator), removed(children, at));
         }
 
         private Inner replace(int at, Node child) {
@@ -123,9 +126,13 @@ final class KeyTree {
     /** Null = empty. */
     private volatile @Nullable Node root;
 
+    /** Of the nodes; writer thread only. */
+    private long heapBytes;
+
     /** Bulk-loads a tree. @param unsettled the histories whose handles are in the leaves */
     KeyTree(LeafLevel lowest, UnsettledKeys unsettled) {
         this.unsettled = unsettled;
+        this.heapBytes = lowest.heapBytes();
         Sibling[] level = lowest.leaves();
         while (level.length > 1) {
             level = parents(level);
@@ -178,16 +185,38 @@ final class KeyTree {
 
     /** @param history as {@link #find} has returned it since the last change of the tree */
     void append(KeyHistory history, Revision revision, boolean tombstone) {
-        if (history.isSinglePut()) {
-            leafOf(history).attach(history.key(), unsettled.add(history));
-        }
+        int handle = history.isPackable() ? attach(history) : UnsettledKeys.NONE;
         if (tombstone == history.isLive()) {
             leafOf(history).recount(revision.main(), tombstone);
         }
+        long before = history.heapBytes();
         history.append(revision, tombstone);
+        unsettled.resized(before, history.heapBytes());
+        if (history.isPackable()) {
+            settle(handle);
+        }
     }
 
-    /** Packs the history with this handle, which is one put again. */
+    /** Makes this copy the history of its settled key, and returns its handle. */
+    int attach(KeyHistory history) {
+        int handle = unsettled.add(history);
+        leafOf(history).attach(history.key(), handle);
+        return handle;
+    }
+
+    UnsettledKeys unsettled() {
+        return unsettled;
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    void grow(long bytes) {
+        heapBytes += bytes;
+    }
+
+    /** Packs the history with this handle, which is packable again. */
     void settle(int handle) {
         KeyHistory history = unsettled.require(handle);
         if (!leafOf(history).settleInPlace(history)) {
@@ -196,16 +225,18 @@ final class KeyTree {
         unsettled.remove(handle);
     }
 
-    /** Packs a history of one put, whether or not its key is there. */
+    /** Packs the first put of a new key, or the packable history of an attached one. */
     void put(KeyHistory history) {
         Node before = root;
         if (before == null) {
             KeyLeaf.Builder first = new KeyLeaf.Builder(unsettled);
-            first.add(KeyPiece.ofPut(history));
-            root = first.build().leaf();
+            first.add(KeyPiece.ofPackable(history));
+            KeyLeaf leaf = first.build().leaf();
+            heapBytes = leaf.heapBytes();
+            root = leaf;
             return;
         }
-        Grown grown = before.with(history, unsettled);
+        Grown grown = before.with(history, this);
         Sibling right = grown.right();
         root = right == null ? grown.left() : new Inner(new byte[][] {right.separator()}, grown.left(), right.node());
     }
@@ -213,7 +244,7 @@ final class KeyTree {
     /** Removes the deleted key whose history has this handle. */
     void remove(int handle) {
         Node rest =
-                Objects.requireNonNull(root).without(unsettled.require(handle).key());
+                Objects.requireNonNull(root).without(unsettled.require(handle).key(), this);
         while (rest instanceof Inner inner && inner.children.length == 1) {
             rest = inner.children[0];
         }
@@ -223,20 +254,21 @@ final class KeyTree {
 
     /** Visits [from, to) in key order until the visitor returns false; {@code to} null = to the end. */
     boolean visit(Bytes from, @Nullable Bytes to, Predicate<KeyHistory> visitor) {
+        return visitLeaves(from, to, (leaf, begin, end) -> leaf.visitKeys(begin, end, this, visitor));
+    }
+
+    boolean visitLeaves(Bytes from, @Nullable Bytes to, LeafVisitor visitor) {
         Node node = root;
-        return node == null || node.visit(from, to, (leaf, begin, end) -> leaf.visitKeys(begin, end, this, visitor));
+        return node == null || node.visit(from, to, visitor);
     }
 
     /** The keys of [from, to) that exist at this revision. */
     long count(Bytes from, @Nullable Bytes to, long atMain) {
         long[] count = {0};
-        Node node = root;
-        if (node != null) {
-            node.visit(from, to, (leaf, begin, end) -> {
-                count[0] += leaf.countKeys(begin, end, this, atMain);
-                return true;
-            });
-        }
+        visitLeaves(from, to, (leaf, begin, end) -> {
+            count[0] += leaf.countKeys(begin, end, this, atMain);
+            return true;
+        });
         return count[0];
     }
 

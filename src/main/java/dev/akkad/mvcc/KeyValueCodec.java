@@ -4,6 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.ProtoReader;
 import dev.akkad.base.ProtoWriter;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes a version byte for byte like etcd's {@code mvccpb.KeyValue}, because hashes and snapshots expose the bytes.
@@ -39,6 +40,16 @@ public final class KeyValueCodec {
 
     public static Bytes encodeTombstone(Bytes key) {
         return new ProtoWriter(ProtoWriter.bytesSize(KEY, key)).bytes(KEY, key).toBytes();
+    }
+
+    /** Reverses {@link #encodeTombstone}; null for any other bytes. */
+    public static @Nullable Bytes keyOfTombstone(Bytes encoded) {
+        int lengthEnd = 1;
+        while (lengthEnd < encoded.length() && encoded.at(lengthEnd) >= 0x80) {
+            lengthEnd++;
+        }
+        Bytes key = encoded.copyOfRange(Math.min(lengthEnd + 1, encoded.length()), encoded.length());
+        return encodeTombstone(key).equals(encoded) ? key : null;
     }
 
     /** Whether a stored version is the keyless marker that a restore writes to bump the revision. */

@@ -4,6 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * revision.
  *
  * <p>To read, get {@link #compactRevision} first, then {@link #revision}, then read at that revision or an older one.
- * If {@code compactRevision} is unchanged afterwards, the result is complete; otherwise a compaction may have deleted
+ * If {@link #retainedRevision} is not above the revision that was read afterwards, the result is complete; otherwise a compaction may have deleted
  * parts of it and the reader must retry. The writer needs none of this.
  */
 public final class Keyspace {
@@ -23,6 +24,14 @@ public final class Keyspace {
     public static final long EMPTY_REVISION = 1;
     /** Compact revision of a store that was never compacted. */
     public static final long NEVER_COMPACTED = -1;
+
+    /** A request that deletes keys lists at most this many of its changes. */
+    public static final int LISTED_EVENTS_MAX = 4096;
+
+    /** And at least this many, however long their keys. */
+    public static final int LISTED_EVENTS_MIN = 16;
+
+    private static final int LISTED_KEY_BYTES_MAX = 1 << 20;
 
     private static final KeyRange EVERYTHING = new KeyRange(Bytes.of(0), KeyRange.OPEN_END);
 
@@ -36,13 +45,21 @@ public final class Keyspace {
     private final IndexCache indexCache;
     private volatile Published published;
     private volatile long compactRevision;
+    private volatile long retainedRevision;
+    private volatile long lastDeleteRevision;
 
     private @Nullable Compaction compaction;
     private long removedRevisions;
     private volatile long finishedCompactRevision;
     private long liveKeys;
     private long liveBytes;
+    private long puts;
+    private long deletes;
+
+    // Of the running request.
     private List<Event> events = new ArrayList<>();
+    private int changes;
+    private long deletedKeyBytes;
 
     Keyspace(
             RevisionStore store,
@@ -61,6 +78,8 @@ public final class Keyspace {
         this.liveKeys = liveKeys;
         this.liveBytes = liveBytes;
         this.compactRevision = compacted.revision();
+        this.retainedRevision = compacted.revision();
+        this.lastDeleteRevision = index.size() > liveKeys ? revision : 0;
         this.finishedCompactRevision = compacted.finishedRevision();
     }
 
@@ -76,7 +95,16 @@ public final class Keyspace {
 
     /** Rebuilds the index from the store. */
     public static Keyspace open(RevisionStore store, Compacted compacted, LoadListener loaded) {
-        return KeyspaceLoader.load(store, compacted, loaded, KeyspaceLoader.RUN_BYTES);
+        return open(store, compacted, loaded, () -> Long.MAX_VALUE);
+    }
+
+    /**
+     * @param room the bytes of heap that the index may take
+     * @throws dev.akkad.base.HeapTooSmallException if it needs more
+     */
+    public static Keyspace open(RevisionStore store, Compacted compacted, LoadListener loaded, LongSupplier room) {
+        return KeyspaceLoader.load(
+                store, compacted, loaded, room, Math.min(KeyspaceLoader.RUN_BYTES, room.getAsLong() / 32));
     }
 
     // Any thread.
@@ -89,6 +117,21 @@ public final class Keyspace {
     /** Revisions below this one are gone; it itself is readable. */
     public long compactRevision() {
         return compactRevision;
+    }
+
+    /** Nothing that a reader at this revision or a later one sees has been removed. It lags behind the compact revision while reads hold a compaction back. */
+    public long retainedRevision() {
+        return retainedRevision;
+    }
+
+    /** Whether the newest revision may have tombstones, which no compaction removes. */
+    public boolean endsWithDelete() {
+        return lastDeleteRevision >= revision();
+    }
+
+    /** Frees the index; every later use of it throws. */
+    public void release() {
+        index.release();
     }
 
     /** The last compaction whose removal is complete. */
@@ -181,22 +224,23 @@ public final class Keyspace {
 
     /** The version that {@code event} replaced; null if the event created the key or that version is compacted. */
     public @Nullable KeyValue before(Event event) {
-        long revision = event.kv().modRevision() - 1;
-        if (event.isCreate() || revision < compactRevision) {
-            return null;
-        }
-        KeyValue before = get(event.kv().key(), revision);
-        return revision < compactRevision ? null : before;
+        KeyVersion replaced = replaced(event, compactRevision);
+        return replaced == null ? null : load(replaced);
     }
 
-    /**
-     * Visits the published revisions with {@code fromMain} ≤ main &lt; {@code toMain}, each with all its events.
-     *
-     * @return false if a compaction passed {@code fromMain} or overtook the scan, so that the revisions after the last
-     *     one visited are gone
-     */
-    public boolean history(long fromMain, long toMain, HistoryVisitor visitor) {
-        return new HistoryWalk(this, store).walk(fromMain, Math.min(toMain, revision() + 1), visitor);
+    /** The same without reading it, for a reader to which the revisions below {@code oldest} are compacted. */
+    public @Nullable KeyVersion replaced(Event event, long oldest) {
+        long revision = event.kv().modRevision() - 1;
+        return event.isCreate() || revision < oldest ? null : find(event.kv().key(), revision);
+    }
+
+    /** Visits the published changes from {@code from} on, with main &lt; {@code toMain}, until the visitor returns false. Those below {@link #retainedRevision} may be missing. */
+    public void events(Revision from, long toMain, Predicate<Event> visitor) {
+        store.scanRevisionsFrom(from, Math.min(toMain, revision() + 1), (at, tombstone, encoded) -> {
+            KeyValue kv = KeyValueCodec.decode(encoded);
+            return KeyValueCodec.isBlank(encoded)
+                    || visitor.test(tombstone ? Deleted.event(kv.key(), at) : new Event(Event.Type.PUT, kv, at));
+        });
     }
 
     /** Visits the heads of all stored revisions, also of those that a compaction has yet to delete. */
@@ -229,7 +273,7 @@ public final class Keyspace {
     public void begin() {
         if (!events.isEmpty()) {
             throw new AssertionError(
-                    "the request at revision " + writeRevision() + " was not ended: " + events.size() + " changes");
+                    "the request at revision " + writeRevision() + " was not ended: " + changes + " changes");
         }
     }
 
@@ -263,7 +307,10 @@ public final class Keyspace {
             Bytes stored = KeyValueCodec.valueIn(encoded, kv);
             kv = new KeyValue(kv.key(), kv.createRevision(), kv.modRevision(), kv.version(), stored, lease);
         }
-        events.add(new Event(Event.Type.PUT, kv, revision));
+        if (events.size() == changes++) {
+            events.add(new Event(Event.Type.PUT, kv, revision));
+        }
+        puts++;
         return kv;
     }
 
@@ -278,20 +325,41 @@ public final class Keyspace {
         liveKeys--;
         liveBytes += history.resize(0);
         store.putRevision(revision, true, KeyValueCodec.encodeTombstone(key));
-        events.add(Deleted.event(history.key(), revision));
+        deletedKeyBytes += key.length();
+        if (changes < (deletedKeyBytes > LISTED_KEY_BYTES_MAX ? LISTED_EVENTS_MIN : LISTED_EVENTS_MAX)) {
+            events.add(Deleted.event(history.key(), revision));
+        }
+        changes++;
+        deletes++;
+        lastDeleteRevision = revision.main();
         return true;
     }
 
-    /** Ends the request and publishes it to readers. @return its changes in sub-revision order */
+    /** Ends the request and publishes it to readers. Returns its changes in sub-revision order; of a large delete only the first, and {@link #events} has them all. */
     public List<Event> end() {
         if (events.isEmpty()) {
             return List.of();
         }
-        List<Event> changes = List.copyOf(events);
+        List<Event> listed = List.copyOf(events);
+        changes = 0;
+        deletedKeyBytes = 0;
         // A new list, so that the capacity of the largest request is not retained.
         events = new ArrayList<>();
         published = new Published(published.revision() + 1, liveKeys, liveBytes);
-        return changes;
+        return listed;
+    }
+
+    /** Since the keyspace was opened. */
+    public long puts() {
+        return puts;
+    }
+
+    public long deletes() {
+        return deletes;
+    }
+
+    public IndexSize indexSize() {
+        return index.heapSize();
     }
 
     /** Skips revisions, as etcd's restore does: with a record that has no key. Compact at the new revision next. */
@@ -303,7 +371,7 @@ public final class Keyspace {
     }
 
     private Revision nextRevision() {
-        return new Revision(published.revision() + 1, events.size());
+        return new Revision(published.revision() + 1, changes);
     }
 
     // Compaction; also writer thread only.
@@ -332,7 +400,8 @@ public final class Keyspace {
             if (target <= finishedCompactRevision) {
                 return false;
             }
-            compaction = new Compaction(index, store, target);
+            retainedRevision = Math.max(retainedRevision, target);
+            compaction = new Compaction(index, store, target, index.size() > liveKeys);
         }
         long removedBefore = compaction.removed();
         boolean isFinished = !compaction.step(revisionsMax);
@@ -342,6 +411,10 @@ public final class Keyspace {
             compaction = null;
         }
         return !isFinished || finishedCompactRevision < target;
+    }
+
+    public long removingUpTo() {
+        return compaction == null ? finishedCompactRevision : compaction.revision();
     }
 
     /** Those that are objects, and that a compaction must visit. */

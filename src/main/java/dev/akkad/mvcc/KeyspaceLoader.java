@@ -1,15 +1,19 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Checks;
+import dev.akkad.base.HeapTooSmallException;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Rebuilds the index in one scan of the revisions' heads, and verifies that they are consistent.
  *
  * <p>Revisions are in time order, so keys arrive in random order. They are sorted as {@link KeyRuns}, and the tree is
- * bulk-loaded at the end. A key that was changed since the last compaction will be an object anyway, and may have many
+ * bulk-loaded at the end. A key that was overwritten since the last compaction will be an object anyway, and may have many
  * revisions: a hash table collects those, so that they are sorted as one piece, after the key's first put.
+ *
+ * <p>Runs take more memory than the tree, because each repeats keys and prefixes. So they are merged early whenever they have used half of the room that was left.
  *
  * <p>With an {@link IndexCache}, only the revisions after it are scanned and sorted.
  */
@@ -20,33 +24,39 @@ final class KeyspaceLoader {
     private final RevisionStore store;
     private final Keyspace.Compacted compacted;
     private final LoadListener loaded;
+    private final LongSupplier room;
     private final Bumps bumps = new Bumps();
     private final UnsettledKeys unsettled = new UnsettledKeys();
     private final KeyRuns runs;
     private final HistoryTable changed = new HistoryTable();
     private final KeyPiece put = new KeyPiece();
     private final LeafLevel filled = new LeafLevel();
-    private final KeyLeaves leaves = new KeyLeaves(unsettled, filled::add);
+    private final KeyLeaves leaves = new KeyLeaves(unsettled, this::addLeaf);
+    private long changedBytes;
+    private long consolidatedBytes;
     private long revision = Keyspace.EMPTY_REVISION;
 
-    private KeyspaceLoader(RevisionStore store, Keyspace.Compacted compacted, LoadListener loaded, long runBytes) {
+    private KeyspaceLoader(
+            RevisionStore store, Keyspace.Compacted compacted, LoadListener loaded, LongSupplier room, long runBytes) {
         this.store = store;
         this.compacted = compacted;
         this.loaded = loaded;
+        this.room = room;
         this.runs = new KeyRuns(runBytes, unsettled);
     }
 
-    static Keyspace load(RevisionStore store, Keyspace.Compacted compacted, LoadListener loaded, long runBytes) {
+    static Keyspace load(
+            RevisionStore store, Keyspace.Compacted compacted, LoadListener loaded, LongSupplier room, long runBytes) {
         Throwable refusal = null;
         try (IndexCacheStorage.Reader cache =
                 store.indexCacheStorage().map(IndexCacheStorage::open).orElse(null)) {
             if (cache != null) {
-                return new KeyspaceLoader(store, compacted, loaded, runBytes).fromCache(cache);
+                return new KeyspaceLoader(store, compacted, loaded, room, runBytes).fromCache(cache);
             }
         } catch (RuntimeException | AssertionError e) {
             refusal = e; // no cache may prevent a start, and a fault of the store comes again below
         }
-        Keyspace keyspace = new KeyspaceLoader(store, compacted, loaded, runBytes).fromStore();
+        Keyspace keyspace = new KeyspaceLoader(store, compacted, loaded, room, runBytes).fromStore();
         if (refusal != null) {
             keyspace.indexCache().refused(refusal);
         }
@@ -71,8 +81,38 @@ final class KeyspaceLoader {
 
     private void sortFrom(long main, Consumer<KeyPiece> sink) {
         store.scanHeads(main, Long.MAX_VALUE, this::add);
-        changed.drain(history -> runs.add(KeyPiece.of(history, unsettled)));
+        drainChanged();
         runs.merge(sink);
+    }
+
+    private void drainChanged() {
+        changed.drain(history -> runs.add(KeyPiece.of(history, unsettled)));
+        changedBytes = 0;
+    }
+
+    private void addLeaf(FilledLeaf leaf) {
+        filled.add(leaf);
+        requireRoom();
+    }
+
+    private long heapBytes() {
+        return changedBytes + runs.heapBytes() + unsettled.heapBytes() + unsettled.slackBytes() + filled.heapBytes();
+    }
+
+    private void requireRoom() {
+        if (heapBytes() > room.getAsLong()) {
+            throw new HeapTooSmallException(heapBytes());
+        }
+    }
+
+    private void consolidateIfDue() {
+        long roomBytes = room.getAsLong();
+        if (heapBytes() - consolidatedBytes > Math.max(roomBytes / 32, (roomBytes - consolidatedBytes) / 2)
+                || consolidatedBytes > roomBytes) {
+            drainChanged();
+            runs.consolidate(this::requireRoom);
+            consolidatedBytes = heapBytes();
+        }
     }
 
     private Keyspace build() {
@@ -88,6 +128,7 @@ final class KeyspaceLoader {
         if (head.isPut()) {
             KeyValue kv = KeyValueCodec.decodeWithoutValue(head.withoutValue());
             loaded.loaded(kv.key(), kv.lease());
+            requireRoom();
         } else {
             add(head);
         }
@@ -104,13 +145,16 @@ final class KeyspaceLoader {
         KeyValue kv = KeyValueCodec.decodeWithoutValue(head.withoutValue());
         KeyHistory known = changed.find(kv.key());
         // Only such a revision is sure to follow another. A wrong guess costs time, as the pieces are joined anyway.
-        boolean isChange = head.tombstone() || kv.version() > 1 && at.main() > compacted.finishedRevision();
+        boolean isChange = kv.version() > 1 && at.main() > compacted.finishedRevision();
         if (known != null || isChange) {
             addChange(head, kv, known);
+        } else if (head.tombstone()) {
+            runs.add(KeyPiece.ofPackable(KeyHistory.restored(kv.key(), at, true, 0, 0)));
         } else {
             addPut(head, kv);
         }
-        loaded.loaded(known != null ? known.key() : kv.key(), kv.lease());
+        loaded.loaded(kv.key(), kv.lease());
+        consolidateIfDue();
         return true;
     }
 
@@ -130,9 +174,12 @@ final class KeyspaceLoader {
             history =
                     KeyHistory.restored(kv.key(), head.revision(), head.tombstone(), kv.createRevision(), kv.version());
             changed.add(history);
+            changedBytes += HistoryTable.ENTRY_BYTES;
         } else {
+            changedBytes -= history.heapBytes();
             history.append(head.revision(), head.tombstone());
         }
+        changedBytes += history.heapBytes();
         if (!head.tombstone()) {
             checkFits(history.newest(), kv, head.revision());
         }

@@ -11,11 +11,13 @@ final class LeafLevel {
     private long keys;
     private long liveKeys;
     private long liveBytes;
+    private long heapBytes;
 
     /** In key order. */
     void add(FilledLeaf next) {
         leaves.add(last == null ? new KeyTree.Sibling(new byte[0], next.leaf()) : next.after(last));
         last = next;
+        heapBytes += next.leaf().heapBytes() + leaves.get(leaves.size() - 1).separator().length;
         keys += next.leaf().size();
         liveKeys += next.liveKeys();
         liveBytes += next.liveBytes();
@@ -35,5 +37,9 @@ final class LeafLevel {
 
     long liveBytes() {
         return liveBytes;
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 }

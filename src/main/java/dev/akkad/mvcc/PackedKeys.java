@@ -12,10 +12,11 @@ import java.util.Arrays;
  * <pre>
  * {bytes shared with the key before, length of the suffix, suffix, length of the put, handle, put}
  * put = {main, sub, main − create revision, version, size, padding}
+ *     | {main, sub, main − create revision, version, main of the delete − main, sub of the delete, padding}
  * </pre>
  *
  * <p>The length of the put is one byte. If its top bit is set, the put is out of date, and the four bytes of the handle
- * name the key's history in {@link UnsettledKeys}. All other numbers are varints. An entry shares as much as it can,
+ * name the key's history in {@link UnsettledKeys}. The next bit marks the second form, of a deleted key, in which version 0 stands for a put that is compacted. All other numbers are varints. An entry shares as much as it can,
  * which lets a search skip most entries unread. {@link IndexCacheFormat} stores this layout.
  */
 final class PackedKeys {
@@ -23,13 +24,15 @@ final class PackedKeys {
     private static final int VARINT_BYTES_MAX = 10;
 
     private static final int ATTACHED = 0x80;
+    private static final int DELETED = 0x40;
+    private static final int LENGTH_MASK = DELETED - 1;
     private static final VarHandle BYTE = MethodHandles.arrayElementVarHandle(byte[].class);
 
     /** The length of the put, and the handle. */
     private static final int PUT_AT = 1 + Integer.BYTES;
 
     /** All of an entry but its suffix. */
-    private static final int NUMBERS_BYTES_MAX = 7 * VARINT_BYTES_MAX + PUT_AT;
+    private static final int NUMBERS_BYTES_MAX = 8 * VARINT_BYTES_MAX + PUT_AT;
 
     /** Nearly every later put of the key fits into this many bytes, and so can be written over the earlier one. */
     private static final int PUT_BYTES_MIN = 14;
@@ -83,6 +86,10 @@ final class PackedKeys {
             }
             if ((packed[suffixEnd] & ATTACHED) != 0) {
                 piece.handle = handle();
+            } else if (isDeleted()) {
+                long main = main();
+                piece.setPut(main, varint(), main - varint(), varint(), 0);
+                piece.setDelete(main + varint(), varint());
             } else {
                 long main = main();
                 piece.setPut(main, varint(), main - varint(), varint(), (int) varint());
@@ -141,7 +148,7 @@ final class PackedKeys {
             int suffixLength = (int) varint();
             suffixBegin = position;
             suffixEnd = suffixBegin + suffixLength;
-            end = suffixEnd + PUT_AT + (packed[suffixEnd] & ATTACHED - 1);
+            end = suffixEnd + PUT_AT + (packed[suffixEnd] & LENGTH_MASK);
             return true;
         }
 
@@ -154,6 +161,11 @@ final class PackedKeys {
 
         boolean isAtEnd() {
             return begin == packed.length;
+        }
+
+        /** The length of the entries after the current one. */
+        int remaining() {
+            return packed.length - end;
         }
 
         /** At the end, the number of entries. */
@@ -185,16 +197,28 @@ final class PackedKeys {
             BYTE.setRelease(packed, suffixEnd, (byte) (packed[suffixEnd] | ATTACHED));
         }
 
+        /** Of a key that is not attached. */
+        boolean isDeleted() {
+            return (packed[suffixEnd] & DELETED) != 0;
+        }
+
+        /** Whether the key is attached or deleted. */
+        boolean isChanged() {
+            return ((byte) BYTE.getAcquire(packed, suffixEnd) & ~LENGTH_MASK) != 0;
+        }
+
         /** Of the entry's put. */
         long main() {
             position = suffixEnd + PUT_AT;
             return varint();
         }
 
-        /** A new history of the entry's put. */
-        KeyHistory history() {
+        /** A new history of the entry, which has this key. */
+        KeyHistory history(byte[] ofKey) {
             long main = main();
-            return KeyHistory.ofPut(key, main, varint(), main - varint(), varint(), (int) varint());
+            return isDeleted()
+                    ? KeyHistory.ofDeleted(ofKey, main, varint(), main - varint(), varint(), main + varint(), varint())
+                    : KeyHistory.ofPut(ofKey, main, varint(), main - varint(), varint(), (int) varint());
         }
 
         /** @param put from {@link Writer#putOf} */
@@ -203,9 +227,9 @@ final class PackedKeys {
         }
 
         /** Overwrites the put, and then detaches the history. */
-        void settle(byte[] put) {
+        void settle(byte[] put, boolean isDeleted) {
             System.arraycopy(put, 0, packed, suffixEnd + PUT_AT, put.length);
-            BYTE.setRelease(packed, suffixEnd, (byte) (packed[suffixEnd] & ~ATTACHED));
+            BYTE.setRelease(packed, suffixEnd, (byte) (packed[suffixEnd] & LENGTH_MASK | (isDeleted ? DELETED : 0)));
         }
 
         /** A put that is being overwritten reads as nonsense, but must not throw: its reader will try again. */
@@ -246,10 +270,10 @@ final class PackedKeys {
             return writer;
         }
 
-        static byte[] putOf(KeyHistory singlePut) {
+        static byte[] putOf(KeyHistory packable) {
             Writer writer = new Writer(NUMBERS_BYTES_MAX);
             KeyPiece put = new KeyPiece();
-            put.setPut(singlePut);
+            put.setPackable(packable);
             writer.addPut(put);
             return writer.finish();
         }
@@ -259,13 +283,14 @@ final class PackedKeys {
             int suffixEnd = length;
             int putAt = suffixEnd + PUT_AT;
             length = putAt;
-            if (piece.isPut()) {
+            if (piece.isPacked()) {
                 addPut(piece);
             } else {
                 setHandle(bytes, suffixEnd, piece.handle);
             }
             length = Math.max(length, putAt + PUT_BYTES_MIN);
-            bytes[suffixEnd] = (byte) (length - putAt | (piece.isPut() ? 0 : ATTACHED));
+            int form = piece.isDeleted() ? DELETED : 0;
+            bytes[suffixEnd] = (byte) (length - putAt | (piece.isPacked() ? form : ATTACHED));
         }
 
         private void addPut(KeyPiece put) {
@@ -273,7 +298,12 @@ final class PackedKeys {
             varint(put.sub);
             varint(put.main - put.create);
             varint(put.version);
-            varint(put.size);
+            if (put.isDeleted()) {
+                varint(put.deleteMain - put.main);
+                varint(put.deleteSub);
+            } else {
+                varint(put.size);
+            }
         }
 
         /** Ends with the entries from the cursor's on. Only the first of them gets another neighbour. */

@@ -12,11 +12,11 @@ final class RevisionHeap {
     private int[] subs = new int[1];
 
     /** Each at the revision that follows, or null. */
-    private KeyHistory.@Nullable Prefix[] rests = new KeyHistory.Prefix[1];
+    private @Nullable RevisionCursor[] rests = new RevisionCursor[1];
 
     private int size;
 
-    void add(KeyHistory.Prefix revisions) {
+    void add(RevisionCursor revisions) {
         if (size == mains.length) {
             mains = Arrays.copyOf(mains, 2 * size);
             subs = Arrays.copyOf(subs, 2 * size);
@@ -34,9 +34,20 @@ final class RevisionHeap {
         return size > 0 && isBefore(0, main, sub);
     }
 
+    int size() {
+        return size;
+    }
+
+    /** Removes the lowest revision. */
+    Revision remove() {
+        Revision lowest = new Revision(mains[0], subs[0]);
+        removeBefore(lowest.main(), lowest.sub() + 1);
+        return lowest;
+    }
+
     void removeBefore(long main, long sub) {
         while (startsBefore(main, sub)) {
-            KeyHistory.Prefix rest = rests[0];
+            RevisionCursor rest = rests[0];
             removeFirst();
             if (rest != null) {
                 add(rest);
@@ -56,7 +67,7 @@ final class RevisionHeap {
         siftUp(hole, mains[size], subs[size], rests[size]);
     }
 
-    private void siftUp(int from, long main, int sub, KeyHistory.@Nullable Prefix rest) {
+    private void siftUp(int from, long main, int sub, @Nullable RevisionCursor rest) {
         int hole = from;
         for (int parent = (hole - 1) / 2; hole > 0 && !isBefore(parent, main, sub); parent = (hole - 1) / 2) {
             set(hole, mains[parent], subs[parent], rests[parent]);
@@ -65,7 +76,7 @@ final class RevisionHeap {
         set(hole, main, sub, rest);
     }
 
-    private void set(int at, long main, int sub, KeyHistory.@Nullable Prefix rest) {
+    private void set(int at, long main, int sub, @Nullable RevisionCursor rest) {
         mains[at] = main;
         subs[at] = sub;
         rests[at] = rest;

@@ -48,6 +48,14 @@ public interface RevisionStore {
      */
     void scanRevisions(long fromMain, long toMain, RevisionVisitor visitor);
 
+    /** The same from the middle of a main revision, which may have millions of changes. */
+    default void scanRevisionsFrom(Revision from, long toMain, RevisionVisitor visitor) {
+        scanRevisions(
+                from.main(),
+                toMain,
+                (at, tombstone, encoded) -> at.compareTo(from) < 0 || visitor.visit(at, tombstone, encoded));
+    }
+
     /** Like {@link #scanRevisions}, without the values, which a store on disk then does not read. */
     default void scanHeads(long fromMain, long toMain, Predicate<RevisionHead> visitor) {
         scanRevisions(

@@ -8,12 +8,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The histories that are more than a single put, each under a number, its handle. Compactions and hashes visit only
- * these, so their cost follows the writes and not the number of keys. One thread writes, any thread reads.
+ * The histories that a leaf cannot pack, each under a number, its handle. A compaction visits only these and the deleted keys, so its cost follows the writes and not the number of keys. One thread writes, any thread reads.
  *
  * <p>A leaf holds a handle and not a reference. Otherwise each put would make another old leaf point to a young object,
  * and the garbage collector would have to visit all those leaves in its pause. Here the lowest free handle is used
- * first, so the references to young histories lie side by side. Handles never move, or a hash could miss one, so the
+ * first, so the references to young histories lie side by side. Handles never move, because leaves hold them, so the
  * table shrinks only down to the highest in use.
  */
 final class UnsettledKeys {
@@ -27,6 +26,8 @@ final class UnsettledKeys {
     // Writer thread only.
     private final BitSet used = new BitSet();
     private int usedBelow;
+    private long heapBytes;
+    private long slackBytes;
 
     /** Returns the handle, which stays the history's until it is removed. */
     int add(KeyHistory history) {
@@ -43,7 +44,23 @@ final class UnsettledKeys {
     }
 
     void replace(int handle, @Nullable KeyHistory history) {
+        KeyHistory before = get(handle);
+        resized(before == null ? 0 : before.heapBytes(), history == null ? 0 : history.heapBytes());
         HISTORY.setRelease(chunks[handle / CHUNK], handle % CHUNK, history);
+    }
+
+    /** Call when a history here has changed its {@link KeyHistory#heapBytes}. */
+    void resized(long before, long after) {
+        heapBytes += after - before;
+        slackBytes += IndexSize.slackOf(after) - IndexSize.slackOf(before);
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    long slackBytes() {
+        return slackBytes;
     }
 
     void remove(int handle) {

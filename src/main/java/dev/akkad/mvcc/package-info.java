@@ -10,7 +10,7 @@
  *
  * <ul>
  *   <li>One thread writes. Any thread may read at a fixed revision, without a lock.
- *   <li>A compaction raises the compact revision before it deletes anything; a reader that sees it change retries.
+ *   <li>A compaction raises the retained revision before it deletes anything; a reader below it retries.
  *   <li>Revisions are (main, sub) as in etcd; main 0 means none. Stored bytes are exactly etcd's, so that hashes and
  *       snapshots match.
  *   <li>No clock, thread, file or socket.

@@ -13,10 +13,10 @@ import dev.akkad.member.node.Inspection;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyVersion;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -120,7 +120,7 @@ final class LeaseRoutes {
         if (lease == null) {
             return;
         }
-        Set<Bytes> attached = leases.keys(lease.id());
+        Collection<Bytes> attached = leases.keys(lease.id());
         ArrayNode keys = rows.addObject()
                 .put("id", Long.toHexString(lease.id()))
                 .put("granted", lease.ttlSeconds())

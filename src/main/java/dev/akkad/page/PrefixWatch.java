@@ -49,7 +49,7 @@ final class PrefixWatch implements WatchListener {
         }
         int room = Math.min(EVENTS_A_SECOND - kept.size(), response.events().size());
         response.events().subList(0, room).forEach(each -> kept.add(each.event()));
-        more += response.events().size() - room;
+        more += response.eventCount() - room;
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.http2.Front;
 import dev.akkad.api.metrics.Metrics;
+import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
@@ -82,6 +83,9 @@ public final class ActorMember implements RunningMember {
         LabHook lab = LabHook.of(settings);
         try {
             return start(settings, lab);
+        } catch (HeapTooSmallException e) {
+            lab.close().run();
+            throw StartupException.refused("cannot open the store: " + e.getMessage());
         } catch (RuntimeException e) {
             lab.close().run();
             throw e;

@@ -47,6 +47,12 @@ public final class WatchWire {
         return WireFields.messageSize(WatchResponse.EVENTS_FIELD_NUMBER, contentSize(event, prevKv));
     }
 
+    /** @param prevKvBytes its encoded length; 0 = none */
+    public static int eventSize(Event event, int prevKvBytes) {
+        int prevKv = prevKvBytes == 0 ? 0 : WireFields.messageSize(PREV_KV, prevKvBytes);
+        return WireFields.messageSize(WatchResponse.EVENTS_FIELD_NUMBER, contentSize(event, null) + prevKv);
+    }
+
     public static void event(CodedOutputStream out, Event event, @Nullable KeyValue prevKv) throws IOException {
         WireFields.messageStart(out, WatchResponse.EVENTS_FIELD_NUMBER, contentSize(event, prevKv));
         WireFields.int64(out, TYPE, type(event));

@@ -26,6 +26,7 @@ import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.mvcc.Event;
+import dev.akkad.mvcc.Revision;
 import dev.akkad.wire.EntryCodec;
 import java.util.ArrayList;
 import java.util.List;
@@ -211,17 +212,16 @@ public final class MachineMember implements Member, AutoCloseable {
                     return;
                 }
                 long revision = next++;
-                machine.history(revision, revision + 1, (main, events) -> {
-                    List<WatchListener.WatchEvent> seen = events.stream()
-                            .filter(event -> create.range().contains(event.kv().key()))
-                            .filter(event -> event.type() == Event.Type.PUT ? !create.noPut() : !create.noDelete())
-                            .map(event -> new WatchListener.WatchEvent(event, null))
-                            .toList();
-                    if (!seen.isEmpty()) {
-                        respond(answer(main, false, 0, seen));
-                    }
-                    return true;
-                });
+                List<Event> events = new ArrayList<>();
+                machine.history().events(new Revision(revision, 0), revision + 1, events::add);
+                List<WatchListener.WatchEvent> seen = events.stream()
+                        .filter(event -> create.range().contains(event.kv().key()))
+                        .filter(event -> event.type() == Event.Type.PUT ? !create.noPut() : !create.noDelete())
+                        .map(event -> new WatchListener.WatchEvent(event, null))
+                        .toList();
+                if (!seen.isEmpty()) {
+                    respond(answer(revision, false, 0, seen));
+                }
             }
         }
 

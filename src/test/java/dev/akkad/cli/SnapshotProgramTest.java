@@ -13,6 +13,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.member.codec.EventCodec;
+import dev.akkad.mvcc.Revision;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.server.RestoredMember;
 import dev.akkad.store.DataDir;
@@ -138,10 +139,10 @@ final class SnapshotProgramTest {
             while (machine.compactSome(1000, Long.MAX_VALUE)) {
                 machine.applied();
             }
-            assertThat(machine.history(1023, 1024, (main, events) -> {
-                        throw new AssertionError("an event of no key: " + events);
-                    }))
-                    .isTrue();
+            machine.history().events(new Revision(1023, 0), 1024, event -> {
+                throw new AssertionError("an event of no key: " + event);
+            });
+            assertThat(machine.history().retainedRevision()).isEqualTo(1023);
         }
     }
 

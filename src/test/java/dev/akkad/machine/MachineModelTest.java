@@ -7,6 +7,7 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
+import dev.akkad.mvcc.Revision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -68,7 +69,7 @@ class MachineModelTest {
             assertThat(kit.hashKv(at)).isEqualTo(steady.hashKv(at));
         }
         for (long lease : model.leases().keySet()) {
-            assertThat(machine.leaseKeys(lease)).isEqualTo(model.keysOf(lease));
+            assertThat(machine.leaseKeys(lease)).containsExactlyElementsOf(model.keysOf(lease));
         }
         compareHistory(Math.max(2, model.compacted()));
     }
@@ -77,10 +78,18 @@ class MachineModelTest {
     private void compareHistory(long from) {
         SortedMap<Bytes, KeyValue> state = new TreeMap<>(model.state(from - 1));
         List<Long> mains = new ArrayList<>();
-        boolean whole = kit.machine.history(from, Long.MAX_VALUE, (main, changes) -> {
+        SortedMap<Long, List<Event>> byMain = new TreeMap<>();
+        kit.machine
+                .history()
+                .events(
+                        new Revision(from, 0),
+                        Long.MAX_VALUE,
+                        event -> byMain.computeIfAbsent(event.revision().main(), main -> new ArrayList<>())
+                                .add(event));
+        byMain.forEach((main, changes) -> {
             mains.add(main);
             if (main > model.compacted()) {
-                assertThat(changes).isEqualTo(events.get((int) main - 2));
+                assertThat(changes).isEqualTo(events.get(main.intValue() - 2));
             }
             for (Event event : changes) {
                 KeyValue before = main - 1 < model.compacted() || event.isCreate()
@@ -92,9 +101,8 @@ class MachineModelTest {
             if (main > model.compacted()) {
                 assertThat(state).isEqualTo(model.state(main));
             }
-            return true;
         });
-        assertThat(whole).isTrue();
+        assertThat(kit.machine.history().retainedRevision()).isLessThanOrEqualTo(from);
         assertThat(mains).hasSize((int) (model.revision() - from + 1));
     }
 

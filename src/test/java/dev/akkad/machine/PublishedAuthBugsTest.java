@@ -16,7 +16,6 @@ import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.mvcc.KeyRange;
-import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -217,7 +216,7 @@ final class PublishedAuthBugsTest {
 
         @Override
         @Nullable
-        EtcdError listKeys(Accounts accounts, Principal principal, List<Bytes> keys) {
+        EtcdError listKeys(Accounts accounts, Principal principal, Iterable<Bytes> keys) {
             return existingUser(accounts, principal);
         }
     }

@@ -126,15 +126,31 @@ class CompactionTest {
     @Test
     void aKeyThatIsPutAgainWhileItsRevisionsAreDeletedStays() {
         put(A);
+        put(A);
         delete(A);
         put(B);
-        keyspace.compact(4);
+        keyspace.compact(5);
         keyspace.compactSome(1, Long.MAX_VALUE);
-        assertThat(stored()).containsExactly("3t", "4");
+        assertThat(stored()).containsExactly("3", "4t", "5");
         put(A);
         removeAll();
-        assertThat(stored()).containsExactly("4", "5");
-        assertThat(keyspace.get(A, 5)).isEqualTo(new KeyValue(A, 5, 5, 1, Bytes.utf8("v4"), 0));
+        assertThat(stored()).containsExactly("5", "6");
+        assertThat(keyspace.get(A, 6)).isEqualTo(new KeyValue(A, 6, 6, 1, Bytes.utf8("v5"), 0));
+    }
+
+    @Test
+    void aDeletedKeyThatIsPutAgainBeforeThePassReachesItLosesItsHistory() {
+        put(A);
+        put(B);
+        delete(A);
+        delete(B);
+        put(C);
+        keyspace.compact(6);
+        keyspace.compactSome(1, Long.MAX_VALUE);
+        assertThat(stored()).containsExactly("3", "5t", "6");
+        put(B);
+        removeAll();
+        assertThat(stored()).containsExactly("6", "7");
     }
 
     @Test
@@ -142,7 +158,7 @@ class CompactionTest {
         someHistory();
         keyspace.compact(7);
         keyspace.compactSome(1, Long.MAX_VALUE);
-        assertThat(stored()).contains("5t");
+        assertThat(stored()).containsExactly("2", "3", "6", "7t", "8");
         Keyspace again = Keyspace.open(store, new Keyspace.Compacted(7, -1), (key, lease) -> {});
         assertThat(again.finishedCompactRevision()).isLessThan(again.compactRevision());
         boolean more = true;
@@ -154,29 +170,28 @@ class CompactionTest {
     }
 
     @Test
-    void historyBelowItIsRefusedAndHistoryFromItIsWhole() {
+    void historyFromTheRetainedRevisionIsWhole() {
         someHistory();
         keyspace.compact(7);
+        assertThat(keyspace.retainedRevision()).isEqualTo(Keyspace.NEVER_COMPACTED);
+
+        removeAll();
+
         List<Long> mains = new ArrayList<>();
-        assertThat(keyspace.history(6, 100, (main, events) -> mains.add(main))).isFalse();
-        assertThat(mains).isEmpty();
-        assertThat(keyspace.history(7, 100, (main, events) -> mains.add(main))).isTrue();
-        assertThat(mains).containsExactly(7L, 8L);
+        keyspace.events(
+                new Revision(7, 0), 100, event -> mains.add(event.revision().main()));
+        assertThat(keyspace.retainedRevision()).isEqualTo(7);
+        assertThat(mains.stream().distinct()).containsExactly(7L, 8L);
     }
 
     @Test
-    void aWalkThatIsOvertakenStopsBeforeTheHole() {
+    void aReaderCanTellAsSoonAsAnythingIsRemoved() {
         someHistory();
-        List<Long> mains = new ArrayList<>();
-        boolean whole = keyspace.history(2, 100, (main, events) -> {
-            if (main == 3) {
-                keyspace.compact(7);
-                removeAll();
-            }
-            return mains.add(main);
-        });
-        assertThat(whole).isFalse();
-        assertThat(mains).containsExactly(2L, 3L);
+        keyspace.compact(7);
+
+        keyspace.compactSome(1, Long.MAX_VALUE);
+
+        assertThat(keyspace.retainedRevision()).isEqualTo(7);
     }
 
     /** One writer puts and compacts; readers at fixed revisions must see every key, or the compaction. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.machine.MemoryStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,9 +116,76 @@ final class IndexModelTest {
         assertThat(keyspace.unsettledKeys()).isZero();
     }
 
+    @Test
+    void aStartNeedsLittleMoreRoomThanItsIndexAndFailsWithLess() {
+        Random random = new Random(1);
+        plan(random);
+        write(random);
+        long bytes = heapBytes(keyspace);
+
+        Keyspace loaded = load(1_000, bytes + bytes / 8);
+
+        assertThat(loaded.hash(loaded.revision())).isEqualTo(keyspace.hash(keyspace.revision()));
+        assertThat(loaded.unsettledKeys()).isEqualTo(keyspace.unsettledKeys());
+        compare(loaded, ALL, loaded.revision());
+        assertThatThrownBy(() -> load(1_000, bytes / 2)).isInstanceOf(HeapTooSmallException.class);
+    }
+
+    /** Each run has every prefix in full, and each round would repeat every key. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 9})
+    void longPrefixesAndRecreatedKeysTakeNoMoreAtAStart(int rounds) {
+        for (int i = 0; i < rounds * 1000; i++) {
+            Bytes key = Bytes.utf8(i % 10 + "p".repeat(4200) + i % 1000);
+            keyspace.begin();
+            if (!keyspace.delete(key)) {
+                keyspace.put(key, Bytes.EMPTY, 0);
+            }
+            keyspace.end();
+        }
+        long bytes = heapBytes(keyspace);
+
+        Keyspace loaded = load(10_000, bytes + bytes / 4);
+
+        assertThat(heapBytes(loaded)).isLessThanOrEqualTo(bytes);
+        assertThat(loaded.hash(loaded.revision())).isEqualTo(keyspace.hash(keyspace.revision()));
+    }
+
+    @Test
+    void aHashOfManyDeletedKeysIsTheSameBeforeAndAfterTheirRemoval() {
+        for (int round = 0; round < 3; round++) {
+            for (int i = round; i < 40_000; i += 1 + round * round / 2) {
+                Bytes key = Bytes.utf8("k" + i * 7919 % 40_000);
+                if (!keyspace.delete(key)) {
+                    keyspace.put(key, Bytes.EMPTY, 0);
+                }
+                if (i % 100 == 0) {
+                    keyspace.end();
+                }
+            }
+            keyspace.end();
+        }
+        keyspace.compact(keyspace.revision());
+        KeyspaceHash before = keyspace.hash(keyspace.revision());
+
+        keyspace.compactSome(Integer.MAX_VALUE, Long.MAX_VALUE);
+
+        assertThat(keyspace.hash(keyspace.revision())).isEqualTo(before);
+        assertThat(keyspace.indexedKeys()).isEqualTo(keyspace.liveKeys());
+        assertThat(keyspace.indexSize().historyBytes()).isZero();
+    }
+
+    private static long heapBytes(Keyspace of) {
+        return of.indexSize().treeBytes() + of.indexSize().historyBytes();
+    }
+
     private Keyspace load(long runBytes) {
+        return load(runBytes, Long.MAX_VALUE);
+    }
+
+    private Keyspace load(long runBytes, long roomBytes) {
         var compacted = new Keyspace.Compacted(keyspace.compactRevision(), keyspace.finishedCompactRevision());
-        return KeyspaceLoader.load(store, compacted, (key, lease) -> {}, runBytes);
+        return KeyspaceLoader.load(store, compacted, (key, lease) -> {}, () -> roomBytes, runBytes);
     }
 
     /** The keyspace grows, shrinks, and grows again. */
@@ -191,7 +259,7 @@ final class IndexModelTest {
         List<KeyVersion> seen = new ArrayList<>();
         from.visit(range, revision, seen::add);
         long count = from.count(range, revision);
-        if (from.compactRevision() > revision) {
+        if (from.retainedRevision() > revision) {
             return; // a real reader would get an error
         }
         List<KeyVersion> expected = model.tailMap(range.key(), true).entrySet().stream()

@@ -75,8 +75,8 @@ class KeyIndexTest {
 
         index.visit(new KeyRange(Bytes.of(0), OPEN), 8, version -> {
             if (seen.isEmpty()) {
-                index.dropFirst(0, 2); // removes b
-                index.dropFirst(1, 1); // settles c
+                index.dropFirst(index.find(Bytes.utf8("b")), 2); // removes b
+                index.dropFirst(0, 1); // settles c
                 if (areUsedAgain) {
                     overwrite("a", 9);
                     overwrite("ab", 10);

@@ -25,7 +25,7 @@ final class KeyLeafTest {
 
     private KeyLeaf leafOf(KeyVersion put) {
         KeyLeaf.Builder builder = new KeyLeaf.Builder(unsettled);
-        builder.add(KeyPiece.ofPut(history(put)));
+        builder.add(KeyPiece.ofPackable(history(put)));
         FilledLeaf filled = builder.build();
         level.add(filled);
         return filled.leaf();

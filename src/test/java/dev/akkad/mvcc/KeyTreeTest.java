@@ -17,10 +17,9 @@ class KeyTreeTest {
     private final UnsettledKeys unsettled = new UnsettledKeys();
     private KeyTree tree = new KeyTree(new LeafLevel(), unsettled);
 
-    /** No other key is unsettled, so it gets the first handle. */
     private void remove(Bytes key) {
         tree.append(tree.find(key), new Revision(3, 0), true);
-        tree.remove(0);
+        tree.remove(tree.attach(tree.find(key)));
     }
 
     private void add(Bytes key) {
@@ -69,6 +68,7 @@ class KeyTreeTest {
         }
         model.forEach(this::remove);
         assertThat(visited(Bytes.EMPTY, null)).isEmpty();
+        assertThat(tree.heapBytes() + unsettled.heapBytes()).isZero();
     }
 
     /** Nothing, one leaf, a leaf too many, one inner node, one too many, and three levels. */
@@ -83,7 +83,7 @@ class KeyTreeTest {
 
         LeafLevel level = new LeafLevel();
         KeyLeaves leaves = new KeyLeaves(unsettled, level::add);
-        model.forEach(key -> leaves.add(KeyPiece.ofPut(KeyHistory.createdAt(key, new Revision(2, 0)))));
+        model.forEach(key -> leaves.add(KeyPiece.ofPackable(KeyHistory.createdAt(key, new Revision(2, 0)))));
         leaves.flush();
         tree = new KeyTree(level, unsettled);
 
@@ -97,6 +97,7 @@ class KeyTreeTest {
         compare(model, key(random), key(random));
         model.forEach(this::remove);
         assertThat(visited(Bytes.EMPTY, null)).isEmpty();
+        assertThat(tree.heapBytes() + unsettled.heapBytes()).isZero();
     }
 
     private void compare(NavigableSet<Bytes> model, Bytes a, Bytes b) {

@@ -7,6 +7,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.MemoryStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class KeyspaceTest {
@@ -70,9 +71,9 @@ class KeyspaceTest {
 
     private List<Long> history(long from, long to) {
         List<Long> mains = new ArrayList<>();
-        assertThat(keyspace.history(from, to, (main, events) -> mains.add(main)))
-                .isTrue();
-        return mains;
+        keyspace.events(
+                new Revision(from, 0), to, event -> mains.add(event.revision().main()));
+        return mains.stream().distinct().toList();
     }
 
     @Test
@@ -84,7 +85,7 @@ class KeyspaceTest {
         assertThat(event.type()).isEqualTo(Event.Type.DELETE);
         assertThat(event.kv()).isEqualTo(new KeyValue(A, 0, 3, 0, Bytes.EMPTY, 0));
         List<Event> seen = new ArrayList<>();
-        keyspace.history(3, 4, (main, events) -> seen.addAll(events));
+        keyspace.events(new Revision(3, 0), 4, seen::add);
         assertThat(seen).containsExactly(event);
     }
 
@@ -152,5 +153,25 @@ class KeyspaceTest {
         Keyspace again = Keyspace.open(store, new Keyspace.Compacted(9, 9), (key, lease) -> {});
         assertThat(again.revision()).isEqualTo(9);
         assertThat(again.compactSome(1, Long.MAX_VALUE)).isFalse();
+    }
+
+    @Test
+    void aLargeDeleteListsItsFirstEventsAndStoresAll() {
+        List<Bytes> keys =
+                IntStream.range(0, 20_000).mapToObj(i -> Bytes.utf8("k" + i)).toList();
+        keys.forEach(key -> put(key, "v"));
+        long before = keyspace.indexSize().treeBytes();
+
+        keyspace.begin();
+        keys.forEach(keyspace::delete);
+        keyspace.put(A, Bytes.EMPTY, 0);
+        List<Event> listed = keyspace.end();
+
+        List<Event> all = new ArrayList<>();
+        keyspace.events(new Revision(keyspace.revision(), 0), Long.MAX_VALUE, all::add);
+        assertThat(all).hasSize(20_001);
+        assertThat(listed).isEqualTo(all.subList(0, Keyspace.LISTED_EVENTS_MAX));
+        assertThat(keyspace.unsettledKeys()).isZero();
+        assertThat(keyspace.indexSize().treeBytes()).isLessThan(before + 1000);
     }
 }

@@ -111,14 +111,11 @@ final class RequestFields {
                     to,
                     "writes",
                     events,
+                    applied.deletes(),
                     event -> new Request.DeleteRange(KeyRange.single(event.kv().key()), false));
         }
-        long deleted = 0;
-        for (Event event : events) {
-            deleted += event.type() == Event.Type.DELETE ? 1 : 0;
-        }
-        if (deleted > 0) {
-            to.number("deleted", deleted);
+        if (applied.deletes() > 0) {
+            to.number("deleted", applied.deletes());
         }
         long first = events.get(0).revision().main();
         if (first != applied.revision()) {
@@ -128,16 +125,16 @@ final class RequestFields {
     }
 
     /** Lists the first operations under {@code name}, and the number of all. */
-    static <T> void describeOps(AuditFields to, String name, List<T> all, Function<T, Request.Op> asOp) {
+    static <T> void describeOps(AuditFields to, String name, List<T> first, long total, Function<T, Request.Op> asOp) {
         List<AuditFields> listed = new ArrayList<>();
-        for (T each : all.subList(0, Math.min(all.size(), LISTED_MAX))) {
+        for (T each : first.subList(0, Math.min(first.size(), LISTED_MAX))) {
             Request.Op op = asOp.apply(each);
             AuditFields fields = new AuditFields().text("op", op.getClass().getSimpleName());
             describe(fields, op);
             listed.add(fields);
         }
         if (!listed.isEmpty()) {
-            to.list(name, listed).number(name + "-total", all.size());
+            to.list(name, listed).number(name + "-total", total);
         }
     }
 }

@@ -51,9 +51,9 @@ final class TxnOutline {
         List<Request.Op> writes = new ArrayList<>();
         List<Request.Op> reads = new ArrayList<>();
         visit(txn, response, op -> (op instanceof Request.Range ? reads : writes).add(op));
-        RequestFields.describeOps(to, "writes", writes, op -> op);
+        RequestFields.describeOps(to, "writes", writes, writes.size(), op -> op);
         if (withReads) {
-            RequestFields.describeOps(to, "reads", reads, op -> op);
+            RequestFields.describeOps(to, "reads", reads, reads.size(), op -> op);
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.akkad.api.call;
 
 import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -26,6 +28,15 @@ public final class Frames {
             throw new UncheckedIOException("an array has no I/O", e);
         }
         return frame;
+    }
+
+    /** Only for a frame that this member has encoded. */
+    public static MessageLite decode(byte[] frame, Parser<? extends MessageLite> type) {
+        try {
+            return type.parseFrom(frame, PREFIX_BYTES, frame.length - PREFIX_BYTES);
+        } catch (InvalidProtocolBufferException e) {
+            throw new AssertionError("the member encoded this message itself", e);
+        }
     }
 
     /** A frame with its prefix, and room for a message of {@code size} bytes. */

@@ -386,6 +386,18 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         }
     }
 
+    /** See {@link Transport#sendPart}. */
+    public void sendPart(byte[] frame, Parser<? extends MessageLite> type, boolean isFirst, long restBytes) {
+        if (!ended) {
+            record.onSent(frame.length - Frames.PREFIX_BYTES);
+            isInsideMessage = true;
+            transport.sendPart(frame, type, isFirst, restBytes);
+            if (restBytes == 0) {
+                onPiecesSent();
+            }
+        }
+    }
+
     /** Sends the only message and ends the call. */
     public void complete(MessageLite answer) {
         if (!ended && !isReadOnlyTxn && loop.answerLoss().takes(method, transport)) {
@@ -450,6 +462,12 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     public void refuse(EtcdError error) {
         method.metrics().onRefused(error);
         fail(GrpcErrors.of(error));
+    }
+
+    /** Like {@link #refuse}, and drops what the client has not read. */
+    public void abort(EtcdError error) {
+        isInsideMessage = true;
+        refuse(error);
     }
 
     public void fail(GrpcError error) {

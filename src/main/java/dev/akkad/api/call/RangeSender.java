@@ -1,6 +1,5 @@
 package dev.akkad.api.call;
 
-import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.RangeParts;
 import dev.akkad.machine.request.Response;
@@ -17,13 +16,14 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Sends a range response in pieces, as fast as the client reads. Memory holds the key-values once, or of a long
  * response one of its {@link RangeParts}, plus the encoded pieces in flight.
+ *
+ * <p>If a part cannot be read, the stream is reset inside the message. Some clients take any complete message for the response, whatever status follows it.
  */
 public final class RangeSender {
     /** Other calls of the loop wait while a piece is encrypted, which takes a young JVM milliseconds. */
@@ -35,9 +35,6 @@ public final class RangeSender {
     private final Pieces pieces;
     private RangeParts parts;
 
-    /** Ends the call after the last piece, if the response was abandoned. */
-    private @Nullable EtcdError error;
-
     /** An encoded response, in one piece or more. */
     public interface Pieces {
         boolean isFinished();
@@ -46,11 +43,6 @@ public final class RangeSender {
         boolean needsPart();
 
         void add(List<KeyValue> part);
-
-        /** No part will follow. Returns whether it can finish all the same, in such a way that an error may follow. */
-        default boolean abandon() {
-            return false;
-        }
 
         ByteBuf next();
     }
@@ -121,19 +113,16 @@ public final class RangeSender {
             return;
         }
         call.onPiecesSent();
-        if (error == null) {
-            call.complete();
-        } else {
-            call.refuse(error);
-        }
+        call.complete();
     }
 
     private void onPart(Outcome outcome) {
         if (outcome instanceof Outcome.Refused refused) {
-            error = refused.error();
-            if (!pieces.abandon()) {
-                call.refuse(error);
-            }
+            LOG.warn(
+                    "broke off a list for {}: {}",
+                    call.record().remote(),
+                    refused.error().text());
+            call.refuse(refused.error());
         } else {
             StoredKeyValues part = (StoredKeyValues) ((Response.Range) ((Outcome.Done) outcome).response()).kvs();
             try {

@@ -1,12 +1,12 @@
 package dev.akkad.api.call;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dev.akkad.machine.request.Response;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.Origin;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,15 +63,24 @@ public interface Transport {
 
     /** The same for a message in its {@link Frames frame}; {@code type} serves the transports that carry no frames. */
     default void send(byte[] frame, Parser<? extends MessageLite> type) {
-        try {
-            send(type.parseFrom(frame, Frames.PREFIX_BYTES, frame.length - Frames.PREFIX_BYTES));
-        } catch (InvalidProtocolBufferException e) {
-            throw new AssertionError("the member encoded this message itself", e);
-        }
+        send(Frames.decode(frame, type));
     }
 
     /** Sends an encoded piece of a message, and releases {@code piece}. */
     void send(ByteBuf piece);
+
+    /**
+     * Sends a part of a stream's message, which ends in a list.
+     *
+     * @param frame the first has the other fields and some elements, and each later one has further elements only
+     * @param restBytes the length of the parts that follow
+     */
+    default void sendPart(byte[] frame, Parser<? extends MessageLite> type, boolean isFirst, long restBytes) {
+        if (isFirst) {
+            Frames.prefix(frame, Math.toIntExact(frame.length - Frames.PREFIX_BYTES + restBytes));
+        }
+        send(Unpooled.wrappedBuffer(frame).skipBytes(isFirst ? 0 : Frames.PREFIX_BYTES));
+    }
 
     /** Ends the call with OK. */
     void end();

@@ -78,6 +78,17 @@ public final class JsonText {
         return utf8(out.append('}'));
     }
 
+    /** A part of such a line, whose message has one list, at its end. All but the first part are only elements. */
+    static byte[] resultPart(MessageLite part, boolean isFirst, boolean isLast) {
+        StringBuilder out = new StringBuilder("{\"result\":");
+        print(part, out);
+        out.setLength(out.lastIndexOf("]"));
+        if (!isFirst) {
+            out.replace(0, out.indexOf("[") + 1, ",");
+        }
+        return utf8(out.append(isLast ? "]}}" : ""));
+    }
+
     /** {@code {"code":5,"message":"etcdserver: requested lease not found"}} */
     static byte[] error(GrpcError error) {
         return utf8(appendError(error, new StringBuilder()));

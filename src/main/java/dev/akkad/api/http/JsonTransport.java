@@ -3,7 +3,9 @@ package dev.akkad.api.http;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import dev.akkad.api.call.Deadline;
+import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.Loop;
@@ -241,6 +243,20 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     public void send(MessageLite message) {
         if (!isOver) {
             line(JsonText.result(message));
+        }
+    }
+
+    @Override
+    public void sendPart(byte[] frame, Parser<? extends MessageLite> type, boolean isFirst, long restBytes) {
+        if (isOver) {
+            return;
+        }
+        byte[] json = JsonText.resultPart(Frames.decode(frame, type), isFirst, restBytes == 0);
+        isWriting = true;
+        if (restBytes == 0) {
+            channel.line(json);
+        } else {
+            channel.write(json);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.akkad.api.call.RangeSender;
 import dev.akkad.api.call.Remote;
 import dev.akkad.api.call.Transport;
 import dev.akkad.machine.request.Response;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.Origin;
 import io.netty.buffer.ByteBuf;
@@ -270,10 +271,10 @@ final class GrpcExchange implements Transport {
                 .set(GRPC_MESSAGE, PercentText.encode(error.text())));
     }
 
-    /** Go's client reports this as an exceeded deadline once its own has passed. */
+    /** Go's client reports CANCEL as an exceeded deadline once its own has passed. Clients resume watches after the other. */
     @Override
     public void abort(GrpcError error) {
-        reset(Http2Error.CANCEL);
+        reset(error.code() == GrpcCode.DEADLINE_EXCEEDED ? Http2Error.CANCEL : Http2Error.INTERNAL_ERROR);
     }
 
     private void end(Http2Headers trailers) {

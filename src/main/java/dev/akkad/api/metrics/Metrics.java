@@ -3,8 +3,10 @@ package dev.akkad.api.metrics;
 import dev.akkad.api.audit.AuditLog;
 import dev.akkad.api.limit.LimitMeter;
 import dev.akkad.base.EnumNames;
+import dev.akkad.base.HeapBudget;
 import dev.akkad.member.Build;
 import dev.akkad.member.Member;
+import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.Counts;
 import dev.akkad.member.meter.Guard;
@@ -96,7 +98,31 @@ public final class Metrics {
                     "akkad_answer_memory_bytes",
                     "Memory of responses that are being built or that clients have not read yet.",
                     member.answers().heldBytes());
+            heap(families, member.heap());
         });
+    }
+
+    private static void heap(MetricFamilies families, MemberHeap heap) {
+        families.gauge(
+                "akkad_heap_data_bytes",
+                "Heap that keys, history, leases and users take or have reserved.",
+                heap.dataBytes());
+        families.gauge(
+                "akkad_heap_data_reserved_bytes",
+                "The part of akkad_heap_data_bytes that is reserved and not yet in use.",
+                heap.reservedBytes());
+        families.gauge(
+                "akkad_heap_data_limit_bytes",
+                "Writes that add to the data are refused when a voter's reach this size.",
+                heap.budget().limitBytes());
+        families.gauge(
+                "akkad_heap_advised_bytes",
+                "The -Xmx with which the data could grow by half.",
+                HeapBudget.advisedBytes(heap.dataBytes()));
+        families.gauge(
+                "akkad_watch_memory_bytes",
+                "Heap of open watches, and of events that clients have not read yet.",
+                heap.watches().heldBytes());
     }
 
     /** Adds the length of each actor's mailbox; call once. */

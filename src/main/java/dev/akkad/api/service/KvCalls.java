@@ -6,6 +6,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
+import dev.akkad.member.ReadPins;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.Responses;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
@@ -31,7 +32,21 @@ public final class KvCalls {
     }
 
     private static void read(GrpcCall call, RangeRequest range) {
-        call.submit(Requests.of(range).allowingParts(), call.rangeReply(KvCalls::sendRange));
+        Request.Range request = Requests.of(range).allowingParts();
+        if (request.range().isSingle()) {
+            call.submit(request, call.rangeReply(KvCalls::sendRange));
+            return;
+        }
+        ReadPins.Pin pin = call.loop().member().pin(request);
+        call.onEnd(pin::close);
+        call.submit(request, call.rangeReply((same, response) -> {
+            if (response.parts().isEmpty()) {
+                pin.close();
+            } else {
+                pin.hold(response.parts().request().revision());
+            }
+            sendRange(call, response);
+        }));
     }
 
     private static void sendRange(GrpcCall call, Response.Range range) {

@@ -7,6 +7,7 @@ import dev.akkad.api.call.Loop;
 import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.Demand;
 import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.WatchMemory;
 import dev.akkad.mvcc.KeyRange;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -18,9 +19,11 @@ import org.jspecify.annotations.Nullable;
 /** Counts, limits and audits the watches of one stream. On the stream's event loop. */
 final class OpenWatches {
     static final String TOO_MANY = "akkad: too many watches; see --client-limits";
+    static final String NO_HEAP = "akkad: too many watches for this member's heap; use another member, or raise -Xmx";
 
     private final Loop loop;
     private final CallRecord record;
+    private final WatchMemory.Share memory;
 
     /** Null without limits. */
     private final @Nullable Replays replays;
@@ -32,17 +35,23 @@ final class OpenWatches {
 
     private record Creation(Demand watch, boolean isAdmitted) {}
 
-    OpenWatches(GrpcCall call) {
+    OpenWatches(GrpcCall call, WatchMemory.Share memory) {
+        this.memory = memory;
         this.loop = call.loop();
         this.record = call.record();
         ClientLimits limits = loop.oversight().limits();
         this.replays = limits == null ? null : new Replays(limits, record);
     }
 
-    /** Returns whether the limits allow one more watch. Either way, the session must respond to it. */
-    boolean admit(KeyRange range) {
+    /** Returns why one more watch is refused, or null. Either way, the session must respond to it. */
+    @Nullable
+    String admit(KeyRange range) {
         record.onKey(range.key());
         Demand watch = record.watchDemand(range);
+        if (!memory.hasRoomForWatcher()) {
+            creating.add(new Creation(watch, false));
+            return NO_HEAP;
+        }
         ClientLimits limits = loop.oversight().limits();
         var decision = limits == null ? ClientLimits.WatchDecision.ALLOWED : limits.openWatch(watch, loop.nanos());
         if (decision != ClientLimits.WatchDecision.ALLOWED) {
@@ -50,7 +59,11 @@ final class OpenWatches {
         }
         boolean isAdmitted = decision != ClientLimits.WatchDecision.REFUSED;
         creating.add(new Creation(watch, isAdmitted));
-        return isAdmitted;
+        if (!isAdmitted) {
+            return TOO_MANY;
+        }
+        memory.countWatcher(range, 1);
+        return null;
     }
 
     /** Returns the watch to charge the response to; null if it is free. */
@@ -106,6 +119,9 @@ final class OpenWatches {
     }
 
     private void release(Creation creation) {
+        if (creation.isAdmitted()) {
+            memory.countWatcher(creation.watch().ranges().get(0), -1);
+        }
         ClientLimits limits = loop.oversight().limits();
         if (limits != null && creation.isAdmitted()) {
             limits.closeWatch(creation.watch());

@@ -58,6 +58,7 @@ public final class RangeStreamCall {
             call.fail(GrpcErrors.STREAM_FILTER);
         } else {
             call.record().trace().onRangeStream(request);
+            call.onEnd(call.loop().member().pin(request)::close);
             new RangeStreamCall(call, request).readNext();
         }
     }
@@ -74,7 +75,11 @@ public final class RangeStreamCall {
                 Request.RevisionFilter.NONE);
         KeyRange rest = new KeyRange(nextKey, whole.range().end());
         Request.Range part = new Request.Range(
-                rest, isFirst ? whole.revision() : pinnedRevision, !isFirst || whole.serializable(), options);
+                rest,
+                isFirst ? whole.revision() : pinnedRevision,
+                !isFirst || whole.serializable(),
+                options,
+                isFirst ? Request.Delivery.WHOLE : Request.Delivery.PAGE);
         call.submit(part, call.rangeReply((same, range) -> onPart(range)));
     }
 

@@ -7,6 +7,7 @@ import dev.akkad.api.call.GrpcStream;
 import dev.akkad.api.limit.Demand;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener;
+import dev.akkad.member.WatchMemory;
 import dev.akkad.member.WatchStream;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
@@ -42,6 +43,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
      */
     private record Waiting(
             WatchResponse response,
+            long heapBytes,
             long handOverNanos,
             @Nullable Demand charged) {}
 
@@ -50,9 +52,15 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private final WatchStream session;
     private final OpenWatches watches;
     private final WatchSendMeter meter;
+    private final WatchMemory.Share memory;
+    private final WatchBacklog backlog;
     private final String client;
     private final boolean wantsBatches;
     private final WatchPace pace = new WatchPace();
+
+    /** Of the response that is being sent, if that is read in parts. */
+    private @Nullable LargeRevisionSender large;
+
     private boolean isPaused;
     private int heldCredit;
     private boolean awaitsLimit;
@@ -68,7 +76,13 @@ public final class WatchCall implements GrpcStream, WatchListener {
         String name = call.record().client();
         String remote = call.record().remote();
         this.client = remote.contains(name) ? remote : name + " at " + remote;
-        this.watches = new OpenWatches(call);
+        this.memory = call.loop()
+                .member()
+                .heap()
+                .watches()
+                .open(() -> call.loop().inbox().execute(() -> call.refuse(EtcdError.WATCH_INTERRUPTED)));
+        this.backlog = new WatchBacklog(call, memory);
+        this.watches = new OpenWatches(call, memory);
         this.wantsBatches = "true".equals(call.header("akkad-watch-batches"));
         this.meter = new WatchSendMeter(call.loop().member().meters().watches());
         this.session = call.member().openWatch(this);
@@ -88,10 +102,11 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     private void open(WatchStream.Create create) {
         call.record().trace().onWatch(create);
-        if (watches.admit(create.range())) {
+        String refusal = watches.admit(create.range());
+        if (refusal == null) {
             session.create(create);
         } else {
-            session.refuse(create, OpenWatches.TOO_MANY);
+            session.refuse(create, refusal);
         }
     }
 
@@ -137,7 +152,11 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private void onArrived(long sinceNanos) {
         long handOverNanos = System.nanoTime() - sinceNanos;
         for (WatchResponse response : takeArrived()) {
-            waiting.add(new Waiting(response, handOverNanos, call.isEnded() ? null : watches.onResponse(response)));
+            waiting.add(new Waiting(
+                    response,
+                    backlog.onWaiting(response),
+                    handOverNanos,
+                    call.isEnded() ? null : watches.onResponse(response)));
         }
         flush();
     }
@@ -153,10 +172,18 @@ public final class WatchCall implements GrpcStream, WatchListener {
     }
 
     @Override
+    public WatchMemory.Share memory() {
+        return memory;
+    }
+
+    @Override
     public void onError(EtcdError error) {
         call.loop().inbox().execute(() -> {
             WatchFrames frames = new WatchFrames(Origins.of(call));
-            while (!waiting.isEmpty() && passes(waiting.element(), frames)) {
+            while (large == null
+                    && !waiting.isEmpty()
+                    && waiting.element().response().rest() == null
+                    && passes(waiting.element(), frames)) {
                 send(waiting.remove(), frames);
             }
             call.refuse(error);
@@ -169,22 +196,28 @@ public final class WatchCall implements GrpcStream, WatchListener {
             waiting.clear();
             return;
         }
+        if (large != null && large.isFinished()) {
+            large = null;
+        }
         WatchFrames frames = new WatchFrames(Origins.of(call));
-        while (!waiting.isEmpty() && call.isWritable() && passes(waiting.element(), frames)) {
+        while (large == null
+                && !waiting.isEmpty()
+                && call.isWritable()
+                && backlog.admits(waiting.element().heapBytes())
+                && passes(waiting.element(), frames)) {
             send(waiting.remove(), frames);
         }
         call.record().account();
-        if (limitedBytes > 0) {
+        backlog.count();
+        if (large != null && large.isReading() || !backlog.hasRoomOrAwait(this::flush)) {
+            return;
+        }
+        if (large != null && backlog.admits(UnreadEvents.PART_BYTES)) {
+            large.sendNext(this::flush);
+        } else if (large != null || !waiting.isEmpty()) {
             awaitLimit();
-            return;
-        }
-        if (waiting.isEmpty() && (isPaused || heldCredit < CREDIT_BATCH)) {
-            return;
-        }
-        if (waiting.isEmpty() && call.isWritable()) {
+        } else if (!isPaused && heldCredit >= CREDIT_BATCH) {
             returnCredit();
-        } else {
-            call.onWritable(this::flush);
         }
     }
 
@@ -192,17 +225,23 @@ public final class WatchCall implements GrpcStream, WatchListener {
         if (next.charged() == null) {
             return true;
         }
-        int bytes = limitedBytes > 0 ? limitedBytes : frames.of(next.response()).length;
+        int bytes = limitedBytes > 0 ? limitedBytes : length(next.response(), frames);
         limitedBytes = watches.passes(next.charged(), bytes) ? 0 : bytes;
         limitRetries = limitedBytes == 0 ? 0 : limitRetries;
         return limitedBytes == 0;
     }
 
+    private static int length(WatchResponse response, WatchFrames frames) {
+        long rest = response.rest() == null ? 0 : response.rest().bytes();
+        return (int) Math.min(Integer.MAX_VALUE, frames.of(response).length + rest);
+    }
+
+    /** For a limit of the client, or for memory. */
     private void awaitLimit() {
         if (limitRetries > LIMIT_RETRIES_MAX) {
             call.refuse(EtcdError.TOO_MANY_REQUESTS);
         } else if (!awaitsLimit) {
-            limitRetries++;
+            limitRetries += limitedBytes > 0 ? 1 : 0;
             awaitsLimit = true;
             call.loop().after(LIMIT_RETRY_MILLIS, () -> {
                 awaitsLimit = false;
@@ -230,7 +269,13 @@ public final class WatchCall implements GrpcStream, WatchListener {
         if (!next.response().events().isEmpty()) {
             call.record().onKey(next.response().events().get(0).event().kv().key());
         }
-        call.send(frames.of(next.response()), dev.akkad.wire.pb.etcdserverpb.WatchResponse.parser());
+        UnreadEvents rest = next.response().rest();
+        if (rest == null) {
+            call.send(frames.of(next.response()), dev.akkad.wire.pb.etcdserverpb.WatchResponse.parser());
+        } else {
+            large = new LargeRevisionSender(call, next.response(), rest);
+        }
+        backlog.onSent(next.heapBytes());
         meter.onSent(next.response(), next.handOverNanos() + System.nanoTime() - beginNanos);
         int credit = next.response().credit();
         heldCredit += credit;
@@ -245,5 +290,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     public void onEnd() {
         session.close();
         watches.close();
+        memory.close();
+        waiting.clear();
     }
 }

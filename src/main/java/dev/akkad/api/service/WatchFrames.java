@@ -81,7 +81,22 @@ final class WatchFrames {
         return true;
     }
 
-    private static int size(List<WatchEvent> all) {
+    /** A frame without a header, for continuing a message. */
+    static byte[] ofEventsOnly(List<WatchEvent> events) {
+        byte[] frame = Frames.allocate(size(events));
+        CodedOutputStream out =
+                CodedOutputStream.newInstance(frame, Frames.PREFIX_BYTES, frame.length - Frames.PREFIX_BYTES);
+        try {
+            for (WatchEvent each : events) {
+                WatchWire.event(out, each.event(), each.prevKv());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("an array has no I/O", e);
+        }
+        return frame;
+    }
+
+    static int size(List<WatchEvent> all) {
         int size = 0;
         for (WatchEvent each : all) {
             size = Math.addExact(size, WatchWire.eventSize(each.event(), each.prevKv()));

@@ -34,7 +34,7 @@ final class WatchSendMeter {
     private void onEvents(WatchResponse response, long tookNanos) {
         long nanos = partsNanos + tookNanos;
         int events = partsEvents + response.events().size();
-        if (response.fragment()) {
+        if (response.fragment() && response.rest() == null) {
             partsNanos = nanos;
             partsEvents = events;
             return;

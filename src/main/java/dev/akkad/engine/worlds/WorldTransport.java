@@ -1,6 +1,7 @@
 package dev.akkad.engine.worlds;
 
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.RangeSender;
@@ -115,12 +116,24 @@ final class WorldTransport implements Transport {
         piece.release();
     }
 
-    /** A message in pieces is a call's only one, and counts only if no error follows. */
+    @Override
+    public void sendPart(byte[] frame, Parser<? extends MessageLite> type, boolean isFirst, long restBytes) {
+        Transport.super.sendPart(frame, type, isFirst, restBytes);
+        if (restBytes == 0) {
+            sendPieces();
+        }
+    }
+
+    private void sendPieces() {
+        exchange.fromMember(Arrays.copyOfRange(pieces.toByteArray(), Frames.PREFIX_BYTES, pieces.size()));
+        pieces.reset();
+    }
+
+    /** A unary call's message in pieces counts only if no error follows. */
     @Override
     public void end() {
         if (pieces.size() > 0) {
-            exchange.fromMember(Arrays.copyOfRange(pieces.toByteArray(), Frames.PREFIX_BYTES, pieces.size()));
-            pieces.reset();
+            sendPieces();
         }
         exchange.endedByMember(new GrpcError(GrpcCode.OK, ""));
     }

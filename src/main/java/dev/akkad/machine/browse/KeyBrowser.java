@@ -9,12 +9,12 @@ import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.KeyVersion;
 import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.RevisionHead;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * Reads keys and leases for people. Any thread may use it; a compaction that overtakes a call makes its result
@@ -85,8 +85,8 @@ public final class KeyBrowser {
     public boolean isSeat(Bytes key) {
         String text = key.utf8();
         try {
-            return leases.keysView(Long.parseLong(text.substring(text.lastIndexOf('/') + 1), 16))
-                    .contains(key);
+            long named = Long.parseLong(text.substring(text.lastIndexOf('/') + 1), 16);
+            return named != 0 && leases.leaseOf(key) == named;
         } catch (NumberFormatException e) {
             return false;
         }
@@ -137,7 +137,7 @@ public final class KeyBrowser {
     }
 
     private long leaseTombstoneBytes(long leaseId, long bytesMax) {
-        Set<Bytes> keys = leases.keysView(leaseId);
+        Collection<Bytes> keys = leases.keys(leaseId);
         long bytes = TOMBSTONE_BYTES * keys.size();
         for (Iterator<Bytes> each = keys.iterator(); each.hasNext() && bytes <= bytesMax; ) {
             bytes += tombstoneBytes(each.next()) - TOMBSTONE_BYTES;

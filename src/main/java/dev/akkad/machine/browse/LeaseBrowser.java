@@ -11,6 +11,7 @@ import dev.akkad.mvcc.KeyVersion;
 import dev.akkad.mvcc.Keyspace;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -41,8 +42,8 @@ public final class LeaseBrowser {
     }
 
     /** A live view. */
-    public Set<Bytes> keys(long id) {
-        return leases.keysView(id);
+    public Collection<Bytes> keys(long id) {
+        return leases.keys(id);
     }
 
     /**

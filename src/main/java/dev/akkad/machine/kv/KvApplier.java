@@ -69,7 +69,9 @@ public final class KvApplier {
     }
 
     public Outcome range(Request.Range range) {
-        return budget == ReadBudget.NOBODY ? done(emptyRange()) : ranges.read(range, keyspace.writeRevision(), budget);
+        return budget == ReadBudget.NOBODY
+                ? done(emptyRange())
+                : ranges.read(range, keyspace.writeRevision(), keyspace.compactRevision(), budget);
     }
 
     public Outcome txn(Request.Txn txn) {
@@ -83,11 +85,13 @@ public final class KvApplier {
     }
 
     /** Deletes live keys in the order given. */
-    public void delete(List<Bytes> keys) {
-        for (Bytes key : keys) {
-            keyspace.delete(key);
-            leases.detach(key);
-        }
+    public void delete(Iterable<Bytes> keys) {
+        keys.forEach(this::delete);
+    }
+
+    private void delete(Bytes key) {
+        keyspace.delete(key);
+        leases.detach(key);
     }
 
     // Checks against the state before the request, so that a transaction is applied completely or not at all.
@@ -187,20 +191,19 @@ public final class KvApplier {
     private Response.DeleteRange execute(Request.DeleteRange delete) {
         long at = keyspace.writeRevision();
         KeyRange range = delete.range();
-        List<Bytes> keys = new ArrayList<>();
+        long deletedBefore = keyspace.deletes();
         List<KeyValue> before = new ArrayList<>();
         keyspace.visit(range, at, version -> {
-            keys.add(version.key());
             if (delete.prevKv() && budget != ReadBudget.NOBODY) {
                 KeyValue kv = loaded(version);
                 if (reserve(kv)) {
                     before.add(kv);
                 }
             }
+            delete(version.key()); // a scan tolerates changes, and all keys at once might not fit the heap
             return true;
         });
-        delete(keys);
-        return new Response.DeleteRange(keyspace.writeRevision(), keys.size(), before);
+        return new Response.DeleteRange(keyspace.writeRevision(), keyspace.deletes() - deletedBefore, before);
     }
 
     private KeyValue loaded(KeyVersion version) {

@@ -36,14 +36,15 @@ final class RangeReader {
 
     /**
      * @param current the latest revision, also used in the header
+     * @param oldest revisions below it count as compacted
      * @param budget charged for the response's memory
      */
-    Outcome read(Request.Range request, long current, ReadBudget budget) {
+    Outcome read(Request.Range request, long current, long oldest, ReadBudget budget) {
         if (request.revision() > current) {
             return new Outcome.Refused(EtcdError.FUTURE_REVISION);
         }
         long at = request.revision() <= 0 ? current : request.revision();
-        if (at < keyspace.compactRevision()) {
+        if (at < oldest) {
             return new Outcome.Refused(EtcdError.COMPACTED);
         }
         if (request.options().countOnly()) {
@@ -92,14 +93,15 @@ final class RangeReader {
      * Collects what may be in a sorted or filtered response. Each version is a copy, of which the index has millions.
      */
     private static final class Candidates implements VersionVisitor {
-        /** So many are not worth charging to the budget, or thinning out. */
-        private static final int FEW = 1 << 14;
+        /** So much is not worth charging to the budget, or thinning out. */
+        private static final int FEW_BYTES = 1 << 20;
 
         private final List<KeyVersion> found = new ArrayList<>();
         private final RangeOptions options;
         private final long fetchMax;
         private final ReadBudget budget;
-        private int charged = FEW;
+        private long heldBytes;
+        private long chargedBytes = 2 * FEW_BYTES;
         private long scanned;
         private boolean isRefused;
 
@@ -114,10 +116,10 @@ final class RangeReader {
             scanned++;
             if (options.filter().passes(version)) {
                 found.add(version);
-                if (found.size() > charged) {
-                    charged++;
-                    isRefused =
-                            !budget.take(ReadBudget.OBJECT_BYTES + version.key().length());
+                heldBytes += bytes(version);
+                if (heldBytes > chargedBytes) {
+                    isRefused = !budget.take(heldBytes - chargedBytes);
+                    chargedBytes = heldBytes;
                 }
                 dropLosers();
             }
@@ -129,9 +131,17 @@ final class RangeReader {
          */
         private void dropLosers() {
             long limit = options.limit();
-            if (limit > 0 && found.size() >= FEW && found.size() / 2 > limit && options.target() != SortTarget.VALUE) {
+            if (limit > 0
+                    && heldBytes >= FEW_BYTES
+                    && found.size() / 2 > limit
+                    && options.target() != SortTarget.VALUE) {
                 sorted(found, options).subList((int) limit + 1, found.size()).clear();
+                heldBytes = found.stream().mapToLong(Candidates::bytes).sum();
             }
+        }
+
+        private static long bytes(KeyVersion version) {
+            return ReadBudget.OBJECT_BYTES + version.key().length();
         }
     }
 

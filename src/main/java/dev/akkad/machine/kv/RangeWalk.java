@@ -46,12 +46,19 @@ final class RangeWalk {
             return new Outcome.Done(new Response.Range(current, part, false, 0));
         }
 
+        if (request.delivery() == Delivery.PAGE) {
+            // Its keys may be far larger than those that its limit was chosen for, and it must not fail halfway either.
+            StoredKeyValues page = load(RangeParts.WHOLE_BYTES_MAX / 2, budget);
+            long count = keyspace.count(request.range(), at);
+            return new Outcome.Done(new Response.Range(current, page, count > page.size(), count));
+        }
+
         long bytesMax = request.delivery() == Delivery.WHOLE ? Long.MAX_VALUE : RangeParts.WHOLE_BYTES_MAX;
         StoredKeyValues kvs = load(bytesMax, budget);
-        if (isRefused) {
+        if (isRefused && request.delivery() != Delivery.WHOLE_OR_PARTS) {
             return RangeReader.TOO_LARGE;
         }
-        if (kvs.heldBytes() < bytesMax) {
+        if (!isRefused && kvs.heldBytes() < bytesMax) {
             return new Outcome.Done(new Response.Range(current, kvs, more, count()));
         }
         RangeParts parts = measure();

@@ -9,14 +9,17 @@ import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.KeyspaceHash;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Serves requests that bypass the log, on any thread and concurrently with the writer.
  *
- * <p>A compaction may delete revisions during a read. It raises the compact revision before it deletes anything, so a
- * response is complete if the compact revision did not change meanwhile. Otherwise the read is retried.
+ * <p>A compaction may delete revisions during a read. It raises the retained revision before it deletes anything, so a response is complete unless that has passed a revision which the request reads. Otherwise the read is retried.
  */
 public final class Reads {
+    /** Each retry takes another write and another compaction during one read, and long reads hold those back. */
+    private static final int ATTEMPTS_MAX = 8;
+
     private final Keyspace keyspace;
     private final RangeReader ranges;
     private final Compares compares;
@@ -30,21 +33,36 @@ public final class Reads {
     }
 
     public Outcome read(Request request, ReadBudget budget) {
-        while (true) {
+        boolean continues =
+                request instanceof Request.Range range && range.delivery().continues();
+        for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             // Read in this order, so that current is never below compacted.
-            long compacted = keyspace.compactRevision();
+            long compacted = continues ? keyspace.retainedRevision() : keyspace.compactRevision();
             long current = keyspace.revision();
             Outcome outcome = attempt(request, current, compacted, budget);
-            if (keyspace.compactRevision() == compacted) {
+            if (keyspace.retainedRevision() <= Math.max(compacted, oldestRead(request, current))) {
                 return outcome;
             }
             budget.giveBack();
         }
+        return new Outcome.Refused(EtcdError.TIMEOUT);
+    }
+
+    /** The lowest revision that a request may read while the newest is {@code current}. */
+    public static long oldestRead(Request request, long current) {
+        if (request instanceof Request.Txn txn) {
+            return Stream.concat(txn.success().stream(), txn.failure().stream())
+                    .mapToLong(op -> oldestRead(op, current))
+                    .reduce(current, Math::min);
+        }
+        return request instanceof Request.Range range && range.revision() > 0
+                ? Math.min(range.revision(), current)
+                : current;
     }
 
     private Outcome attempt(Request request, long current, long compacted, ReadBudget budget) {
         if (request instanceof Request.Range range) {
-            return ranges.read(range, current, budget);
+            return ranges.read(range, current, compacted, budget);
         }
         if (request instanceof Request.Txn txn) {
             return readTxn(txn, current, compacted, budget);
@@ -64,7 +82,7 @@ public final class Reads {
         }
         List<Response> responses = new ArrayList<>(path.ops().size());
         for (Request.Op op : path.ops()) {
-            Outcome outcome = ranges.read((Request.Range) op, current, budget);
+            Outcome outcome = ranges.read((Request.Range) op, current, compacted, budget);
             if (!(outcome instanceof Outcome.Done done)) {
                 return outcome;
             }

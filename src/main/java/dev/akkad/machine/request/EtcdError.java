@@ -21,6 +21,16 @@ public enum EtcdError {
     NO_SPACE_TO_DELETE(
             Code.RESOURCE_EXHAUSTED,
             "akkad: no disk space to record this delete; delete fewer keys at a time, and compact in between"),
+    /** akkad only: each tombstone takes heap until it is compacted. */
+    NO_HEAP_TO_DELETE(
+            Code.RESOURCE_EXHAUSTED,
+            "akkad: not enough heap to record this delete; delete fewer keys at a time, and compact in between"),
+    /** akkad only. Clients open the stream again, and miss nothing. */
+    WATCH_INTERRUPTED(Code.UNAVAILABLE, "akkad: the member cannot keep this watch stream; resume its watches"),
+    /** akkad only: its promotion would stop the cluster's writes. */
+    LEARNER_HEAP_TOO_SMALL(
+            Code.FAILED_PRECONDITION,
+            "akkad: the learner's heap is too small for the data; its log names the -Xmx that it needs"),
     /** akkad only: etcd continues until it runs out of memory. */
     ANSWERS_TOO_LARGE(
             Code.RESOURCE_EXHAUSTED, "akkad: response exceeds available memory; request fewer keys or retry later"),

@@ -40,7 +40,9 @@ public enum Protocol {
     /** Adds the history's id and the pause of autopilot. Older members skip both entries, so it is never recorded. */
     HISTORY_ID("3.7.0"),
     /** Adds a standby's mode ABORTING, and is recorded only then. HashKV omits superseded bumps of the revision. */
-    ABORTING_MODE("3.7.0");
+    ABORTING_MODE("3.7.0"),
+    /** Adds the account of the heap to the reports, and refusals at its limit. It is never recorded. */
+    HEAP_ACCOUNT("3.7.0");
 
     /** The protocol of this release. */
     public static final Protocol CURRENT = values()[values().length - 1];

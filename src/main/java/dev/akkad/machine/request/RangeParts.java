@@ -7,8 +7,7 @@ import dev.akkad.mvcc.StoredKeyValues;
 
 /**
  * The key-values of a long response that have not been read yet. They are read part by part, as the client takes them,
- * so the response is never in memory. Nothing is pinned meanwhile: after a compaction past the revision, the next part
- * is refused.
+ * so the response is never in memory. The caller pins the revision meanwhile. Once a compaction has begun to remove it, the next part is refused.
  *
  * @param request selects them, at a fixed revision
  * @param keys how many they are
@@ -19,7 +18,7 @@ public record RangeParts(Request.Range request, long keys, long bytes, int longe
     public static final RangeParts NONE = new RangeParts(
             new Request.Range(KeyRange.single(Bytes.EMPTY), 0, true, Request.RangeOptions.DEFAULT), 0, 0, 0);
 
-    /** A response that takes less memory is read at once, so that no compaction can overtake an ordinary list. */
+    /** A response that takes less memory is read at once, which is quicker. */
     public static final int WHOLE_BYTES_MAX = 8 << 20;
 
     /** A part ends with the key-value that reaches this length. */

@@ -70,7 +70,14 @@ public sealed interface Request {
         /** A long response in key order has {@link RangeParts} in place of its key-values. */
         WHOLE_OR_PARTS,
         /** One of those parts: some key-values from the start of the range, and no count. */
-        PART
+        PART,
+        /** A later message of a RangeStream. It may have fewer keys than its limit. */
+        PAGE;
+
+        /** Whether it belongs to a read that has begun, and so may go on below the compact revision. */
+        public boolean continues() {
+            return this == PART || this == PAGE;
+        }
     }
 
     record Put(Bytes key, Bytes value, long lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease)

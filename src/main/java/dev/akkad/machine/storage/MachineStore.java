@@ -60,6 +60,14 @@ public interface MachineStore extends RevisionStore {
 
     long sizeInUseBytes();
 
+    /** What the store keeps on the heap to find its revisions, and for the tombstones that it has yet to write. */
+    default long heapBytes() {
+        return 0;
+    }
+
+    /** Frees what it can of its heap, because another store is about to replace it. Revisions and leases are gone then. */
+    default void release() {}
+
     /** Receives one record. */
     @FunctionalInterface
     interface Visitor {

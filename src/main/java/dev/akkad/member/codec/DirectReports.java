@@ -29,9 +29,10 @@ final class DirectReports {
         out.bool(r.filesAside()).bool(r.lacksJoinCredentials()).number(r.autopilotWaitMillis());
         // Only when needed: an older release loads Jackson to skip a text.
         if (!r.autopilotWait().isEmpty()
-                || (r.failedGuards() | r.roomBytes() | r.medianMicros() | r.p99Micros()) != 0) {
+                || (r.failedGuards() | r.roomBytes() | r.medianMicros() | r.p99Micros() | r.heapBytes()) != 0) {
             out.text(r.autopilotWait()).number(r.failedGuards()).number(r.roomBytes());
             out.number(r.medianMicros()).number(r.p99Micros());
+            out.number(r.heapBytes()).number(r.heapDataBytes()).bool(r.enforcesHeap());
         }
         out.close().endKind();
     }
@@ -86,7 +87,10 @@ final class DirectReports {
                 laterNumber(in),
                 laterNumber(in),
                 laterNumber(in),
-                laterNumber(in));
+                laterNumber(in),
+                laterNumber(in),
+                laterNumber(in),
+                in.hasField() && in.bool());
         in.endRecord();
         return report;
     }

@@ -1,5 +1,6 @@
 package dev.akkad.member.codec;
 
+import dev.akkad.base.HeapBudget;
 import dev.akkad.base.LaterField;
 import java.util.List;
 
@@ -38,6 +39,9 @@ import java.util.List;
  * @param failedGuards a bit for each {@code Guard}
  * @param roomBytes what its disk can take of tombstones; 0 = it limits no delete
  * @param medianMicros like {@code p99Micros}, of the calls since its previous report
+ * @param heapBytes the size of its heap; 0 = an older release
+ * @param heapDataBytes what the data take of that, by its account
+ * @param enforcesHeap whether it refuses writes at the limit of the heap
  */
 public record MemberReport(
         String role,
@@ -87,7 +91,10 @@ public record MemberReport(
         @LaterField long failedGuards,
         @LaterField long roomBytes,
         @LaterField long medianMicros,
-        @LaterField long p99Micros) {
+        @LaterField long p99Micros,
+        @LaterField long heapBytes,
+        @LaterField long heapDataBytes,
+        @LaterField boolean enforcesHeap) {
     public static final String STARTING = "starting";
 
     /** Pings go once a second, so an answer older than this means that one was missed. */
@@ -118,5 +125,9 @@ public record MemberReport(
 
     public long historyBytes() {
         return Math.max(0, inUseBytes - liveBytes);
+    }
+
+    public HeapBudget heapBudget() {
+        return new HeapBudget(heapBytes);
     }
 }

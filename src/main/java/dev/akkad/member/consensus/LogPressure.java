@@ -47,7 +47,8 @@ public final class LogPressure {
         MemberSettings.Limits limits = env.settings().limits();
         long waiting = inFlight.pending.bytes();
         return waiting > 0
-                && waiting + raftState.logBytes() > limits.queues().proposalBytes() + HIGH * limits.logBytesMax();
+                && waiting + raftState.logBytes()
+                        > env.heap().scaled(limits.queues().proposalBytes() + HIGH * limits.logBytesMax());
     }
 
     /**
@@ -141,6 +142,6 @@ public final class LogPressure {
     }
 
     private boolean isAbove(int multiple, Raft raft) {
-        return raft.logBytes() > multiple * limits.logBytesMax();
+        return raft.logBytes() > multiple * env.heap().scaled(limits.logBytesMax());
     }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.member.Durations;
+import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.snapshot.TransferTiming;
@@ -31,6 +32,7 @@ final class LogTrimmer {
     private static final long SHED_ALONE_BYTES = 1 << 20;
 
     private final MemberSettings.Limits limits;
+    private final MemberHeap heap;
     private final long absenceTicks;
     private final LongPredicate isReplica;
     private long applied;
@@ -41,7 +43,8 @@ final class LogTrimmer {
     private long undeliverableToAny;
     private boolean isShedding;
 
-    LogTrimmer(MemberSettings.Limits limits, MemberSettings.Timing timing, LongPredicate isReplica) {
+    LogTrimmer(MemberSettings.Limits limits, MemberSettings.Timing timing, LongPredicate isReplica, MemberHeap heap) {
+        this.heap = heap;
         this.isReplica = isReplica;
         this.limits = limits;
         this.absenceTicks = Durations.ratio(TransferTiming.of(timing).absence(), timing.tick());
@@ -110,17 +113,18 @@ final class LogTrimmer {
     /** How far the log would be compacted if the store held all that is applied. */
     private long wanted(Raft raft, long neededAfter) {
         long base = raft.firstIndex() - 1;
-        boolean isShortOfMemory = raft.logBytes() > LogPressure.HIGH * limits.logBytesMax();
+        long bytesMax = heap.scaled(limits.logBytesMax());
+        boolean isShortOfMemory = raft.logBytes() > LogPressure.HIGH * bytesMax;
         long pinned = isShortOfMemory ? Long.MAX_VALUE : neededAfter;
         long upTo = 0;
         if (applied - base >= limits.snapshotEntries() + limits.catchUpEntries()) {
             upTo = unlessHeldBack(applied - limits.catchUpEntries(), pinned, base);
         }
-        if (raft.logBytes() > limits.logBytesMax()) {
+        if (raft.logBytes() > bytesMax) {
             long allowed =
                     unlessHeldBack(applied, isShortOfMemory ? pinned : Math.min(pinned, slowestMatch(raft)), base);
             if (allowed > upTo) {
-                upTo = Math.max(upTo, Math.min(allowed, beforeReserve(raft, limits.logBytesMax() / 2)));
+                upTo = Math.max(upTo, Math.min(allowed, beforeReserve(raft, bytesMax / 2)));
             }
         }
         if (isShedding) {

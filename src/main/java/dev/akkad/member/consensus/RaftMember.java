@@ -193,7 +193,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.pressure = new LogPressure(env, machineState);
         this.proposer = new Proposer(shared, pressure, context.getSelf(), raft, this::stepIfAny);
         this.replicas = new Replicas(raft, shared.peerState().replicas);
-        this.trimmer = new LogTrimmer(settings.limits(), settings.timing(), replicas::contains);
+        this.trimmer = new LogTrimmer(settings.limits(), settings.timing(), replicas::contains, env.heap());
         this.senders = new SnapshotSenders(context, shared, supervision, raft, this::stepIfAny, outbox);
         this.leadership = new LeadershipLog(env, raftState.stall());
         this.view = new RaftViewPublisher(shared, guardian, leadership);
@@ -354,7 +354,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         // What a follower needs after its snapshot may go to the overflow file all at once: too much to copy in a turn.
         raft.pack(
                 Math.min(applied.applied(), senders.neededAfter()),
-                env.settings().limits().logBytesMax());
+                env.heap().scaled(env.settings().limits().logBytesMax()));
         return settle();
     }
 

@@ -37,7 +37,7 @@ final class AnswerBatch implements AutoCloseable {
     }
 
     void add(long id, Applied applied) {
-        answers.add(new Answer(id, applied));
+        answers.add(new Answer(id, applied.abridged()));
     }
 
     void send() {

@@ -17,11 +17,13 @@ import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.WatchCommandQueue;
 import dev.akkad.member.watch.WatchHub;
 import dev.akkad.mvcc.Event;
+import dev.akkad.mvcc.Revision;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Entry;
 import dev.akkad.wire.EntryCodec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /** Applies committed entries to the machine and responds to the clients of this member that wait for them. */
 final class Applier {
@@ -111,7 +113,9 @@ final class Applier {
         if (command.principal().isSelf() && entry.index() > machineState.appliedIndex()) {
             machineState.clusterEntryApplied(command, applied);
         }
-        if (hub != null && !applied.events().isEmpty()) {
+        if (hub != null && !applied.listsAllEvents()) {
+            publishFromStore(hub, applied);
+        } else if (hub != null && !applied.events().isEmpty()) {
             publish(hub, applied.events());
         }
         leaseChanges.addAll(applied.leaseChanges());
@@ -136,6 +140,13 @@ final class Applier {
 
     private static boolean isCompaction(Request request) {
         return request instanceof Request.Compact || request instanceof StandbyRequest.CopyCompaction;
+    }
+
+    private void publishFromStore(WatchHub hub, Applied applied) {
+        LongStream.rangeClosed(applied.events().get(0).revision().main(), applied.revision())
+                .forEach(revision -> hub.publishLarge(
+                        revision,
+                        visitor -> machine.history().events(new Revision(revision, 0), revision + 1, visitor)));
     }
 
     private static void publish(WatchHub hub, List<Event> events) {

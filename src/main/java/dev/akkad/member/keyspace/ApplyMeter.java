@@ -14,7 +14,6 @@ import dev.akkad.member.meter.LeaseMeters;
 import dev.akkad.member.read.SlowApply;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.RaftState;
-import dev.akkad.mvcc.Event;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -125,9 +124,11 @@ final class ApplyMeter {
                 && done.response() instanceof Response.Txn response) {
             countTxn(operations(txn, response));
         } else if (request instanceof Request.LeaseRevoke) {
-            countDeletes(applied.events());
+            keys.deletes.add(applied.deletes());
+            countTxn(applied.deletes());
         } else if (request instanceof StandbyRequest.Replay) {
-            applied.events().forEach(event -> (event.type() == Event.Type.PUT ? keys.puts : keys.deletes).increment());
+            keys.puts.add(applied.puts());
+            keys.deletes.add(applied.deletes());
         } else {
             Milestones.applied(request);
         }
@@ -143,12 +144,7 @@ final class ApplyMeter {
         }
     }
 
-    private void countDeletes(List<Event> events) {
-        keys.deletes.add(events.size());
-        countTxn(events.size());
-    }
-
-    private void countTxn(int operations) {
+    private void countTxn(long operations) {
         if (operations > 1) {
             keys.txns.increment();
         }

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.request.NewerProtocolException;
@@ -56,7 +57,7 @@ import java.time.Duration;
  *
  * <p>Clients get their response once the entry is applied in memory, because the journal already holds it; the store is
  * written asynchronously. After a restart the actor opens the store at its durable state and asks RaftMember for the
- * later entries. The old machine serves reads until the actor has reapplied what its previous incarnation had applied.
+ * later entries. The old machine serves reads until the actor has reapplied what its previous incarnation had applied, if the heap has room for both.
  */
 public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(1);
@@ -112,6 +113,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     private final StoreMaintenance upkeep;
     private final MachinePublisher publisher;
     private final Applier applier;
+    private final HeapMonitor heap;
     private boolean serving;
 
     /** @param parts supplied by the guardian; the same for every incarnation */
@@ -123,6 +125,11 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                 parts.guardian()
                         .tell(new GuardianCommand.Fatal(
                                 ExitReason.DISK, "cannot open the store: " + e.getMessage(), e));
+                return Behaviors.empty();
+            } catch (HeapTooSmallException e) {
+                parts.guardian()
+                        .tell(new GuardianCommand.Fatal(
+                                ExitReason.REFUSED, "cannot open the store: " + e.getMessage(), null));
                 return Behaviors.empty();
             } catch (NewerProtocolException e) {
                 return endedBy(e, parts);
@@ -141,6 +148,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     /** Reopens the store to discard staged changes, which may be half of an entry's effect. The log restores them. */
     private static CheckpointStore openStore(Shared shared, Parts parts) throws IOException {
         parts.guardian().tell(GuardianCommand.KeyspaceLoading.INSTANCE);
+        shared.opening().makeRoomForSuccessor();
         shared.machineState().closeStore();
         CheckpointStore store = parts.stores().open();
         shared.machineState().storeOpened(store);
@@ -154,7 +162,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
                 new MachineSettings(
                         settings.limits().txnOpsMax(),
                         settings.limits().quotaBytes(),
-                        settings.reconfiguration().learnersMax()));
+                        settings.reconfiguration().learnersMax(),
+                        shared.env().heap().budget().startBytesMax(),
+                        !settings.upkeep().leaseCheckpointEvery().isZero()));
+        shared.env().heap().follow(machine.heap());
         if (machine.appliedIndex() > shared.machineState().appliedIndex()) {
             shared.identities().tokens().skipTo(machine.appliedIndex());
         }
@@ -201,6 +212,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         this.upkeep = new StoreMaintenance(shared, parts, meter, machine, storing, self, timers);
         this.publisher = new MachinePublisher(shared, parts, machine, self);
         this.applier = new Applier(shared, parts.watches(), meter, machine, publisher, schedule, upkeep);
+        this.heap = new HeapMonitor(env.heap());
+        heap.check();
+        writes.pauseWhile(() ->
+                upkeep.isRemovalUrgent() || store.pendingBytes() > env.heap().scaled(unstoredMax));
         machineState.onStoreSoon(() -> self.tell(Own.STORE_SOON));
         upkeep.resume();
         context.getLog().info("keyspace open at revision {} applied {}", machine.revision(), machine.appliedIndex());
@@ -272,6 +287,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         } catch (NewerProtocolException e) {
             return endedBy(e, parts);
         }
+        heap.check();
         writes.applied();
         return this;
     }

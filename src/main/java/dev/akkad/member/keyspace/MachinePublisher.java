@@ -77,7 +77,11 @@ final class MachinePublisher {
     }
 
     private void startHub() {
-        hub = new WatchHub(machine.revision(), machine.compactRevision(), machine::prevKv);
+        hub = new WatchHub(
+                machine.revision(),
+                machine.compactRevision(),
+                machine::prevKv,
+                env.heap().budget());
         env.meters().watches().bindHub(hub::load);
         parts.watches().tell(new HubStarted(command -> keyspace.tell(new ToHub(command)), hub.token()));
     }

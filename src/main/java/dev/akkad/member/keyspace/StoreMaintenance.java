@@ -8,6 +8,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Clock;
+import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.maintenance.Defragmentation;
 import dev.akkad.member.maintenance.MaintenanceQueues;
@@ -35,8 +36,16 @@ final class StoreMaintenance {
     /** Most revisions that compaction may delete between two store writes: seconds' worth, at little memory each. */
     private static final int REMOVALS_AHEAD_MAX = 100_000;
 
+    /** A removal takes about 100 bytes until it is written, and those of two writes may wait. */
+    private static final int FREE_BYTES_PER_REMOVAL = 2048;
+
     /** Defragment returns after this delay even if it is still running. */
     private static final Duration DEFRAGMENT_RESPONSE_DELAY = Duration.ofSeconds(2);
+
+    /** A physical compaction waits this long for running reads. It then returns, and what they need is removed later. */
+    private static final long HELD_RESPONSE_MILLIS = 2000;
+
+    private static final Duration HELD_RETRY = Duration.ofMillis(100);
 
     /** Calls {@link #compactSome}. */
     enum CompactSome implements KeyspaceCommand.Internal {
@@ -52,6 +61,8 @@ final class StoreMaintenance {
     private final MemberSettings.Maintenance settings;
     private final Duration requestTimeout;
     private final Clock clock;
+    private final MemberHeap heap;
+    private final RemovalPace pace;
     private final MachineState machineState;
     private final PendingRequests pending;
     private final MaintenanceQueues queues;
@@ -68,6 +79,10 @@ final class StoreMaintenance {
     private final Queue<Long> hashing = new ArrayDeque<>();
 
     private long deletedMillis;
+
+    /** Since when only running reads have kept the compaction from its end. */
+    private long heldSinceMillis = Long.MAX_VALUE;
+
     private long removedAtWrite;
     private long removedAtPreviousWrite;
     private List<Long> defragments = new ArrayList<>();
@@ -89,6 +104,8 @@ final class StoreMaintenance {
         this.settings = shared.env().settings().upkeep();
         this.requestTimeout = shared.env().settings().timing().requestTimeout();
         this.clock = shared.env().clock();
+        this.heap = shared.env().heap();
+        this.pace = new RemovalPace(shared, machine);
         this.machineState = shared.machineState();
         this.pending = shared.inFlight().pending;
         this.queues = shared.maintenance();
@@ -141,24 +158,45 @@ final class StoreMaintenance {
 
     /** Deletes one batch of compacted revisions and schedules the next. */
     void compactSome() {
-        long upTo = hashing.isEmpty() ? machine.compactRevision() : hashing.element();
+        long wanted = hashing.isEmpty() ? machine.compactRevision() : hashing.element();
+        long upTo = Math.max(machine.removingUpTo(), pace.removableUpTo(wanted));
         boolean more = machine.finishedCompactRevision() < upTo;
+        if (!more && upTo < wanted) {
+            awaitReads(wanted);
+            return;
+        }
+        heldSinceMillis = Long.MAX_VALUE;
         if (!more && !hashing.isEmpty()) {
             return; // hashed() resumes the compaction
         }
-        if (machine.removedRevisions() - removedAtWrite >= REMOVALS_AHEAD_MAX) {
+        if (machine.removedRevisions() - removedAtWrite
+                >= Math.min(REMOVALS_AHEAD_MAX, heap.freeBytes() / FREE_BYTES_PER_REMOVAL)) {
             awaitStore();
             return;
         }
         deletedMillis = clock.monotonicMillis();
         queues.compactionsProceed(pending);
-        if (more && deleteBatch(upTo)) {
-            timers.startSingleTimer(CompactSome.INSTANCE, settings.compactionPause());
+        if (more && (deleteBatch(upTo, wanted) || upTo < wanted)) {
+            timers.startSingleTimer(CompactSome.INSTANCE, pace.isUrgent() ? Duration.ZERO : settings.compactionPause());
         }
         machine.applied();
         schedule.hurry(); // the database shrinks only once the deletions are written
-        answerCompactions();
+        answerCompactions(machine.finishedCompactRevision());
         advanceDefragment();
+    }
+
+    private void awaitReads(long wanted) {
+        deletedMillis = clock.monotonicMillis();
+        heldSinceMillis = Math.min(heldSinceMillis, deletedMillis);
+        if (deletedMillis - heldSinceMillis >= HELD_RESPONSE_MILLIS) {
+            answerCompactions(wanted);
+        }
+        timers.startSingleTimer(CompactSome.INSTANCE, HELD_RETRY);
+    }
+
+    /** See {@link RemovalPace#isUrgent}. */
+    boolean isRemovalUrgent() {
+        return pace.isUrgent();
     }
 
     private void awaitStore() {
@@ -170,23 +208,22 @@ final class StoreMaintenance {
     }
 
     /** @return whether there is more to delete */
-    private boolean deleteBatch(long upTo) {
+    private boolean deleteBatch(long upTo, long wanted) {
         long removed = machine.removedRevisions();
         long finished = machine.finishedCompactRevision();
         long since = meter.compacting();
         boolean more = machine.compactSome(settings.compactionBatch(), upTo);
         meter.compacted(since, machine.removedRevisions() - removed);
-        if (machine.finishedCompactRevision() != finished) {
+        if (machine.finishedCompactRevision() != finished && upTo >= wanted) {
             meter.compactionFinished(machine.finishedCompactRevision());
         }
         return more;
     }
 
     /** Skips compactions that a previous incarnation applied and this one has not reapplied yet. */
-    private void answerCompactions() {
+    private void answerCompactions(long upTo) {
         queues.compactions.removeIf(compaction -> {
-            boolean isDone = compaction.index() <= machine.appliedIndex()
-                    && compaction.revision() <= machine.finishedCompactRevision();
+            boolean isDone = compaction.index() <= machine.appliedIndex() && compaction.revision() <= upTo;
             if (isDone) {
                 pending.complete(compaction.requestId(), compaction.outcome());
             }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import dev.akkad.machine.Machine;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.store.records.CheckpointStore;
+import java.util.function.BooleanSupplier;
 
 /**
  * Starts the writes of {@link StoreWriter}, one at a time, and acknowledges applied batches to RaftMember. If the store
@@ -18,6 +19,7 @@ final class StoreWrites {
     private final ActorRef<StoreWriter.Write> writer;
     private final long unstoredBytesMax;
     private ActorRef<RaftCommand> raft;
+    private BooleanSupplier isShortOfHeap = () -> false;
     private boolean writing;
     private int unconfirmed;
 
@@ -43,6 +45,11 @@ final class StoreWrites {
     void reportTo(ActorRef<RaftCommand> started) {
         raft = started;
         unconfirmed = 0;
+    }
+
+    /** @param condition holds the acknowledgements back too, and is checked after each write */
+    void pauseWhile(BooleanSupplier condition) {
+        isShortOfHeap = condition;
     }
 
     /** Call after each batch of entries. */
@@ -84,6 +91,10 @@ final class StoreWrites {
     void confirm() {
         writeIfDue();
         if (store.pendingBytes() > unstoredBytesMax) {
+            return;
+        }
+        if (isShortOfHeap.getAsBoolean()) {
+            schedule.hurry();
             return;
         }
         for (; unconfirmed > 0; unconfirmed--) {

@@ -35,6 +35,9 @@ final class ExpiryRoom {
         if (machine == null) {
             return true;
         }
+        if (machine.isReleased()) {
+            return false; // renewals wait for its successor, which arms all leases again
+        }
         giveBack(leaseId);
         Runnable release = deleteRoom.reserveExpiry(machine, leaseId, clock.monotonicMillis());
         if (release != null) {

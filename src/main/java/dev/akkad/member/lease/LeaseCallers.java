@@ -42,6 +42,9 @@ final class LeaseCallers {
         if (machine == null || !machine.accounts().isEnabled()) {
             return null;
         }
+        if (machine.isReleased()) {
+            return EtcdError.TIMEOUT;
+        }
 
         if (command instanceof KeepAlive call) {
             return machine.keepAliveRefusal(caller(machine, from, call.caller()), call.leaseId());

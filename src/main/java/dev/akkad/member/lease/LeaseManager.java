@@ -14,7 +14,6 @@ import dev.akkad.lease.HeardTime;
 import dev.akkad.lease.Lease;
 import dev.akkad.lease.LeaseClock;
 import dev.akkad.machine.LeaseChange;
-import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
@@ -431,10 +430,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         long remaining = clock.remainingSeconds(query.leaseId(), now());
         Lease lease = clock.find(query.leaseId());
         long granted = lease == null ? 0 : lease.ttlSeconds();
-        Machine machine = machineState.machine();
-        List<Bytes> keys =
-                query.keys() && lease != null && machine != null ? machine.leaseKeys(query.leaseId()) : List.of();
-        replies.timeToLive(from, query, remaining, granted, keys);
+        replies.timeToLive(from, query, remaining, granted, query.keys() && lease != null);
     }
 
     private Behavior<LeaseCommand> onFromPeer(FromPeer peer) {

@@ -3,6 +3,7 @@ package dev.akkad.member.lease;
 import static dev.akkad.member.lease.LeaseCallers.LOCAL;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Protocol;
@@ -37,6 +38,20 @@ final class LeaseReplies {
                     keepAlive.id(), new Response.LeaseKeepAlive(keepAlive.revision(), keepAlive.leaseId(), ttlSeconds));
         } else {
             messages.send(from, new PeerMessage.KeepAliveResponse(keepAlive.id(), ttlSeconds));
+        }
+    }
+
+    /** As the leader. The keys are packed, and may take far more heap in a response. */
+    void timeToLive(long from, TimeToLive query, long remaining, long granted, boolean withKeys) {
+        Machine machine = machineState.machine();
+        if (!withKeys || machine == null) {
+            timeToLive(from, query, remaining, granted, List.of());
+        } else if (machine.isReleased()) {
+            refuse(from, query, EtcdError.TIMEOUT);
+        } else if (inFlight.answers.hasRoomFor(machine.leaseKeys(query.leaseId()))) {
+            timeToLive(from, query, remaining, granted, List.copyOf(machine.leaseKeys(query.leaseId())));
+        } else {
+            refuse(from, query, EtcdError.ANSWERS_TOO_LARGE);
         }
     }
 

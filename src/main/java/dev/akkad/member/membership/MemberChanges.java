@@ -1,15 +1,19 @@
 package dev.akkad.member.membership;
 
 import akka.actor.typed.ActorRef;
+import dev.akkad.base.HeapBudget;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Privilege;
+import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerHeap;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Input;
@@ -117,7 +121,21 @@ public final class MemberChanges {
         if (error == null && !isInSync(raft, asked.memberId())) {
             return EtcdError.LEARNER_NOT_READY;
         }
+        if (error == null && hasTooSmallHeap(machine, asked.memberId())) {
+            return EtcdError.LEARNER_HEAP_TOO_SMALL;
+        }
         return error == null && !isEnough ? EtcdError.NOT_ENOUGH_STARTED : error;
+    }
+
+    /** A learner that is no smaller than the leader sets no new limit, so a full cluster can replace its members. */
+    private boolean hasTooSmallHeap(Machine machine, long learner) {
+        HeapBudget own = env.heap().budget();
+        return env.settings().limits().heap().isEnforced()
+                && PeerHeap.of(peerState, learner, env.clock().monotonicMillis())
+                        .filter(heap -> heap.budget().heapBytes() < own.heapBytes() - SizeLimits.HEAP_SHARE)
+                        .filter(heap -> heap.budget()
+                                .isNearLimit(heap.dataBytes(machine.heap().bytes())))
+                        .isPresent();
     }
 
     /**
@@ -161,8 +179,10 @@ public final class MemberChanges {
     }
 
     private void refuse(Waiting refused, EtcdError error, long appliedIndex) {
-        PeerMessage.ChangeRefused refusal =
-                new PeerMessage.ChangeRefused(refused.asked().id(), error, appliedIndex);
+        boolean isUnknownThere = error == EtcdError.LEARNER_HEAP_TOO_SMALL
+                && peerState.protocols.predates(refused.from(), Protocol.HEAP_ACCOUNT);
+        PeerMessage.ChangeRefused refusal = new PeerMessage.ChangeRefused(
+                refused.asked().id(), isUnknownThere ? EtcdError.LEARNER_NOT_READY : error, appliedIndex);
         if (refused.from() == env.settings().memberId()) {
             guardian.tell(new GuardianCommand.FromPeer(refused.from(), refusal));
         } else {

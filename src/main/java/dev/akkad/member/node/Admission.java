@@ -21,11 +21,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Admits a write to the intake of proposals, or refuses it: for overload, for lack of space, or because a peer could
+ * Admits a write to the intake of proposals, or refuses it: for overload, for lack of space or heap, or because a peer could
  * not take its entry. Thread-safe.
  */
 final class Admission {
     final Alarms alarms;
+    final HeapRoom heapRoom;
 
     private final MemberEnvironment env;
     private final RaftState raftState;
@@ -45,6 +46,7 @@ final class Admission {
                 env.settings().memberId(), env.settings().limits().requestBytesMax(), member.peerState(), env.clock());
         this.deleteRoom = member.peerState().deleteRoom;
         this.wakeRaft = wakeRaft;
+        this.heapRoom = new HeapRoom(member);
         this.alarms = new Alarms(env.settings(), machineState, this::proposeUnchecked);
     }
 
@@ -72,6 +74,29 @@ final class Admission {
             refuse(reply, refusal.get());
             return;
         }
+        HeapRoom.Cost cost = heapRoom.cost(machine, request, payload.length());
+        Proposal proposal = new Proposal(id, payload);
+        if (cost.deleteBytes() <= HeapRoom.SMALL_BYTES) {
+            enqueueIfRoom(machine, principal, request, proposal, cost, reply);
+            return;
+        }
+        synchronized (this) { // or two large deletes could each take the same room
+            enqueueIfRoom(machine, principal, request, proposal, cost, reply);
+        }
+    }
+
+    private void enqueueIfRoom(
+            Machine machine,
+            Principal principal,
+            Request request,
+            Proposal proposal,
+            HeapRoom.Cost cost,
+            Reply<Outcome> reply) {
+        EtcdError refusal = heapRoom.refusal(machine, principal, request, cost);
+        if (refusal != null) {
+            refuse(reply, refusal);
+            return;
+        }
         Runnable release =
                 deleteRoom.reserve(machine, principal, request, env.clock().monotonicMillis());
         if (release == null) {
@@ -79,7 +104,10 @@ final class Admission {
                     reply,
                     Objects.requireNonNullElse(machine.refusal(principal, request), EtcdError.NO_SPACE_TO_DELETE));
         } else {
-            enqueue(id, payload, release.equals(DeleteRoom.UNRESERVED) ? reply : new Releasing(reply, release));
+            enqueue(
+                    proposal,
+                    cost.bytes(),
+                    release.equals(DeleteRoom.UNRESERVED) ? reply : new Releasing(reply, release));
         }
     }
 
@@ -132,13 +160,18 @@ final class Admission {
     /** For alarms, which are needed just when writes are refused. */
     private void proposeUnchecked(Request request, Reply<Outcome> reply) {
         long id = env.nextId();
-        enqueue(id, EntryCodec.encode(id, Principal.SELF, request), reply);
+        enqueue(new Proposal(id, EntryCodec.encode(id, Principal.SELF, request)), 0, reply);
     }
 
-    private void enqueue(long id, Bytes payload, Reply<Outcome> reply) {
-        if (inFlight.pending.register(new PendingRequests.Waiting(
-                id, PendingRequests.Kind.PROPOSAL, env.clock().monotonicMillis(), payload.length(), reply))) {
-            inFlight.proposals.offer(new Proposal(id, payload), wakeRaft);
+    private void enqueue(Proposal proposal, long heapBytes, Reply<Outcome> reply) {
+        PendingRequests.Waiting waiting = new PendingRequests.Waiting(
+                proposal.id(),
+                PendingRequests.Kind.PROPOSAL,
+                env.clock().monotonicMillis(),
+                proposal.payload().length(),
+                reply);
+        if (inFlight.pending.register(waiting.growing(heapBytes))) {
+            inFlight.proposals.offer(proposal, wakeRaft);
         }
     }
 

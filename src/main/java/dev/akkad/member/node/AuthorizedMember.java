@@ -1,6 +1,5 @@
 package dev.akkad.member.node;
 
-import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
@@ -23,7 +22,6 @@ import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.protocol.SnapshotStreamHandle;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -135,23 +133,24 @@ final class AuthorizedMember implements Member {
     /** Authorizes the response instead of the request, because only the response shows which keys it reveals. */
     private Reply<Outcome> authorizingResponse(Principal principal, Reply<Outcome> reply) {
         return outcome -> {
-            Machine machine = node.machine();
-            EtcdError refusal = machine == null || !(outcome instanceof Outcome.Done done)
-                    ? null
-                    : machine.hearRefusal(principal, revealedKeys(machine, done.response()));
+            EtcdError refusal = outcome instanceof Outcome.Done done ? refusal(principal, done.response()) : null;
             reply.complete(refusal == null ? outcome : new Outcome.Refused(refusal));
         };
     }
 
-    private static List<Bytes> revealedKeys(Machine machine, Response response) {
-        if (response instanceof Response.LeaseTimeToLive lease) {
-            return lease.keys();
+    private @Nullable EtcdError refusal(Principal principal, Response response) {
+        Machine machine = node.machine();
+        if (machine == null) {
+            return EtcdError.TIMEOUT; // it is being replaced
         }
-        List<Bytes> keys = new ArrayList<>();
+        EtcdError refusal = machine.hearRefusal(
+                principal, response instanceof Response.LeaseTimeToLive lease ? lease.keys() : List.of());
         if (response instanceof Response.LeaseLeases leases) {
-            leases.ids().forEach(id -> keys.addAll(machine.leaseKeys(id)));
+            for (long id : leases.ids()) {
+                refusal = refusal == null ? machine.hearRefusal(principal, machine.leaseKeys(id)) : refusal;
+            }
         }
-        return keys;
+        return refusal;
     }
 
     @Override

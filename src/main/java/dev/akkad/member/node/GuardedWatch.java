@@ -118,7 +118,8 @@ final class GuardedWatch implements WatchStream {
     }
 
     private WatchPermit permit(KeyRange range) {
-        Machine machine = node.machine();
+        Machine machine = node.context().machineState().machine(); // the gate was open, and may have closed again
+
         if (machine == null) {
             return () -> GrpcErrors.of(EtcdError.STOPPED).text();
         }
@@ -152,7 +153,7 @@ final class GuardedWatch implements WatchStream {
 
         @Override
         public @Nullable String refusal() {
-            Machine machine = node.machine();
+            Machine machine = node.context().machineState().machine();
             if (machine == null) {
                 return null; // no events are sent without a machine
             }

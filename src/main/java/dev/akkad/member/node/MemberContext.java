@@ -1,6 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.member.Clock;
+import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
@@ -46,9 +47,16 @@ public record MemberContext(
         WatchCommandQueue watches) {
     public static MemberContext create(
             MemberSettings settings, BooleanSupplier spaceLow, Clock clock, LongSupplier ids, RandomGenerator random) {
-        MemberEnvironment env = new MemberEnvironment(settings, clock, random, ids, new MemberMeters());
+        MemberEnvironment env = new MemberEnvironment(
+                settings,
+                clock,
+                random,
+                ids,
+                new MemberMeters(),
+                new MemberHeap(settings.limits().heap().budget()));
         MutableMachineState machineState = new MutableMachineState(spaceLow);
         InFlight inFlight = new InFlight(settings.limits().queues());
+        inFlight.answers.shrinkWith(env.heap());
         LongSupplier wallSeconds = () -> TimeUnit.MILLISECONDS.toSeconds(clock.wallMillis());
         MutableRaftState raftState = new MutableRaftState(settings);
         PeerState peerState = new PeerState(

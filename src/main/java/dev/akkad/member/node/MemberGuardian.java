@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Milestones;
@@ -217,7 +218,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         context.watch(WatchSessions.spawn(
                 context,
                 member.watches(),
-                new MachineHistory(machineState, readers),
+                new MachineHistory(member.forReaders(), readers),
                 watchSettings,
                 env.random()::nextDouble,
                 env.meters().watches(),
@@ -428,8 +429,11 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
 
     /** Call while no keyspace runs. */
     private Behavior<GuardianCommand> adopt(long index) {
+        member.opening().makeRoomForSuccessor();
         try {
             ports.stores().adopt(index);
+        } catch (HeapTooSmallException e) {
+            return onFatal(new Fatal(ExitReason.REFUSED, "cannot adopt the snapshot: " + e.getMessage(), null));
         } catch (NoSpaceException e) {
             getContext().getLog().warn("the snapshot at {} waits for space: {}", index, e.getMessage());
             member.maintenance().compactionsStall(inFlight.pending);

@@ -18,8 +18,10 @@ import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.BriefStatus;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
+import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
+import dev.akkad.member.ReadPins;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
@@ -74,6 +76,7 @@ public final class MemberNode implements Member {
     private final MachineState machineState;
     private final InFlight inFlight;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private final Runnable wakeReads = () -> tellRaft(RaftCommand.DrainReads.INSTANCE);
     private final MembershipCalls membership;
     private final Admissions admissions;
     private final Set<SnapshotStreamHandle> snapshotStreams = ConcurrentHashMap.newKeySet();
@@ -90,9 +93,9 @@ public final class MemberNode implements Member {
         this.machineState = member.machineState();
         this.inFlight = member.inFlight();
         this.membership = new MembershipCalls(env, raftState, machineState, inFlight, member.peerState());
-        this.admission = new Admission(member, this::wakeProposals);
+        this.admission = new Admission(member, () -> tellRaft(RaftCommand.Drain.INSTANCE));
         this.admissions = new Admissions(member.forAutopilot(this));
-        this.reports = new MemberReports(member, admissions);
+        this.reports = new MemberReports(member, admissions, admission.heapRoom);
         this.exchange = new ReportExchange(member, reports);
         env.meters().raft().bindProposalsPending(inFlight.pending::proposals);
     }
@@ -366,7 +369,7 @@ public final class MemberNode implements Member {
         if (isLocal && !isAhead(caller)) {
             withReaders(id, pool -> pool.read(List.of(read)));
         } else {
-            inFlight.reads.offer(read, this::wakeReads);
+            inFlight.reads.offer(read, wakeReads);
         }
     }
 
@@ -379,7 +382,7 @@ public final class MemberNode implements Member {
     public void linearize(Reply<Outcome> reply) {
         long id = register(PendingRequests.Kind.READ, reply);
         if (id != 0) {
-            inFlight.reads.offer(new PendingRead(id, null), this::wakeReads);
+            inFlight.reads.offer(new PendingRead(id, null), wakeReads);
         }
     }
 
@@ -441,8 +444,9 @@ public final class MemberNode implements Member {
     @Override
     public void defragment(Reply<Outcome> reply) {
         long id = register(PendingRequests.Kind.READ, reply);
-        if (id != 0) {
-            tellGuardian(new GuardianCommand.Defragment(id));
+        ActorRef<GuardianCommand> target = guardian;
+        if (id != 0 && target != null) {
+            target.tell(new GuardianCommand.Defragment(id));
         }
     }
 
@@ -474,6 +478,16 @@ public final class MemberNode implements Member {
     @Override
     public AnswerMemory answers() {
         return inFlight.answers;
+    }
+
+    @Override
+    public MemberHeap heap() {
+        return env.heap();
+    }
+
+    @Override
+    public ReadPins.Pin pin(Request read) {
+        return inFlight.pin(read, machineState);
     }
 
     @Override
@@ -558,22 +572,8 @@ public final class MemberNode implements Member {
         }
     }
 
-    private void wakeProposals() {
+    private void tellRaft(RaftCommand command) {
         ActorRef<RaftCommand> target = raft;
-        if (target != null) {
-            target.tell(RaftCommand.Drain.INSTANCE);
-        }
-    }
-
-    private void wakeReads() {
-        ActorRef<RaftCommand> target = raft;
-        if (target != null) {
-            target.tell(RaftCommand.DrainReads.INSTANCE);
-        }
-    }
-
-    private void tellGuardian(GuardianCommand command) {
-        ActorRef<GuardianCommand> target = guardian;
         if (target != null) {
             target.tell(command);
         }

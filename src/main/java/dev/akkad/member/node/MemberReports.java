@@ -1,5 +1,6 @@
 package dev.akkad.member.node;
 
+import dev.akkad.base.HeapBudget;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.Build;
@@ -41,7 +42,8 @@ public final class MemberReports {
             boolean stuck,
             boolean leaderless,
             long failedGuards,
-            long roughRoomBytes) {}
+            long roughRoomBytes,
+            long roughHeapDataBytes) {}
 
     private record Totals(long reads, PortMeters.Calls calls, long atNanos) {}
 
@@ -73,12 +75,14 @@ public final class MemberReports {
 
     private final MemberContext member;
     private final Admissions admissions;
+    private final HeapRoom heapRoom;
     private final long startedMillis;
     private volatile Supplier<Map<String, Long>> mailboxes = Map::of;
     private volatile @Nullable Load counted;
     private volatile String pageUrl = "";
 
-    MemberReports(MemberContext member, Admissions admissions) {
+    MemberReports(MemberContext member, Admissions admissions, HeapRoom heapRoom) {
+        this.heapRoom = heapRoom;
         this.admissions = admissions;
         this.member = member;
         this.progress = new ProgressTracker(member);
@@ -108,7 +112,15 @@ public final class MemberReports {
                 leaderlessMillis()
                         > member.env().settings().timing().electionTimeout().toMillis(),
                 member.env().meters().ports().failedGuards(),
-                roughly(roomBytes()));
+                roughly(roomBytes()),
+                roughHeapDataBytes());
+    }
+
+    /** Near the limit the peers' refusals depend on it, and must end soon after a compaction. */
+    private long roughHeapDataBytes() {
+        HeapBudget budget = member.env().heap().budget();
+        long bytes = member.env().heap().dataBytes();
+        return bytes - bytes % (budget.limitBytes() / (budget.isNearLimit(bytes) ? 1024 : 16));
     }
 
     /** Within a quarter, which is less than the share of one of three members. */
@@ -192,7 +204,10 @@ public final class MemberReports {
                 summary.failedGuards(),
                 roomBytes(),
                 load.percentileMicros(50),
-                load.percentileMicros(99));
+                load.percentileMicros(99),
+                env.heap().budget().heapBytes(),
+                env.heap().dataBytes(),
+                loaded != null && heapRoom.isEnforced(loaded));
     }
 
     private long expiryIfDue(PortMeters.Port port) {

@@ -1,14 +1,20 @@
 package dev.akkad.member.read;
 
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.kv.History;
+import dev.akkad.member.ReadPins;
+import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.WatchMemory;
 import dev.akkad.member.protocol.ReadWork;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.watch.EventSelection;
 import dev.akkad.member.watch.HistoryReader;
-import dev.akkad.mvcc.Event;
+import dev.akkad.mvcc.Revision;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,10 +28,19 @@ public final class MachineHistory implements HistoryReader {
 
     private final MachineState machineState;
     private final Readers readers;
+    private final ReadPins pins;
+    private final WatchMemory memory;
 
-    public MachineHistory(MachineState machineState, Readers readers) {
-        this.machineState = machineState;
+    public MachineHistory(Reader.Shared shared, Readers readers) {
+        this.machineState = shared.machineState();
         this.readers = readers;
+        this.pins = shared.inFlight().pins;
+        this.memory = shared.env().heap().watches();
+    }
+
+    @Override
+    public ReadPins.Pin pin() {
+        return pins.pin();
     }
 
     @Override
@@ -35,70 +50,71 @@ public final class MachineHistory implements HistoryReader {
 
     private Result read(Request request) {
         Machine machine = machineState.machine();
-        if (machine == null) {
+        if (machine == null || machine.isReleased() || !memory.hasRoomForHistory()) {
             return new Unavailable();
         }
+        OptionalLong pinned = request.pin().revision();
+        request.pin().hold(request.fromRevision() - 1);
+        long oldest = Math.max(request.fromRevision() - 1, pinned.orElse(machine.compactRevision()));
+        request.pin().hold(oldest);
+
+        Result result = request.fromRevision() < oldest
+                ? new Compacted(machine.compactRevision())
+                : scan(machine, request, oldest);
+        // Without its pin, the watcher's next read finds out what the compaction has left.
+        boolean isOvertaken = machine.history().retainedRevision() > oldest;
+        if (isOvertaken || pinned.isEmpty() && !(result instanceof Large)) {
+            request.pin().release();
+        }
+        return isOvertaken ? new Unavailable() : result;
+    }
+
+    private Result scan(Machine machine, Request request, long oldest) {
+        long present = Math.min(request.toRevision(), machine.revision() + 1);
+        if (present <= request.fromRevision()) {
+            return new Unavailable(); // the request refers to a previous machine, which was further ahead
+        }
+        long to = Math.min(present, request.fromRevision() + SCAN_REVISIONS_MAX);
+        HistoryBatch batch = new HistoryBatch(machine.history(), request, oldest);
         try {
-            if (request.fromRevision() < machine.compactRevision()) {
-                return new Compacted(machine.compactRevision());
-            }
-            long present = Math.min(request.toRevision(), machine.revision() + 1);
-            if (present <= request.fromRevision()) {
-                return new Unavailable(); // the request refers to a previous machine, which was further ahead
-            }
-            Collector collector = new Collector(machine, request);
-            long to = Math.min(present, request.fromRevision() + SCAN_REVISIONS_MAX);
-            machine.history(request.fromRevision(), to, collector::revision);
-            // A compaction may have overtaken the scan, in which case the result may have gaps.
-            return request.fromRevision() < machine.compactRevision()
-                    ? new Compacted(machine.compactRevision())
-                    : new Read(collector.events, collector.full ? collector.next : to);
+            machine.history().events(new Revision(request.fromRevision(), 0), to, batch);
         } catch (RuntimeException e) {
             LOG.warn("cannot read history, will retry: {}", e.toString());
             return new Unavailable();
         }
+        return batch.isLarge()
+                ? new Large(
+                        batch.events().get(0),
+                        new Rest(this, request.selection(), oldest, batch.unreadEvents(), batch.unreadBytes()))
+                : new Read(batch.events(), batch.nextRevision(to));
     }
 
-    /** Collects whole main revisions until enough are found. */
-    private static final class Collector {
-        private final Machine machine;
-        private final Request request;
-        private final List<WatchEvent> events = new ArrayList<>();
-        private int revisions;
-        private long bytes;
-        private long next;
-        private boolean full;
-
-        Collector(Machine machine, Request request) {
-            this.machine = machine;
-            this.request = request;
-            this.next = request.fromRevision();
+    private record Rest(MachineHistory reader, EventSelection selection, long oldest, long count, long bytes)
+            implements WatchListener.UnreadEvents {
+        @Override
+        public void readAfter(Revision last, Consumer<List<WatchEvent>> reply) {
+            reader.readers.list(new ReadWork.History(() -> reply.accept(partAfter(last))));
         }
 
-        /** @return whether to go on */
-        boolean revision(long main, List<Event> changes) {
-            EventSelection selection = request.selection();
-            List<WatchEvent> selected = new ArrayList<>();
-            long size = 0;
-            for (Event event : changes) {
-                if (selection.accepts(event)) {
-                    WatchEvent found = new WatchEvent(
-                            event, selection.prevKv() && !event.isCreate() ? machine.prevKv(event) : null);
-                    selected.add(found);
-                    size += found.bytes();
-                }
+        private List<WatchEvent> partAfter(Revision last) {
+            History history =
+                    Objects.requireNonNull(reader.machineState.machine()).history();
+            List<WatchEvent> part = new ArrayList<>();
+            long[] heapBytes = {0};
+            try {
+                history.events(new Revision(last.main(), last.sub() + 1), last.main() + 1, event -> {
+                    if (selection.accepts(event)) {
+                        WatchEvent found = HistoryBatch.watched(history, selection, event, oldest);
+                        part.add(found);
+                        heapBytes[0] += WatchEvent.OBJECT_BYTES + found.bytes();
+                    }
+                    return heapBytes[0] < PART_BYTES;
+                });
+            } catch (RuntimeException e) {
+                LOG.warn("cannot read the rest of revision {}: {}", last.main(), e.toString());
+                return List.of();
             }
-            if (!selected.isEmpty()) {
-                if (revisions > 0 && (revisions >= request.revisionsMax() || bytes + size > request.bytesMax())) {
-                    full = true;
-                    return false;
-                }
-                events.addAll(selected);
-                revisions++;
-                bytes += size;
-            }
-            next = main + 1;
-            return true;
+            return history.retainedRevision() > oldest ? List.of() : part;
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.ReadPins;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.protocol.KeyspaceCommand;
 import dev.akkad.member.protocol.ReadWork;
@@ -118,7 +119,7 @@ public final class Reader {
                 continue; // timed out in the queue
             }
             Machine machine = machineState.machine();
-            if (machine == null) {
+            if (machine == null || machine.isReleased()) {
                 requeue(read);
                 continue;
             }
@@ -147,9 +148,13 @@ public final class Reader {
             return new Outcome.Refused(identity.error());
         }
         AnswerMemory.Loan loan = inFlight.answers.loan(request);
+        ReadPins.Pin pin = Readers.isSmall(read) ? null : inFlight.pin(request, machineState);
         try {
             return machine.read(identity.principal(), request, loan);
         } finally {
+            if (pin != null) {
+                pin.close();
+            }
             loan.giveBack(); // the recipient reserves what it retains, which may fail
         }
     }
@@ -166,7 +171,7 @@ public final class Reader {
         }
         Machine machine = machineState.machine();
         try {
-            if (machine != null) {
+            if (machine != null && !machine.isReleased()) {
                 long started = env.clock().monotonicNanos();
                 Outcome outcome = hashing.apply(machine);
                 inFlight.pending.completeRead(id, outcome, meter.hashed(query instanceof HashKv, started));

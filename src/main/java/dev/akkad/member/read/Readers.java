@@ -90,7 +90,7 @@ public final class Readers {
         hashes.add(piece);
     }
 
-    private static boolean isSmall(PendingRead read) {
+    static boolean isSmall(PendingRead read) {
         return read.request() == null
                 || (read.request() instanceof Request.Range range
                         && (range.range().isSingle() || range.options().countOnly() || isShort(range.options())));

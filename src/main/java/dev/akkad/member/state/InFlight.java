@@ -1,9 +1,12 @@
 package dev.akkad.member.state;
 
+import dev.akkad.machine.kv.Reads;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.QueueLimits;
+import dev.akkad.member.ReadPins;
 
 /** Client requests that are not answered yet. Thread-safe; outlives every actor, so that no restart loses one. */
 public final class InFlight {
@@ -13,6 +16,7 @@ public final class InFlight {
     public final ConfirmedReads confirmedReads = new ConfirmedReads();
     public final ChangeRequests changes = new ChangeRequests();
     public final AnswerMemory answers = new AnswerMemory();
+    public final ReadPins pins = new ReadPins();
 
     private volatile boolean isStopping;
 
@@ -31,5 +35,10 @@ public final class InFlight {
 
     public void refuse(long id, EtcdError error) {
         pending.complete(id, new Outcome.Refused(error));
+    }
+
+    /** Keeps the revisions that a read needs if it begins now or later. */
+    public ReadPins.Pin pin(Request read, MachineState machine) {
+        return pins.pin().hold(Math.max(machine.compactRevision(), Reads.oldestRead(read, machine.revision())));
     }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.member.state;
 
 import dev.akkad.member.Clock;
+import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.meter.MemberMeters;
@@ -8,12 +9,17 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * A member's settings and meters, and its sources of time, randomness and ids, which the simulation replaces.
+ * A member's settings, meters and heap, and its sources of time, randomness and ids, which the simulation replaces.
  *
  * @param ids request ids that no other member and no earlier process of this one has used
  */
 public record MemberEnvironment(
-        MemberSettings settings, Clock clock, RandomGenerator random, LongSupplier ids, MemberMeters meters) {
+        MemberSettings settings,
+        Clock clock,
+        RandomGenerator random,
+        LongSupplier ids,
+        MemberMeters meters,
+        MemberHeap heap) {
     public long nextId() {
         return ids.getAsLong();
     }

@@ -50,6 +50,7 @@ public final class PendingRequests {
         private final Kind kind;
         private final long startedMillis;
         private final int bytes;
+        private long growthBytes;
         private volatile Reply<Outcome> reply;
         private volatile @Nullable Handed handed;
         private volatile boolean running;
@@ -66,6 +67,12 @@ public final class PendingRequests {
             this.kind = kind;
             this.startedMillis = startedMillis;
             this.reply = reply;
+        }
+
+        /** Call before it is registered. @param heapBytes what its entry may add to the account of the heap */
+        public Waiting growing(long heapBytes) {
+            growthBytes = heapBytes;
+            return this;
         }
 
         long id() {
@@ -108,6 +115,7 @@ public final class PendingRequests {
     private final AtomicInteger leaseRequests = new AtomicInteger();
     private final AtomicInteger givenUp = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong growthBytes = new AtomicLong();
     private final QueueLimits limits;
 
     public PendingRequests(QueueLimits limits) {
@@ -141,6 +149,7 @@ public final class PendingRequests {
             leaseRequests.addAndGet(change);
         } else if (waiting.bytes > 0) {
             bytes.addAndGet((long) change * waiting.bytes);
+            growthBytes.addAndGet(change * waiting.growthBytes);
         }
     }
 
@@ -337,6 +346,11 @@ public final class PendingRequests {
     /** Size of the entries of all pending writes. */
     public long bytes() {
         return bytes.get();
+    }
+
+    /** What all pending writes may add to the account of the heap. */
+    public long growthBytes() {
+        return growthBytes.get();
     }
 
     private static boolean setAside(Waiting waiting) {

@@ -6,6 +6,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Reply;
 import dev.akkad.member.Startup;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds client requests until the member's state is whole, and then stays open. An earlier state could lack
+ * Holds client requests until the member's state is whole, and again while a large one is being replaced. An earlier state could lack
  * acknowledged writes, and would admit callers by outdated users and permissions, or with authentication off.
  *
  * <p>The state is whole when it has all that this member may have applied before it started, and holds the member's
@@ -126,8 +127,22 @@ public final class StartupGate {
     /** Call when the published state machine has advanced. The calls that waited go on in this thread. */
     public void openIfWhole() {
         Machine machine = machineState.machine();
-        if (!isOpen && machine != null && isRecovered() && isPublished(machine)) {
+        if (!isOpen && machine != null && !machine.isReleased() && isRecovered() && isPublished(machine)) {
             open();
+        }
+    }
+
+    /** Call before another machine is opened. The old one goes on serving meanwhile, unless both might not fit the heap. */
+    public void makeRoomForSuccessor() {
+        for (Machine old : Arrays.asList(machineState.machine(), machineState.opened())) {
+            if (old != null
+                    && !old.isReleased()
+                    && old.heap().bytes() > env.heap().budget().reserveBytes()) {
+                if (old == machineState.machine()) {
+                    isOpen = false;
+                }
+                old.release();
+            }
         }
     }
 

@@ -23,6 +23,7 @@ public final class Verdicts {
                         new LeaderRules(seen).findings(),
                         new ProgressRules(seen).findings(),
                         new SpaceRules(seen).findings(),
+                        new HeapRules(seen).findings(),
                         new ExpiryRules(seen).findings(),
                         new GuardRules(seen).findings(),
                         new AutopilotRules(seen).findings(),

@@ -1,6 +1,7 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Checks;
+import dev.akkad.member.ReadPins;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.Collection;
@@ -60,6 +61,10 @@ final class EventFeed {
         return ids;
     }
 
+    ReadPins.Pin pin() {
+        return ports.pin();
+    }
+
     int slowWatchers() {
         return lagging.size() + reads.size();
     }
@@ -71,6 +76,7 @@ final class EventFeed {
 
     void remove(Watcher watcher) {
         watcher.gone = true;
+        watcher.pin.close();
         watchers.remove(watcher.id);
         lagging.remove(watcher);
         leaveHub(watcher);
@@ -165,7 +171,7 @@ final class EventFeed {
             return;
         }
         unregister(watcher);
-        if (watcher.nextRevision < behind.compactRevision()) {
+        if (watcher.nextRevision < behind.compactRevision() && !watcher.pin.isHeld()) {
             compacted(watcher, behind.compactRevision());
         } else {
             watcher.historyEnd = behind.revision() + 1;
@@ -189,7 +195,7 @@ final class EventFeed {
         if (watcher == null || isQueued || isRevoked(watcher)) {
             return;
         }
-        if (outbox.room(watchers.size()) > 0) {
+        if (outbox.room(watchers.size()) > 0 && !ports.isShortOfMemory()) {
             outbox.events(watcher, delivered.revision(), delivered.events());
             watcher.nextRevision = delivered.revision() + 1;
         } else {
@@ -212,6 +218,10 @@ final class EventFeed {
                 && outbox.wantsMore(watchers.size())
                 && reads.size() < READS_MAX
                 && joins.size() < outbox.room(watchers.size())) {
+            if (ports.isShortOfMemory()) {
+                ports.retryLater();
+                return;
+            }
             Watcher watcher = lagging.iterator().next();
             if (watcher.nextRevision < watcher.historyEnd) {
                 read(watcher);
@@ -231,7 +241,8 @@ final class EventFeed {
                         watcher.nextRevision,
                         watcher.historyEnd,
                         HISTORY_REVISIONS_MAX,
-                        HISTORY_BYTES_MAX));
+                        HISTORY_BYTES_MAX,
+                        watcher.pin));
         watcher.mode = Watcher.Mode.READING;
         reads.put(readIds, watcher);
     }
@@ -241,6 +252,8 @@ final class EventFeed {
         if (watcher != null && !watcher.gone && !isRevoked(watcher)) {
             if (command.result() instanceof HistoryReader.Read read) {
                 queueHistory(watcher, read);
+            } else if (command.result() instanceof HistoryReader.Large large) {
+                queueLarge(watcher, large);
             } else if (command.result() instanceof HistoryReader.Compacted compacted) {
                 compacted(watcher, compacted.compactRevision());
             } else {
@@ -264,6 +277,20 @@ final class EventFeed {
             outbox.events(watcher, Math.max(hub.revision(), last), events);
         }
         watcher.nextRevision = read.nextRevision();
+        watcher.resumed = true;
+        lag(watcher);
+    }
+
+    /** A client resumes at the next revision, so it must get all of this one, or learn that it has missed it. */
+    private void queueLarge(Watcher watcher, HistoryReader.Large large) {
+        long revision = large.first().event().revision().main();
+        if (!watcher.fragment
+                && ResponseSize.ofEvents(List.of(large.first())) + large.rest().bytes() > Integer.MAX_VALUE) {
+            compacted(watcher, revision + 1);
+            return;
+        }
+        outbox.large(watcher, Math.max(hub.revision(), revision), large);
+        watcher.nextRevision = revision + 1;
         watcher.resumed = true;
         lag(watcher);
     }

@@ -1,5 +1,7 @@
 package dev.akkad.member.watch;
 
+import dev.akkad.member.ReadPins;
+import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,14 +17,26 @@ import java.util.function.Consumer;
 public interface HistoryReader {
     void read(Request request, Consumer<Result> reply);
 
+    /** For a new watcher. */
+    default ReadPins.Pin pin() {
+        return ReadPins.none();
+    }
+
     /**
      * Asks for complete main revisions in [fromRevision, toRevision).
      *
      * @param toRevision at most the current revision + 1
      * @param revisionsMax stop after so many revisions that have selected events
      * @param bytesMax stop before the events of a response pass this size; a single revision may be larger
+     * @param pin the watcher's. While it is held, revisions from there on do not count as compacted
      */
-    record Request(EventSelection selection, long fromRevision, long toRevision, int revisionsMax, int bytesMax) {}
+    record Request(
+            EventSelection selection,
+            long fromRevision,
+            long toRevision,
+            int revisionsMax,
+            int bytesMax,
+            ReadPins.Pin pin) {}
 
     sealed interface Result {}
 
@@ -33,9 +47,11 @@ public interface HistoryReader {
      */
     record Read(List<WatchEvent> events, long nextRevision) implements Result {}
 
+    /** The next selected events are of one revision, and too large for memory. The request's pin holds them. */
+    record Large(WatchEvent first, WatchListener.UnreadEvents rest) implements Result {}
+
     /**
-     * fromRevision is below the compacted revision. Must be checked both before and after reading, because a compaction
-     * may overtake the read.
+     * fromRevision is below the compacted revision.
      */
     record Compacted(long compactRevision) implements Result {}
 

@@ -1,5 +1,7 @@
 package dev.akkad.member.watch;
 
+import dev.akkad.member.ReadPins;
+
 /**
  * A session's command to the {@link WatchHub}. The hub's owner passes each to {@link WatchHub#handle}, which ignores
  * those meant for an earlier hub.
@@ -19,6 +21,7 @@ public sealed interface HubCommand {
      * @param nextRevision first main revision wanted; may be in the future
      * @param resumed whether the watcher has been served before; if so, it gets revisions that are still in memory even
      *     if they are compacted, unless it wants previous values
+     * @param pin the hub holds it when the watcher is overrun, and releases it when the watcher is registered again
      */
     record Join(
             HubToken hub,
@@ -26,7 +29,8 @@ public sealed interface HubCommand {
             long ticket,
             EventSelection selection,
             long nextRevision,
-            boolean resumed)
+            boolean resumed,
+            ReadPins.Pin pin)
             implements HubCommand {}
 
     /** Removes a registration. No reply; events sent earlier may still be in flight. */

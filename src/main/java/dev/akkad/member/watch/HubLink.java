@@ -50,8 +50,8 @@ final class HubLink {
     long join(Watcher watcher) {
         HubToken token = Objects.requireNonNull(hub, "a watcher joins only when there is a hub")
                 .token();
-        unsent.add(
-                new HubCommand.Join(token, self, ++tickets, watcher.selection, watcher.nextRevision, watcher.resumed));
+        unsent.add(new HubCommand.Join(
+                token, self, ++tickets, watcher.selection, watcher.nextRevision, watcher.resumed, watcher.pin));
         return tickets;
     }
 

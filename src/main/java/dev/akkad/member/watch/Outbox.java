@@ -1,5 +1,6 @@
 package dev.akkad.member.watch;
 
+import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
 import java.util.ArrayDeque;
@@ -44,6 +45,7 @@ final class Outbox {
         /** Shared with other watchers, until it becomes a batch. */
         private List<WatchEvent> events;
 
+        private WatchListener.@Nullable UnreadEvents rest;
         private boolean isBatch;
         private long responseBytes;
         /** The room that is freed when it is sent. */
@@ -147,6 +149,22 @@ final class Outbox {
         queuedEvents += count;
     }
 
+    /** Until it is sent, {@link #wantsMore} is false, so that the watcher's pin stays where it is. */
+    void large(Watcher watcher, long headerRevision, HistoryReader.Large large) {
+        Events entry = new Events(watcher, progresses, List.of(large.first()));
+        entry.rest = large.rest();
+        entry.headerRevision = headerRevision;
+        entries.add(entry);
+        watcher.queued = null;
+        last = entry;
+        hold(entry, 1, Math.max(BYTES_MAX / 2 + 1, large.first().bytes()));
+        queuedEvents++;
+    }
+
+    long heapBytes() {
+        return heldBytes + (long) WatchEvent.OBJECT_BYTES * heldEvents;
+    }
+
     /** Never ahead of a progress response: the client would resume from that one, and get the events twice. */
     private boolean mayAppend(Events entry, int count) {
         return isBehind
@@ -207,7 +225,11 @@ final class Outbox {
             parts.add(Responses.progress(id, progress.revision()));
         } else if (entry instanceof Events events) {
             WatchResponse whole = Responses.events(events.watcher.id, events.headerRevision, events.events);
-            if (events.watcher.fragment) {
+            if (events.rest != null) {
+                boolean isSplit = events.watcher.fragment
+                        && ResponseSize.ofEvents(events.events) + events.rest.bytes() >= fragmentBytesMax;
+                parts.add(Responses.large(whole, isSplit, events.rest));
+            } else if (events.watcher.fragment) {
                 parts.addAll(Fragments.split(whole, fragmentBytesMax));
             } else {
                 parts.add(whole);

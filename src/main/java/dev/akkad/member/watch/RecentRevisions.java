@@ -1,5 +1,6 @@
 package dev.akkad.member.watch;
 
+import dev.akkad.base.HeapBudget;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.ArrayDeque;
@@ -37,6 +38,7 @@ final class RecentRevisions {
 
     private final int revisionsMax;
     private final long bytesMax;
+    private final long eventsMax;
     private final Deque<Recent> revisions = new ArrayDeque<>();
     private long bytes;
     private long eventCount;
@@ -44,11 +46,19 @@ final class RecentRevisions {
     private long scanned;
     private long walked;
 
-    RecentRevisions() {
-        this(REVISIONS_MAX, BYTES_MAX);
+    RecentRevisions(HeapBudget heap) {
+        this(
+                REVISIONS_MAX,
+                Math.min(BYTES_MAX, heap.heapBytes() / 64),
+                Math.min(EVENTS_MAX, heap.heapBytes() / 64 / WatchEvent.OBJECT_BYTES));
     }
 
     RecentRevisions(int revisionsMax, long bytesMax) {
+        this(revisionsMax, bytesMax, EVENTS_MAX);
+    }
+
+    private RecentRevisions(int revisionsMax, long bytesMax, long eventsMax) {
+        this.eventsMax = eventsMax;
         this.revisionsMax = revisionsMax;
         this.bytesMax = bytesMax;
     }
@@ -83,17 +93,17 @@ final class RecentRevisions {
         isStretched = joinsWait;
     }
 
-    /** Whether more than {@code eventsMax} events are here from that revision on; takes at most as many steps. */
-    boolean hasMoreThan(int eventsMax, long fromRevision) {
+    /** Whether more than {@code count} events are here from that revision on; takes at most as many steps. */
+    boolean hasMoreThan(int count, long fromRevision) {
         long events = 0;
-        for (Iterator<Recent> newest = revisions.descendingIterator(); newest.hasNext() && events <= eventsMax; ) {
+        for (Iterator<Recent> newest = revisions.descendingIterator(); newest.hasNext() && events <= count; ) {
             Recent recent = newest.next();
             if (recent.revision < fromRevision) {
                 break;
             }
             events += recent.events.size();
         }
-        return events > eventsMax;
+        return events > count;
     }
 
     void add(long revision, List<SharedEvent> events) {
@@ -102,6 +112,13 @@ final class RecentRevisions {
         eventCount += events.size();
         weigh(recent);
         trim();
+    }
+
+    /** For a revision that is not added, because there must be no gap. */
+    void clear() {
+        revisions.clear();
+        bytes = 0;
+        eventCount = 0;
     }
 
     private void weigh(Recent recent) {
@@ -116,7 +133,7 @@ final class RecentRevisions {
     private void trim() {
         while (revisions.size() > (isStretched ? STRETCH : 1) * revisionsMax
                 || bytes > bytesMax
-                || eventCount > EVENTS_MAX) {
+                || eventCount > eventsMax) {
             Recent oldest = revisions.removeFirst();
             bytes -= oldest.bytes;
             eventCount -= oldest.events.size();

@@ -1,5 +1,6 @@
 package dev.akkad.member.watch;
 
+import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
 import java.util.List;
@@ -37,5 +38,9 @@ final class Responses {
 
     static WatchResponse events(long watchId, long revision, List<WatchEvent> events) {
         return new WatchResponse(watchId, revision, false, false, 0, "", false, events);
+    }
+
+    static WatchResponse large(WatchResponse first, boolean isSplit, WatchListener.UnreadEvents rest) {
+        return new WatchResponse(first.watchId(), first.revision(), false, false, 0, "", isSplit, first.events(), rest);
     }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.member.ReadPins;
 import dev.akkad.member.WatchListener.WatchResponse;
 
 /** The side effects of {@link SessionState}. None may call back into the state. One that throws is repeated. */
@@ -30,5 +31,18 @@ interface SessionPorts {
     /** The client's address. */
     default String client() {
         return "";
+    }
+
+    /** For a new watcher. */
+    default ReadPins.Pin pin() {
+        return ReadPins.none();
+    }
+
+    /** Reports a change in the heap that the queued events take. */
+    default void queued(long bytes) {}
+
+    /** See {@link dev.akkad.member.WatchMemory.Share#isFull}. */
+    default boolean isShortOfMemory() {
+        return false;
     }
 }

@@ -75,6 +75,7 @@ final class SessionState {
 
     private int reportedSlow;
     private int reportedEvents;
+    private long reportedBytes;
 
     SessionState(HubSubscriber self, Outbox outbox, SessionPorts ports) {
         this.outbox = outbox;
@@ -176,6 +177,11 @@ final class SessionState {
             reportedSlow = slow;
             reportedEvents = events;
         }
+        long bytes = ended ? 0 : outbox.heapBytes();
+        if (bytes != reportedBytes) {
+            ports.queued(bytes - reportedBytes);
+            reportedBytes = bytes;
+        }
     }
 
     /** @param error null = the client itself closed the stream */
@@ -184,6 +190,7 @@ final class SessionState {
             return;
         }
         ended = true;
+        feed.watchers().forEach(watcher -> watcher.pin.close());
         hub.close();
         try {
             hub.flush();

@@ -2,6 +2,8 @@ package dev.akkad.member.watch;
 
 import dev.akkad.base.Checks;
 import dev.akkad.base.Dispatch;
+import dev.akkad.base.HeapBudget;
+import dev.akkad.member.ReadPins;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
@@ -16,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,8 +46,11 @@ public final class WatchHub {
                     .on(HubCommand.Close.class, WatchHub::onClose)
                     .build();
 
-    /** Limit for the previous values sent in one flush. Watchers that need more read them from history. */
+    /** Limit for the previous values sent in one flush, and another for the deletes. Watchers that need more read them from history. */
     static final long FORMER_BYTES_MAX = 8L << 20;
+
+    /** A watcher that wants more events of a large revision reads them from history, and leaves the limit to others. */
+    private static final int LARGE_EVENTS_MAX = 1024;
 
     /** A join that has missed at most this many events is processed at once. */
     static final int IMMEDIATE_EVENTS_MAX = 16;
@@ -87,16 +94,18 @@ public final class WatchHub {
         final long ticket;
         final EventSelection selection;
         final long fromRevision;
+        final ReadPins.Pin pin;
         /** Events of the revision being published. */
         List<WatchEvent> matched = List.of();
         /** Whether they are too large to send at once. */
         boolean overrun;
 
-        Registration(Session session, long ticket, EventSelection selection, long fromRevision) {
+        Registration(Session session, HubCommand.Join join) {
             this.session = session;
-            this.ticket = ticket;
-            this.selection = selection;
-            this.fromRevision = fromRevision;
+            this.ticket = join.ticket();
+            this.selection = join.selection();
+            this.fromRevision = join.nextRevision();
+            this.pin = join.pin();
         }
     }
 
@@ -107,6 +116,7 @@ public final class WatchHub {
     private final RecentRevisions recent;
     private final long formerBytesMax;
     private final List<Registration> matched = new ArrayList<>();
+    private final List<Registration> overrun = new ArrayList<>();
     private final List<Session> unflushed = new ArrayList<>();
     /** Queued commands by session; sessions are served round-robin. */
     private final Map<HubSubscriber, Queue<HubCommand>> waiting = new LinkedHashMap<>();
@@ -115,6 +125,8 @@ public final class WatchHub {
     private long compactRevision;
     /** The size of the previous values looked up since the last {@link #flush}. */
     private long formerBytes;
+    /** What the deletes since then take of the heap. Unlike puts, they are not bounded by the size of their entries. */
+    private long deletedBytes;
 
     private long joins;
     private long missedRevisions;
@@ -125,8 +137,14 @@ public final class WatchHub {
      * @param prevKvs looks up an event's key at the event's main revision − 1; null if it did not exist or is
      *     compacted. Called on the owner's thread, at most once per event, and only on demand
      */
-    public WatchHub(long currentRevision, long compactRevision, Function<Event, @Nullable KeyValue> prevKvs) {
-        this(currentRevision, compactRevision, prevKvs, new RecentRevisions(), FORMER_BYTES_MAX);
+    public WatchHub(
+            long currentRevision, long compactRevision, Function<Event, @Nullable KeyValue> prevKvs, HeapBudget heap) {
+        this(
+                currentRevision,
+                compactRevision,
+                prevKvs,
+                new RecentRevisions(heap),
+                Math.min(FORMER_BYTES_MAX, heap.heapBytes() / 64));
     }
 
     /** @param formerBytesMax limit for the previous values sent in one flush */
@@ -159,31 +177,56 @@ public final class WatchHub {
 
     /** Adds a main revision, its events in sub-revision order. Sessions receive them at the next {@link #flush}. */
     public void publish(long revision, List<Event> events) {
+        advanceTo(revision);
+        List<SharedEvent> shared = new ArrayList<>(events.size());
+        for (Event event : events) {
+            shared.add(match(event, Integer.MAX_VALUE));
+        }
+        deliver();
+        recent.add(revision, shared);
+    }
+
+    /** The same for a revision that is too large for memory. @param scan visits its events while the visitor returns true */
+    public void publishLarge(long revision, Consumer<Predicate<Event>> scan) {
+        advanceTo(revision);
+        scan.accept(event -> {
+            match(event, LARGE_EVENTS_MAX);
+            return watchers.size() > 0;
+        });
+        deliver();
+        recent.clear();
+    }
+
+    private void advanceTo(long revision) {
         if (revision != currentRevision + 1) { // not Checks.check, which would box both numbers on every write
             throw new AssertionError("revision " + revision + " after " + currentRevision);
         }
         currentRevision = revision;
-        List<SharedEvent> shared = new ArrayList<>(events.size());
-        for (Event event : events) {
-            SharedEvent one = new SharedEvent(event, prevKvs);
-            shared.add(one);
-            long plain = one.bytes();
-            watchers.match(event.kv().key(), registration -> match(registration, one));
-            formerBytes += one.bytes() - plain;
-        }
+    }
+
+    private SharedEvent match(Event event, int eventsMax) {
+        SharedEvent one = new SharedEvent(event, prevKvs);
+        long plain = one.bytes();
+        long deletedBefore = deletedBytes;
+        watchers.match(event.kv().key(), registration -> match(registration, one, eventsMax));
+        formerBytes += one.bytes() - plain;
+        deletedBytes += deletedBytes == deletedBefore ? 0 : WatchEvent.OBJECT_BYTES + plain;
         unregisterOverrun();
+        return one;
+    }
+
+    private void deliver() {
         for (Registration registration : matched) {
             if (registration.overrun) {
                 continue;
             }
             Session session = registration.session;
-            if (session.add(new WatcherEvents(registration.ticket, revision, registration.matched))) {
+            if (session.add(new WatcherEvents(registration.ticket, currentRevision, registration.matched))) {
                 unflushed.add(session);
             }
             registration.matched = List.of();
         }
         matched.clear();
-        recent.add(revision, shared);
     }
 
     /**
@@ -193,14 +236,14 @@ public final class WatchHub {
      */
     private void unregisterOverrun() {
         long delivered = currentRevision - 1;
-        for (Registration registration : matched) {
-            if (registration.overrun) {
-                Session session = registration.session;
-                remove(session.subscriber, registration.ticket);
-                flush(session, delivered);
-                session.subscriber.tell(new HubReply.Overrun(token, delivered, registration.ticket));
-            }
+        for (Registration registration : overrun) {
+            registration.pin.hold(delivered);
+            Session session = registration.session;
+            remove(session.subscriber, registration.ticket);
+            flush(session, delivered);
+            session.subscriber.tell(new HubReply.Overrun(token, delivered, registration.ticket));
         }
+        overrun.clear();
     }
 
     /** Sends each affected session one message with everything published since the last flush, unless it is held. */
@@ -210,6 +253,7 @@ public final class WatchHub {
         }
         unflushed.clear();
         formerBytes = 0;
+        deletedBytes = 0;
     }
 
     private void flush(Session session, long revision) {
@@ -302,21 +346,24 @@ public final class WatchHub {
         HANDLE.apply(this, command).ifPresent(command.session()::tell);
     }
 
-    private void match(Registration registration, SharedEvent event) {
+    private void match(Registration registration, SharedEvent event, int eventsMax) {
         if (currentRevision < registration.fromRevision || !registration.selection.acceptsType(event.event())) {
             return;
         }
-        if (registration.overrun) {
-            return;
-        }
+
         if (registration.matched.isEmpty()) {
             matched.add(registration);
         }
-        if (registration.selection.prevKv() && formerBytes >= formerBytesMax) {
+        boolean isDelete = event.event().type() == Event.Type.DELETE;
+        if (registration.selection.prevKv() && formerBytes >= formerBytesMax
+                || isDelete && deletedBytes >= formerBytesMax
+                || registration.matched.size() == eventsMax) {
+            overrun.add(registration);
             registration.overrun = true;
             registration.matched = List.of();
             return;
         }
+        deletedBytes += isDelete ? Long.BYTES : 0;
         registration.matched =
                 RecentRevisions.join(registration.matched, event.asList(registration.selection.prevKv()));
     }
@@ -332,7 +379,8 @@ public final class WatchHub {
             return Optional.of(new HubReply.Behind(token, currentRevision, join.ticket(), compactRevision));
         }
         Session session = sessions.computeIfAbsent(join.session(), Session::new);
-        Registration registration = new Registration(session, join.ticket(), join.selection(), join.nextRevision());
+        Registration registration = new Registration(session, join);
+        join.pin().release();
         Checks.require(
                 session.registrations.put(join.ticket(), registration) == null,
                 "ticket: %s (expected: not used before)",
@@ -350,7 +398,9 @@ public final class WatchHub {
         boolean prevKv = join.selection().prevKv();
         return join.nextRevision() < compactRevision
                 ? prevKv || !join.resumed()
-                : join.nextRevision() == compactRevision && prevKv && !join.resumed();
+                : join.nextRevision() == compactRevision
+                        && prevKv
+                        && (!join.resumed() || join.pin().isHeld());
     }
 
     private Optional<HubReply> onLeave(HubCommand.Leave leave) {

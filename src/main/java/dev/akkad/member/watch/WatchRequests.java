@@ -46,7 +46,7 @@ final class WatchRequests {
         } else {
             long id = create.watchId() == 0 ? feed.ids().pick() : create.watchId();
             EventSelection selection = new EventSelection(range, create.noPut(), create.noDelete(), create.prevKv());
-            Watcher watcher = new Watcher(id, ++numbers, selection, create, permit);
+            Watcher watcher = new Watcher(id, ++numbers, selection, create, permit, feed.pin());
             feed.add(watcher);
             hub.askRevision(revision -> created(watcher, revision));
         }

@@ -5,8 +5,10 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.member.ReadPins;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.WatchMemory;
 import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.supervision.Supervision;
 import java.time.Duration;
@@ -35,12 +37,14 @@ final class WatchSession implements SessionPorts {
     private final TimerScheduler<SessionCommand> timers;
     private final Parts parts;
     private final SessionState state;
+    private final WatchMemory.Share memory;
     private @Nullable SessionCommand interrupted;
 
     private WatchSession(ActorRef<SessionCommand> self, TimerScheduler<SessionCommand> timers, Parts parts) {
         this.self = self;
         this.timers = timers;
         this.parts = parts;
+        this.memory = parts.listener().memory();
         Outbox outbox = new Outbox(parts.settings().fragmentBytesMax(), Outbox.EVENTS_MAX);
         this.state = new SessionState(self::tell, outbox, this);
         parts.meters().sessions.add(1);
@@ -78,7 +82,7 @@ final class WatchSession implements SessionPorts {
 
     @Override
     public void send(WatchResponse response) {
-        parts.meters().sentEvents.add(response.events().size());
+        parts.meters().sentEvents.add(response.eventCount());
         parts.listener().onResponse(response);
     }
 
@@ -117,5 +121,20 @@ final class WatchSession implements SessionPorts {
     @Override
     public void retryLater() {
         timers.startSingleTimer(SessionCommand.RetryDue.INSTANCE, RETRY_DELAY);
+    }
+
+    @Override
+    public ReadPins.Pin pin() {
+        return parts.history().pin();
+    }
+
+    @Override
+    public void queued(long bytes) {
+        memory.addEvents(bytes);
+    }
+
+    @Override
+    public boolean isShortOfMemory() {
+        return memory.isFull();
     }
 }

@@ -1,5 +1,6 @@
 package dev.akkad.member.watch;
 
+import dev.akkad.member.ReadPins;
 import dev.akkad.member.WatchStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ final class Watcher {
     final long id;
     final EventSelection selection;
     final WatchPermit permit;
+    /** Keeps its events from a compaction, from a revision that was too large for the hub until it is synced again. */
+    final ReadPins.Pin pin;
     /** As requested by the client; 0 = from its creation on. */
     final long startRevision;
 
@@ -48,7 +51,14 @@ final class Watcher {
     /** Cancelled. */
     boolean gone;
 
-    Watcher(long id, long number, EventSelection selection, WatchStream.Create create, WatchPermit permit) {
+    Watcher(
+            long id,
+            long number,
+            EventSelection selection,
+            WatchStream.Create create,
+            WatchPermit permit,
+            ReadPins.Pin pin) {
+        this.pin = pin;
         this.number = number;
         this.id = id;
         this.selection = selection;

@@ -1,13 +1,15 @@
 package dev.akkad.server.config;
 
+import dev.akkad.base.HeapBudget;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.server.flags.StartupException;
+import java.time.Duration;
 import java.util.List;
 
-/** Reads the limits of requests, the log and the store. */
+/** Reads the limits of requests, the log, the store and the heap. */
 record LimitFlags(FlagValues values, List<String> warnings) {
     private static final long REQUEST_BYTES_RECOMMENDED = 10L << 20;
     private static final long QUOTA_BYTES_DEFAULT = 2L << 30;
@@ -36,7 +38,11 @@ record LimitFlags(FlagValues values, List<String> warnings) {
                 Math.min(values.number("snapshot-catchup-entries"), ENTRIES_MAX),
                 logBytesMax,
                 QueueLimits.forLog(logBytesMax),
-                sizes);
+                sizes,
+                new MemberSettings.Heap(
+                        new HeapBudget(heapBytes),
+                        values.bool("enforce-heap-limit"),
+                        values.durationAtLeast("compaction-hold-timeout", Duration.ZERO)));
     }
 
     /** A generous flag is common and seldom used up, so it is lowered to what the heap allows, not refused. */

@@ -111,6 +111,7 @@ public final class Flags {
                 ignored("max-wals", UINT, "5", "There are no log files to keep."),
                 ignored("memory-mlock", BOOL, "false", "Memory is not locked.").orExperimental(),
                 honoured("quota-backend-bytes", INT, "0", "Raise NOSPACE above this size; 0 = 2 GiB, < 0 = never."),
+                honoured("enforce-heap-limit", BOOL, "true", "Refuse writes before the data fill a voter's heap."),
                 ignored("backend-bbolt-freelist-type", TEXT, "map", "There is no bbolt.")
                         .orExperimental(),
                 ignored("backend-batch-interval", DURATION, "0s", "The store is written once a second."),
@@ -348,6 +349,11 @@ public final class Flags {
                         .orExperimental(),
                 honoured("compaction-sleep-interval", DURATION, "0s", "Pause between those batches; 0 = 10ms.")
                         .orExperimental(),
+                honoured(
+                        "compaction-hold-timeout",
+                        DURATION,
+                        "5m",
+                        "How long a running read may keep compacted revisions."),
                 honoured(
                                 "bootstrap-defrag-threshold-megabytes",
                                 UINT,

@@ -2,6 +2,7 @@ package dev.akkad.store.state;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.ChecksumVisitor;
+import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.table.Row;
 import dev.akkad.store.table.TableCursor;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -35,15 +37,33 @@ final class PendingRevisions {
     /** What a scan visits: whole records or their heads. */
     record Form<T>(Durable<T> durable, Function<T, Revision> revision, Function<Row, T> ofPending) {}
 
-    private static final Comparator<Row> BY_REVISION = Comparator.comparing(Row::revision);
+    private static final Comparator<PendingRows> BY_REVISION = Comparator.comparing(PendingRows::first);
 
     /** Ascending. Not linked: one dead node in the old generation would keep all later ones alive. */
-    private final List<Row> rows = new ArrayList<>();
+    private final List<PendingRows> rows = new ArrayList<>();
 
     private final NavigableSet<Revision> removed = new ConcurrentSkipListSet<>();
 
-    synchronized void put(Row row) {
-        rows.add(row);
+    /** Adds a row here and to the batch that is being staged. Returns the bytes of its key, if it was packed. */
+    synchronized int put(Row row, List<PendingRows> staged) {
+        Bytes deleted = row.tombstone() ? KeyValueCodec.keyOfTombstone(row.value()) : null;
+        if (deleted == null) {
+            add(new PendingRows.One(row), staged);
+            return 0;
+        }
+        if (!staged.isEmpty()
+                && staged.get(staged.size() - 1) instanceof PendingRows.Tombstones last
+                && last.takes(row.revision())) {
+            return last.add(deleted);
+        }
+        PendingRows.Tombstones next = new PendingRows.Tombstones(row.revision(), deleted);
+        add(next, staged);
+        return next.add(deleted);
+    }
+
+    private void add(PendingRows next, List<PendingRows> staged) {
+        rows.add(next);
+        staged.add(next);
     }
 
     void remove(Revision revision) {
@@ -54,17 +74,19 @@ final class PendingRevisions {
         return removed.contains(revision);
     }
 
+    /** It finds no packed tombstone. */
     synchronized @Nullable Row find(Revision revision) {
         int at = ceiling(revision);
-        return at < rows.size() && rows.get(at).revision().equals(revision) ? rows.get(at) : null;
-    }
-
-    private synchronized List<Row> between(Revision from, Revision to) {
-        return new ArrayList<>(rows.subList(ceiling(from), ceiling(to)));
+        return at < rows.size()
+                        && rows.get(at) instanceof PendingRows.One one
+                        && one.first().equals(revision)
+                ? one.row()
+                : null;
     }
 
     private int ceiling(Revision revision) {
-        int at = Collections.binarySearch(rows, new Row(revision, false, Bytes.EMPTY), BY_REVISION);
+        int at =
+                Collections.binarySearch(rows, new PendingRows.One(new Row(revision, false, Bytes.EMPTY)), BY_REVISION);
         return at < 0 ? -at - 1 : at;
     }
 
@@ -77,24 +99,38 @@ final class PendingRevisions {
     }
 
     /** The changes to a range of revisions at one moment. Those on disk count up to {@code firstPending}. */
-    private record Overlay(Revision from, Revision firstPending, Set<Revision> hidden, List<Row> rows) {}
-
-    private Overlay overlay(long fromMain, long toMain) {
-        Revision from = new Revision(Math.max(fromMain, 0), 0);
-        Revision to = new Revision(Math.max(toMain, from.main()), 0);
-        Set<Revision> hidden = new HashSet<>(removed.subSet(from, to));
-        List<Row> pending = between(from, to);
-        Revision firstPending = pending.isEmpty() ? to : pending.get(0).revision();
-        pending.removeIf(row -> hidden.contains(row.revision()));
-        return new Overlay(from, firstPending, hidden, pending);
+    private record Overlay(Revision from, Revision firstPending, Set<Revision> hidden, Iterator<Row> rows) {
+        void visitPending(Predicate<Row> visitor) {
+            while (rows.hasNext()) {
+                Row row = rows.next();
+                if (row.revision().compareTo(from) >= 0 && !hidden.contains(row.revision()) && !visitor.test(row)) {
+                    return;
+                }
+            }
+        }
     }
 
-    /** Visits {@code fromMain} ≤ main &lt; {@code toMain}, durable and then pending, in ascending order. */
-    <T> void scan(Form<T> form, long fromMain, long toMain, Predicate<T> visitor) throws IOException {
-        if (toMain <= fromMain) {
+    private Overlay overlay(Revision from, long toMain) {
+        Revision to = toMain > from.main() ? new Revision(toMain, 0) : from;
+        Set<Revision> hidden = new HashSet<>(removed.subSet(from, to));
+        synchronized (this) {
+            // Inside a main revision, the rows before may reach beyond its place.
+            List<PendingRows> pending = rows.subList(Math.max(0, ceiling(from) - Long.signum(from.sub())), ceiling(to));
+            return new Overlay(
+                    from, pending.isEmpty() ? to : pending.get(0).first(), hidden, PendingRows.rowsOf(pending));
+        }
+    }
+
+    static Revision startOf(long main) {
+        return new Revision(Math.max(main, 0), 0);
+    }
+
+    /** Visits the revisions from {@code from} on with main &lt; {@code toMain}, durable and then pending, in ascending order. */
+    <T> void scan(Form<T> form, Revision from, long toMain, Predicate<T> visitor) throws IOException {
+        if (toMain <= from.main()) {
             return;
         }
-        Overlay overlay = overlay(fromMain, toMain);
+        Overlay overlay = overlay(from, toMain);
         try (TableCursor<T> cursor = form.durable.between(overlay.from, overlay.firstPending)) {
             for (T record = cursor.next(); record != null; record = cursor.next()) {
                 if (!overlay.hidden.contains(form.revision.apply(record)) && !visitor.test(record)) {
@@ -102,22 +138,21 @@ final class PendingRevisions {
                 }
             }
         }
-        for (Row row : overlay.rows) {
-            if (!visitor.test(form.ofPending.apply(row))) {
-                return;
-            }
-        }
+        overlay.visitPending(row -> visitor.test(form.ofPending.apply(row)));
     }
 
     /** The same for their checksums. */
     void scanChecksums(Tables durable, long fromMain, long toMain, ChecksumVisitor visitor) {
-        Overlay overlay = overlay(fromMain, toMain);
+        Overlay overlay = overlay(startOf(fromMain), toMain);
         ChecksumVisitor unlessHidden = (main, sub, tombstone, checksum, length) -> {
             if (!overlay.hidden.contains(new Revision(main, sub))) {
                 visitor.visit(main, sub, tombstone, checksum, length);
             }
         };
         durable.checksums(overlay.from, overlay.firstPending, overlay.hidden.isEmpty() ? visitor : unlessHidden);
-        overlay.rows.forEach(row -> visitor.visit(row.head()));
+        overlay.visitPending(row -> {
+            visitor.visit(row.head());
+            return true;
+        });
     }
 }

@@ -2,7 +2,6 @@ package dev.akkad.store.state;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.Revision;
-import dev.akkad.store.table.Row;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,17 +15,20 @@ final class StagedBatch {
     /** What a removal takes in the catalog. */
     private static final long REMOVAL_DISK_BYTES = 4;
 
-    final List<Row> rows = new ArrayList<>();
+    final List<PendingRows> rows = new ArrayList<>();
     final List<Revision> removed = new ArrayList<>();
     /** By their keys in {@code StoreFormat}; null = deleted. */
     final Map<Bytes, @Nullable Bytes> buckets = new HashMap<>();
 
-    /** Memory that the batch holds until it is durable. */
+    /** Memory that the batch holds until it is durable, as if no tombstone were packed. */
     long heldBytes;
     /** Change of the live bytes, without those of removed revisions. */
     long liveBytes;
 
     long diskBytes;
+
+    /** Its part of {@link TableStore#heapBytes}. */
+    long accountedBytes;
 
     /** Counts a record, or a removal if it has no value. Returns the memory that it holds. */
     long count(int keyBytes, @Nullable Bytes value, long liveBytesDelta) {
@@ -43,6 +45,7 @@ final class StagedBatch {
         buckets.putAll(later.buckets);
         heldBytes += later.heldBytes;
         diskBytes += later.diskBytes;
+        accountedBytes += later.accountedBytes;
         liveBytes += later.liveBytes;
     }
 }

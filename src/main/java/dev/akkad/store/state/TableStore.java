@@ -3,6 +3,7 @@ package dev.akkad.store.state;
 import static dev.akkad.base.Checks.check;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.HeapBudget;
 import dev.akkad.mvcc.ChecksumVisitor;
 import dev.akkad.mvcc.IndexCacheStorage;
 import dev.akkad.mvcc.RecentLists;
@@ -59,6 +60,9 @@ public final class TableStore implements CheckpointStore {
     /** And at most this while the disk is nearly full. */
     static final long SCARCE_BYTES = 1 << 20;
 
+    /** Removed records keep their slots until their table is copied, which is done once those take this much heap. */
+    private static final long GARBAGE_SLOT_BYTES = HeapBudget.ofThisProcess().heapBytes() / 32;
+
     private final Tables tables;
     private final RecentLists recentLists = new WeakLists();
     private final SpaceGuard space;
@@ -67,6 +71,7 @@ public final class TableStore implements CheckpointStore {
     private final StagingArea staging = new StagingArea();
     private final AtomicLong pendingBytes = new AtomicLong();
     private final AtomicLong pendingLiveBytes = new AtomicLong();
+    private final AtomicLong pendingAccountedBytes = new AtomicLong();
     private final AtomicInteger defragmentations = new AtomicInteger();
     /** Held while bytes move from pending to durable, so that they are always counted exactly once. */
     private final Object counting = new Object();
@@ -95,8 +100,9 @@ public final class TableStore implements CheckpointStore {
     public void putRevision(Revision revision, boolean tombstone, Bytes encodedKeyValue) {
         Row row = new Row(revision, tombstone, encodedKeyValue);
         int keyBytes = StoreFormat.revisionKeyBytes(tombstone);
-        revisions.put(row);
-        staging.unapplied().rows.add(row);
+        long accounted = TableSet.SLOT_BYTES + revisions.put(row, staging.unapplied().rows);
+        staging.unapplied().accountedBytes += accounted;
+        pendingAccountedBytes.addAndGet(accounted);
         staging.unapplied().diskBytes += tombstone ? encodedKeyValue.length() : 0; // the index repeats its key
 
         countStaged(keyBytes, encodedKeyValue, (long) keyBytes + encodedKeyValue.length());
@@ -183,16 +189,25 @@ public final class TableStore implements CheckpointStore {
 
     @Override
     public void scanRevisions(long fromMain, long toMain, RevisionVisitor visitor) {
+        scanRevisionsFrom(PendingRevisions.startOf(fromMain), toMain, visitor);
+    }
+
+    @Override
+    public void scanRevisionsFrom(Revision from, long toMain, RevisionVisitor visitor) {
         scan(
                 new PendingRevisions.Form<>(tables::rows, Row::revision, row -> row),
-                fromMain,
+                from,
                 toMain,
                 row -> visitor.visit(row.revision(), row.tombstone(), row.value()));
     }
 
     @Override
     public void scanHeads(long fromMain, long toMain, Predicate<RevisionHead> visitor) {
-        scan(new PendingRevisions.Form<>(tables::heads, RevisionHead::revision, Row::head), fromMain, toMain, visitor);
+        scan(
+                new PendingRevisions.Form<>(tables::heads, RevisionHead::revision, Row::head),
+                PendingRevisions.startOf(fromMain),
+                toMain,
+                visitor);
     }
 
     @Override
@@ -205,9 +220,9 @@ public final class TableStore implements CheckpointStore {
         }
     }
 
-    private <T> void scan(PendingRevisions.Form<T> form, long fromMain, long toMain, Predicate<T> visitor) {
+    private <T> void scan(PendingRevisions.Form<T> form, Revision from, long toMain, Predicate<T> visitor) {
         try {
-            revisions.scan(form, fromMain, toMain, visitor);
+            revisions.scan(form, from, toMain, visitor);
             tables.requireWhole(this);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -245,7 +260,13 @@ public final class TableStore implements CheckpointStore {
         space.checkCommit(batch.diskBytes);
         try {
             tables.write(
-                    this, new Tables.Batch(part.appliedIndex(), part.term(), batch.rows, batch.removed, batch.buckets));
+                    this,
+                    new Tables.Batch(
+                            part.appliedIndex(),
+                            part.term(),
+                            () -> PendingRows.rowsOf(batch.rows),
+                            batch.removed,
+                            batch.buckets));
         } catch (IOException e) {
             throw space.failed(SpaceGuard.Writer.STORE, e);
         }
@@ -254,6 +275,7 @@ public final class TableStore implements CheckpointStore {
         nextBatch++;
         revisions.forget(batch);
         pendingBytes.addAndGet(-batch.heldBytes);
+        pendingAccountedBytes.addAndGet(-batch.accountedBytes);
     }
 
     /** Takes the sizes of the last commit. Synchronized: that must not be a batch which still counts as pending. */
@@ -287,6 +309,20 @@ public final class TableStore implements CheckpointStore {
         synchronized (counting) {
             return Math.max(0, durable.liveBytes() + pendingLiveBytes.get());
         }
+    }
+
+    @Override
+    public long heapBytes() {
+        long pending = pendingAccountedBytes.get(); // first, so that a batch which is written just now is not missed
+        TableSet state = durable;
+        return pending + state.slotBytes() - Math.min(state.garbageSlotBytes(), GARBAGE_SLOT_BYTES);
+    }
+
+    @Override
+    public synchronized void release() {
+        buckets.map(Bucket.LEASE).clear();
+        durable = durable.withoutTables();
+        tables.discardWhenClosed();
     }
 
     @Override
@@ -328,6 +364,9 @@ public final class TableStore implements CheckpointStore {
      * @return false if there was nothing to do
      */
     public boolean reclaim(long quotaBytes) throws IOException {
+        if (durable.garbageSlotBytes() > GARBAGE_SLOT_BYTES) {
+            return free(0, Long.MAX_VALUE);
+        }
         long allowed = space.low() ? SCARCE_BYTES : Math.max(GARBAGE_BYTES, sizeInUseBytes());
         return free(quotaBytes > 0 ? Math.min(allowed, quotaBytes / GARBAGE_QUOTA_SHARE) : allowed, Long.MAX_VALUE);
     }

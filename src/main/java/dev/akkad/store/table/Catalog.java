@@ -5,6 +5,8 @@ import static dev.akkad.store.level.Checksums.crc32c;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.HeapBudget;
+import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
 import java.io.ByteArrayOutputStream;
@@ -52,6 +54,9 @@ final class Catalog {
     private static final int HEADER_BYTES = 8;
     private static final int MARK_BYTES = 8;
 
+    /** What a lease takes of the heap while a store is opened. */
+    private static final int BUCKET_RECORD_BYTES = 330;
+
     final Path path;
     private final TableSettings settings;
     private long wholeBytes;
@@ -80,9 +85,20 @@ final class Catalog {
         if (at == MARK_BYTES || at < syncedBytes(file)) {
             throw new DamagedException("catalog " + path + " is damaged: bad or missing record at byte " + at);
         }
+        requireHeap(
+                state.tables().values().stream().mapToLong(Listing::records).sum(),
+                state.buckets().size());
         bytes = at;
         isInDoubt = at < file.length;
         return state;
+    }
+
+    /** The index and the leases come later, and take up to three times as much again. */
+    private static void requireHeap(long revisions, long bucketRecords) {
+        long heapBytes = TableSet.SLOT_BYTES * revisions + BUCKET_RECORD_BYTES * bucketRecords;
+        if (heapBytes > HeapBudget.ofThisProcess().startBytesMax()) {
+            throw new HeapTooSmallException(4 * heapBytes);
+        }
     }
 
     private static int syncedBytes(byte[] file) {
@@ -204,7 +220,9 @@ final class Catalog {
                 state.tables().put(number, listing);
             }
         }
-        for (int count = in.readUInt32(); count > 0; count--) {
+        int records = in.readUInt32();
+        requireHeap(0, Math.max(records, state.buckets().size()));
+        for (int count = records; count > 0; count--) {
             Bytes key = Bytes.wrap(in.readByteArray());
             boolean isPresent = in.readBool();
             Bytes value = Bytes.wrap(in.readByteArray());

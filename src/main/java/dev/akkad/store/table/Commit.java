@@ -31,19 +31,21 @@ final class Commit {
         this.buffer = buffer;
     }
 
-    void append(List<Row> rows) throws IOException {
-        for (int next = 0; next < rows.size(); ) {
-            if (!tables.isEmpty() && last().last().compareTo(rows.get(next).revision()) >= 0) {
-                throw Slots.outOfOrder(rows.get(next).revision());
+    void append(Iterator<Row> rows) throws IOException {
+        while (rows.hasNext()) {
+            Row first = rows.next();
+            if (!tables.isEmpty() && last().last().compareTo(first.revision()) >= 0) {
+                throw Slots.outOfOrder(first.revision());
             }
             if (tables.isEmpty() || last().isSealed()) {
                 tables.add(Table.empty(directory.create()));
                 created.add(last().file());
             }
             try (TableWriter writer = new TableWriter(last(), settings, buffer)) {
-                do {
-                    writer.append(rows.get(next++));
-                } while (next < rows.size() && !writer.isFull());
+                writer.append(first);
+                while (rows.hasNext() && !writer.isFull()) {
+                    writer.append(rows.next());
+                }
                 set(tables.size() - 1, writer.finish(writer.isFull()), new BitSet());
             }
         }

@@ -7,6 +7,9 @@ import java.util.function.Predicate;
 
 /** The store at one commit: its applied index and its tables, in the order of their revisions. Immutable. */
 public final class TableSet {
+    /** What a record takes of the heap; see {@link Slots}. */
+    public static final int SLOT_BYTES = 16;
+
     /** What a record adds to a table's weight: many small ones make a large index. */
     private static final int RECORD_WEIGHT = 512;
 
@@ -17,6 +20,8 @@ public final class TableSet {
     private final long garbageBytes;
     private final long overheadBytes;
     private final long liveOverheadBytes;
+    private final long slots;
+    private final long removedSlots;
     final List<Table> tables;
 
     TableSet(long index, long term, List<Table> tables, long bucketBytes) {
@@ -30,6 +35,24 @@ public final class TableSet {
         this.overheadBytes = tables.stream().mapToLong(Table::overheadBytes).sum();
         this.liveOverheadBytes =
                 tables.stream().mapToLong(Table::liveOverheadBytes).sum();
+        this.slots = tables.stream().mapToLong(table -> table.slots().count()).sum();
+        this.removedSlots = tables.stream()
+                .mapToLong(table -> table.removed().cardinality())
+                .sum();
+    }
+
+    /** With the same index and live bytes, and without the memory. */
+    public TableSet withoutTables() {
+        return new TableSet(index, term, List.of(), liveBytes);
+    }
+
+    public long slotBytes() {
+        return SLOT_BYTES * slots;
+    }
+
+    /** The part that removed records take. */
+    public long garbageSlotBytes() {
+        return SLOT_BYTES * removedSlots;
     }
 
     public long index() {

@@ -1,5 +1,7 @@
 package dev.akkad.store.table;
 
+import dev.akkad.base.HeapBudget;
+
 /**
  * How tables are written.
  *
@@ -7,7 +9,9 @@ package dev.akkad.store.table;
  * @param sync false = {@code --unsafe-no-fsync}
  */
 public record TableSettings(int tableBytes, boolean sync) {
-    public static final TableSettings STANDARD = new TableSettings(32 << 20, true);
+    /** A start reads the open table at once, so a small heap gets small tables. */
+    public static final TableSettings STANDARD = new TableSettings(
+            (int) Math.min(32 << 20, HeapBudget.ofThisProcess().heapBytes() / 8), true);
 
     public TableSettings withoutSync() {
         return new TableSettings(tableBytes, false);

@@ -33,7 +33,7 @@ public final class Tables implements Closeable {
      * @param buckets records other than revisions; null = deleted
      */
     public record Batch(
-            long index, long term, List<Row> rows, List<Revision> removed, Map<Bytes, @Nullable Bytes> buckets) {}
+            long index, long term, Iterable<Row> rows, List<Revision> removed, Map<Bytes, @Nullable Bytes> buckets) {}
 
     /** Everything at one commit. Close the cursor. */
     public record View(TableSet state, TableCursor<Row> rows, SortedMap<Bytes, Bytes> buckets) {}
@@ -69,6 +69,9 @@ public final class Tables implements Closeable {
     private volatile boolean isClosed;
     /** The owner and the writers that have not left. */
     private int holders = 1;
+
+    private boolean discardsWhenClosed;
+    private volatile boolean isDiscarded;
 
     private Tables(
             TableDirectory directory,
@@ -164,13 +167,25 @@ public final class Tables implements Closeable {
     public synchronized void leave() {
         if (--holders == 0) {
             current.tables.forEach(table -> table.file().release());
+            if (discardsWhenClosed) {
+                isDiscarded = true;
+                synchronized (buckets) {
+                    current = current.withoutTables();
+                    buckets.clear();
+                }
+            }
         }
+    }
+
+    /** Once the last writer has left, the heap is freed too, and checksums can no longer be read. */
+    public synchronized void discardWhenClosed() {
+        discardsWhenClosed = true;
     }
 
     /** Call after a read by {@code by}. Throws if a later writer has removed records, so the read may be incomplete. */
     public void requireWhole(Object by) throws IOException {
         Object last = remover;
-        if (writer != by && last != null && last != by) {
+        if (isDiscarded || writer != by && last != null && last != by) {
             throw replaced();
         }
     }
@@ -184,7 +199,7 @@ public final class Tables implements Closeable {
             remover = by;
         }
         commit(batch.index(), batch.term(), batch.buckets(), List.of(), commit -> {
-            commit.append(batch.rows());
+            commit.append(batch.rows().iterator());
             commit.remove(batch.removed());
         });
     }
@@ -292,6 +307,9 @@ public final class Tables implements Closeable {
     List<Table> retain(Function<TableSet, List<Table>> choice) throws IOException {
         while (true) {
             TableSet seen = current;
+            if (isDiscarded) {
+                throw closed();
+            }
             List<Table> tables = choice.apply(seen);
             int retained = 0;
             while (retained < tables.size() && tables.get(retained).file().retain()) {

@@ -90,7 +90,7 @@ final class LongListsIT {
     }
 
     @Test
-    void aCompactionEndsAListWithEtcdsErrorAndANewPasswordDoesNot() throws NoSuchAlgorithmException {
+    void neitherACompactionNorANewPasswordEndsAList() throws NoSuchAlgorithmException {
         String hash = fill(10_000);
         cluster.enableAuthentication();
 
@@ -104,8 +104,7 @@ final class LongListsIT {
             cluster.etcdctl().run("del", "/l/0009999").ok();
             cluster.etcdctl().run("compaction", "10002", "--physical").ok();
         });
-        assertThat(overtaken.exit()).isOne();
-        assertThat(overtaken.stderr()).endsWith("Error: etcdserver: mvcc: required revision has been compacted\n");
+        assertThat(overtaken.ok()).startsWith(hash);
     }
 
     /** The response waits for {@code meanwhile} soon after it has begun. */

@@ -97,13 +97,18 @@ final class RangePartsTest {
     }
 
     @Test
-    void onlyACompactionPastItsRevisionEndsIt() {
+    void onlyARemovalPastItsRevisionEndsIt() {
         RangeParts parts = partsOfAll();
         long revision = kit.done(put("later", "")).revision();
 
-        kit.done(new Request.Compact(revision - 1, true));
+        kit.compactFully(revision - 1);
         assertThat(read(parts.next()).kvs()).isNotEmpty();
         kit.done(new Request.Compact(revision, true));
+        assertThat(read(parts.next()).kvs()).isNotEmpty();
+        assertThat(kit.machine.read(parts.request()))
+                .as("a new read")
+                .isEqualTo(new Outcome.Refused(EtcdError.COMPACTED));
+        kit.machine.compactSome(1, revision);
         assertThat(kit.machine.read(parts.next())).isEqualTo(new Outcome.Refused(EtcdError.COMPACTED));
     }
 
@@ -119,5 +124,27 @@ final class RangePartsTest {
         }
         assertThatThrownBy(() -> parts.after(new StoredKeyValues.Builder().build()))
                 .isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void aCompactionBelowItsRevisionDoesNotRestartARead() {
+        kit.done(put("a", "1"));
+        long revision = kit.done(put("a", "2")).revision();
+        ReadBudget compacting = new ReadBudget() {
+            @Override
+            public boolean take(long bytes) {
+                kit.compactFully(revision);
+                return true;
+            }
+
+            @Override
+            public void giveBack() {
+                throw new AssertionError("the read began again");
+            }
+        };
+
+        assertThat(kit.machine.read(MachineKit.get(MachineKit.key("a")), compacting))
+                .isInstanceOf(Outcome.Done.class);
+        assertThat(kit.machine.finishedCompactRevision()).isEqualTo(revision);
     }
 }

@@ -3,7 +3,9 @@ package dev.akkad.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.HeapBudget;
 import dev.akkad.member.MemberContexts;
+import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.raft.ConfigChange;
@@ -24,7 +26,8 @@ final class LogTrimmerTest {
     private final LogTrimmer trimmer = new LogTrimmer(
             new MemberSettings.Limits(0, 1 << 20, 128, 10_000, 5_000, 256 << 20),
             member.env().settings().timing(),
-            id -> false);
+            id -> false,
+            new MemberHeap(HeapBudget.UNLIMITED));
 
     @BeforeEach
     void lead() {

@@ -10,6 +10,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.MemberContexts;
+import dev.akkad.member.ReadPins;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -167,5 +168,27 @@ final class StoreMaintenanceTest {
         writeStore();
 
         assertThat(reclaimer.getAllReceived()).containsExactly(ReclaimCommand.Reclaim.INSTANCE);
+    }
+
+    @Test
+    void aRunningReadKeepsOnlyWhatItSeesAndDelaysNoPut() {
+        Request.Put put = new Request.Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false);
+        apply(put);
+        apply(put);
+        ReadPins.Pin pin = member.inFlight().pins.pin().hold(machine.revision());
+
+        List<Outcome> physical = overwriteAndCompact();
+        hashOne();
+
+        assertThat(machine.removedRevisions()).isOne();
+        assertThat(machine.history().retainedRevision()).isEqualTo(3);
+        assertThat(apply(put)).hasSize(1);
+        assertThat(physical).isEmpty();
+
+        pin.close();
+        keyspace.run(StoreMaintenance.CompactSome.INSTANCE);
+
+        assertThat(machine.removedRevisions()).isEqualTo(2);
+        assertThat(physical).hasSize(1);
     }
 }

@@ -6,18 +6,24 @@ import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.MachineKit;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.MemberContexts;
+import dev.akkad.member.ReadPins;
+import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.watch.EventSelection;
 import dev.akkad.member.watch.HistoryReader;
 import dev.akkad.mvcc.KeyRange;
+import dev.akkad.wire.WatchWire;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,9 +32,11 @@ import org.junit.jupiter.api.Timeout;
 final class MachineHistoryTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final EventSelection EVENTS = new EventSelection(KeyRange.single(KEY), false, false, false);
+    private static final EventSelection WITH_PREVIOUS = new EventSelection(MachineKit.ALL, false, false, true);
 
     private final ActorTestKit kit = ActorTestKit.create();
     private final MemberContext member = MemberContexts.of(1, List.of());
+    private final ReadPins.Pin pin = member.inFlight().pins.pin();
 
     @AfterEach
     void shutdown() {
@@ -44,9 +52,9 @@ final class MachineHistoryTest {
         kit.spawn(Behaviors.setup(context -> {
             Supervision supervision = new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {});
             HistoryReader history = new MachineHistory(
-                    member.machineState(),
+                    member.forReaders(),
                     Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision));
-            history.read(new HistoryReader.Request(selection, from, to, 100, 1 << 20), result::complete);
+            history.read(new HistoryReader.Request(selection, from, to, 100, 1 << 20, pin), result::complete);
             return Behaviors.empty();
         }));
         return result.get();
@@ -81,5 +89,61 @@ final class MachineHistoryTest {
                 .isInstanceOfSatisfying(
                         HistoryReader.Read.class,
                         found -> assertThat(found.events().size()).isEqualTo(2));
+    }
+
+    /** Revision 12 deletes ten large values, and 13 follows it. */
+    private MachineKit largeDelete() {
+        MachineKit machine = new MachineKit();
+        IntStream.range(0, 10).forEach(i -> machine.done(MachineKit.put("k" + i, "v".repeat(300_000))));
+        machine.done(MachineKit.delete(MachineKit.ALL));
+        machine.done(MachineKit.put("later", ""));
+        member.machineState().publishMachine(machine.machine);
+        return machine;
+    }
+
+    private static List<WatchEvent> partAfter(HistoryReader.Large large, WatchEvent last) {
+        CompletableFuture<List<WatchEvent>> part = new CompletableFuture<>();
+        large.rest().readAfter(last.event().revision(), part::complete);
+        return part.join();
+    }
+
+    @Test
+    void aLargeRevisionComesInPartsOfTheAnnouncedLengthAlsoAfterACompaction() throws Exception {
+        MachineKit machine = largeDelete();
+        assertThat(((HistoryReader.Read) read(WITH_PREVIOUS, 11, 14)).nextRevision())
+                .isEqualTo(12);
+        assertThat(pin.isHeld()).isFalse();
+        HistoryReader.Large large = (HistoryReader.Large) read(WITH_PREVIOUS, 12, 14);
+        assertThat(pin.revision()).hasValue(11);
+
+        machine.done(new Request.Compact(13, false));
+        machine.machine.compactSome(1000, 11);
+
+        List<WatchEvent> rest = new ArrayList<>(partAfter(large, large.first()));
+        while (rest.size() < large.rest().count()) {
+            List<WatchEvent> part = partAfter(large, rest.get(rest.size() - 1));
+            assertThat(part.size()).isBetween(1, 2);
+            rest.addAll(part);
+        }
+        assertThat(rest.stream().map(event -> event.prevKv().value().length()))
+                .hasSize(9)
+                .containsOnly(300_000);
+        assertThat(rest.stream()
+                        .mapToLong(event -> WatchWire.eventSize(event.event(), event.prevKv()))
+                        .sum())
+                .isEqualTo(large.rest().bytes());
+    }
+
+    @Test
+    void aRemovalThatPassesThePinEndsTheReadBeforeAnyHole() throws Exception {
+        MachineKit machine = largeDelete();
+        HistoryReader.Large large = (HistoryReader.Large) read(WITH_PREVIOUS, 12, 14);
+
+        machine.done(new Request.Compact(13, false));
+        machine.machine.compactSome(1, 13);
+
+        assertThat(partAfter(large, large.first()).size()).isZero();
+        assertThat(read(WITH_PREVIOUS, 12, 14)).isInstanceOf(HistoryReader.Unavailable.class);
+        assertThat(read(WITH_PREVIOUS, 12, 14)).isEqualTo(new HistoryReader.Compacted(13));
     }
 }

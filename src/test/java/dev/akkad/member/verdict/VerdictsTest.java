@@ -2,6 +2,7 @@ package dev.akkad.member.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.base.HeapBudget;
 import dev.akkad.machine.request.LastBackup;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
@@ -320,5 +321,23 @@ final class VerdictsTest {
 
         m1.set("liveBytes", 0);
         assertThat(commands()).containsExactly("here akkadctl compaction 10", "here akkadctl defrag --cluster");
+    }
+
+    @Test
+    void aFillingHeapNamesTheOptionThatWouldDo() {
+        long limit = new HeapBudget(256 << 20).limitBytes();
+        m1.set("enforcesHeap", true);
+        m2.set("heapBytes", 256 << 20).set("heapDataBytes", limit / 4 * 3);
+        says(Kind.HEALTHY, "3 of 3");
+        m2.set("heapDataBytes", limit / 10 * 9);
+        says(Kind.HEAP_NEARLY_FULL, "The heap of m2", "Puts will be refused", "Restart m2 with -Xmx384m");
+        m2.set("heapDataBytes", limit - 1000);
+        says(Kind.HEAP_FULL, "Puts are refused", "compaction 10");
+
+        m1.set("enforcesHeap", false);
+        says(Kind.HEAP_NEARLY_FULL, "No write is refused");
+        m1.set("enforcesHeap", true);
+        m2.isVoter = false;
+        says(Kind.HEAP_NEARLY_FULL, "No write is refused");
     }
 }

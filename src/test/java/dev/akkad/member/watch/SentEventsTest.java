@@ -3,6 +3,7 @@ package dev.akkad.member.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.member.ReadPins;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.Event;
@@ -22,7 +23,8 @@ final class SentEventsTest {
             1,
             new EventSelection(RANGE, false, false, false),
             new WatchStream.Create(1, RANGE, 0, false, false, false, false, false),
-            WatchPermit.ALWAYS);
+            WatchPermit.ALWAYS,
+            ReadPins.none());
 
     /** Thousands of quiet streams stay open for days: if each retained its last events, that would add up. */
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.HeapBudget;
+import dev.akkad.member.ReadPins;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import dev.akkad.member.watch.World.Change;
@@ -86,7 +88,7 @@ class WatchHubTest {
         world.compact(8);
         join(1, key("a"), 7);
         join(2, key("a"), 8);
-        world.hub.handle(new HubCommand.Join(world.hub.token(), session, 3, key("a"), 7, true));
+        world.hub.handle(new HubCommand.Join(world.hub.token(), session, 3, key("a"), 7, true, ReadPins.none()));
 
         assertThat(told.get(0)).isEqualTo(new HubReply.Behind(world.hub.token(), 11, 1, 8));
         assertThat(told.get(1)).isInstanceOf(HubReply.Joined.class);
@@ -101,7 +103,7 @@ class WatchHubTest {
         }
         world.compact(8);
         EventSelection withPrevKv = new EventSelection(key("a").range(), false, false, true);
-        world.hub.handle(new HubCommand.Join(world.hub.token(), session, 1, withPrevKv, 7, true));
+        world.hub.handle(new HubCommand.Join(world.hub.token(), session, 1, withPrevKv, 7, true, ReadPins.none()));
 
         assertThat(told).containsExactly(new HubReply.Behind(world.hub.token(), 11, 1, 8));
     }
@@ -194,7 +196,7 @@ class WatchHubTest {
     @Test
     void commandForAnEarlierHubIsIgnored() {
         world.hub.handle(new HubCommand.ReadRevision(new HubToken(), session, 1));
-        world.hub.handle(new HubCommand.Join(new HubToken(), session, 1, key("a"), 2, false));
+        world.hub.handle(new HubCommand.Join(new HubToken(), session, 1, key("a"), 2, false, ReadPins.none()));
 
         assertThat(told).isEmpty();
         assertThat(world.hub.watcherCount()).isZero();
@@ -216,17 +218,27 @@ class WatchHubTest {
     @Test
     void previousVersionIsLookedUpOnceAnEventAndOnlyWhenWanted() {
         AtomicInteger lookups = new AtomicInteger();
-        WatchHub hub = new WatchHub(1, -1, event -> {
-            lookups.incrementAndGet();
-            return world.prevKvEver(event);
-        });
+        WatchHub hub = new WatchHub(
+                1,
+                -1,
+                event -> {
+                    lookups.incrementAndGet();
+                    return world.prevKvEver(event);
+                },
+                HeapBudget.UNLIMITED);
         world.write(new Change("a", "1"));
         world.write(new Change("a", "2"));
         world.applyAll();
         KeyRange a = KeyRange.single(Bytes.utf8("a"));
         for (long ticket = 1; ticket <= 3; ticket++) {
             hub.handle(new HubCommand.Join(
-                    hub.token(), session, ticket, new EventSelection(a, false, false, ticket > 1), 2, false));
+                    hub.token(),
+                    session,
+                    ticket,
+                    new EventSelection(a, false, false, ticket > 1),
+                    2,
+                    false,
+                    ReadPins.none()));
         }
         told.clear();
         List<Event> first = List.of(world.select(key("a"), 2).get(0).event());
@@ -254,7 +266,8 @@ class WatchHubTest {
             world.put("a", "x");
         }
         for (int ticket = 1; ticket <= 3; ticket++) {
-            assertThat(world.hub.handle(new HubCommand.Join(world.hub.token(), session, ticket, key("a"), 2, false)))
+            assertThat(world.hub.handle(new HubCommand.Join(
+                            world.hub.token(), session, ticket, key("a"), 2, false, ReadPins.none())))
                     .isEqualTo(ticket == 1);
         }
         world.hub.handle(new HubCommand.ReadRevision(world.hub.token(), session, 9));
@@ -277,8 +290,8 @@ class WatchHubTest {
             world.put("a", "x");
         }
         List<HubReply> other = new ArrayList<>();
-        world.hub.handle(new HubCommand.Join(world.hub.token(), session, 1, key("a"), 2, false));
-        world.hub.handle(new HubCommand.Join(world.hub.token(), other::add, 1, key("a"), 3, false));
+        world.hub.handle(new HubCommand.Join(world.hub.token(), session, 1, key("a"), 2, false, ReadPins.none()));
+        world.hub.handle(new HubCommand.Join(world.hub.token(), other::add, 1, key("a"), 3, false, ReadPins.none()));
         assertThat(other).singleElement().isInstanceOf(HubReply.Joined.class);
 
         world.hub.handle(new HubCommand.Close(world.hub.token(), session));
@@ -288,7 +301,8 @@ class WatchHubTest {
     }
 
     private void join(long ticket, EventSelection selection, long nextRevision) {
-        world.hub.handle(new HubCommand.Join(world.hub.token(), session, ticket, selection, nextRevision, false));
+        world.hub.handle(new HubCommand.Join(
+                world.hub.token(), session, ticket, selection, nextRevision, false, ReadPins.none()));
         world.hub.takeTurn();
     }
 

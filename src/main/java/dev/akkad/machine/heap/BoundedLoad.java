@@ -1,0 +1,81 @@
+package dev.akkad.machine.heap;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.base.HeapTooSmallException;
+import dev.akkad.base.PrefixCoded;
+import dev.akkad.lease.Lease;
+import dev.akkad.lease.Leases;
+import dev.akkad.machine.storage.MachineStore;
+import dev.akkad.mvcc.IndexSize;
+import dev.akkad.mvcc.KeyValue;
+import dev.akkad.mvcc.KeyValueCodec;
+import dev.akkad.mvcc.Keyspace;
+
+/** Loads the leases and the index within a bound on their heap. If they do not fit, it estimates what they need. */
+public final class BoundedLoad {
+    private final MachineStore store;
+    private final long bytesMax;
+    private long leaseBytes;
+
+    // Of the estimate.
+    private Bytes lastKey = Bytes.EMPTY;
+    private long keys;
+    private long keyBytes;
+    private long overwrites;
+    private long overwriteBytes;
+
+    public BoundedLoad(MachineStore store, long bytesMax) {
+        this.store = store;
+        this.bytesMax = bytesMax;
+    }
+
+    /**
+     * @param leases empty; gets the stored ones, with their keys
+     * @throws HeapTooSmallException before the heap is exhausted
+     */
+    public Keyspace load(Keyspace.Compacted compacted, Leases leases) {
+        store.scan(MachineStore.Bucket.LEASE, (key, value) -> {
+            leaseBytes += HeapAccount.LEASE_BYTES;
+            return true;
+        });
+        long room = bytesMax - leaseBytes - store.heapBytes();
+        if (room < 0) {
+            throw tooSmall(compacted);
+        }
+        store.scan(MachineStore.Bucket.LEASE, (key, value) -> {
+            leases.grant(Lease.decode(value));
+            return true;
+        });
+        try {
+            return Keyspace.open(store, compacted, leases::restore, () -> room - leases.attachedBytes());
+        } catch (HeapTooSmallException partial) {
+            leases.release();
+            throw tooSmall(compacted);
+        }
+    }
+
+    /** The estimate keeps no keys. It errs upwards, because keys share less in the order of their writes. */
+    private HeapTooSmallException tooSmall(Keyspace.Compacted compacted) {
+        store.scanHeads(0, Long.MAX_VALUE, head -> {
+            add(KeyValueCodec.decodeWithoutValue(head.withoutValue()), compacted.finishedRevision());
+            return true;
+        });
+        long historyBytes =
+                overwriteBytes / Math.max(1, overwrites) * Math.min(keys, overwrites) + 2 * Long.BYTES * overwrites;
+        return new HeapTooSmallException(Math.max(bytesMax, leaseBytes + store.heapBytes() + keyBytes + historyBytes));
+    }
+
+    private void add(KeyValue kv, long compacted) {
+        if (kv.version() == 0 || kv.version() > 1 && kv.modRevision() > compacted) {
+            overwrites++;
+            overwriteBytes += HeapCosts.PUT_BYTES + kv.key().length();
+            return;
+        }
+        int shared = PrefixCoded.sharedBytes(lastKey, kv.key());
+        // A leaf of a few dozen keys holds the shared part twice.
+        long packed = IndexSize.PACKED_KEY_BYTES + kv.key().length() - shared + shared / 16;
+        keyBytes += kv.lease() == 0 ? packed : 3 * packed;
+        keys++;
+        lastKey = kv.key();
+    }
+}

@@ -1,0 +1,40 @@
+package dev.akkad.machine.kv;
+
+import dev.akkad.mvcc.Event;
+import dev.akkad.mvcc.KeyValue;
+import dev.akkad.mvcc.KeyVersion;
+import dev.akkad.mvcc.Keyspace;
+import dev.akkad.mvcc.Revision;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Past changes, for watchers. Any thread may read them, and must then check {@link #retainedRevision}. */
+public final class History {
+    private final Keyspace keyspace;
+
+    public History(Keyspace keyspace) {
+        this.keyspace = keyspace;
+    }
+
+    /** See {@link Keyspace#retainedRevision}. */
+    public long retainedRevision() {
+        return keyspace.retainedRevision();
+    }
+
+    /** See {@link Keyspace#events}. */
+    public void events(Revision from, long toMain, Predicate<Event> visitor) {
+        keyspace.events(from, toMain, visitor);
+    }
+
+    /** The version that an event replaced; null if there was none, or only below the revision {@code oldest}. */
+    public @Nullable KeyValue previous(Event event, long oldest) {
+        KeyVersion replaced = keyspace.replaced(event, oldest);
+        return replaced == null ? null : keyspace.load(replaced);
+    }
+
+    /** Its encoded length, which needs no disk; 0 = none. */
+    public int previousLength(Event event, long oldest) {
+        KeyVersion replaced = keyspace.replaced(event, oldest);
+        return replaced == null ? 0 : keyspace.storedLength(replaced);
+    }
+}

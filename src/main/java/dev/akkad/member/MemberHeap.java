@@ -1,0 +1,60 @@
+package dev.akkad.member;
+
+import dev.akkad.base.HeapBudget;
+import dev.akkad.machine.heap.HeapAccount;
+import org.jspecify.annotations.Nullable;
+
+/** Divides what the data leave of this member's heap among queues, responses and watches. Thread-safe. */
+public final class MemberHeap {
+    /** The limits of the queues are made for a heap of at least this size, without data. */
+    private static final long QUEUES_HEAP_BYTES_MIN = 256L << 20;
+
+    private final HeapBudget budget;
+    private final double fullWorkingBytes;
+    private final WatchMemory watches = new WatchMemory(this::workingBytes);
+    private volatile @Nullable HeapAccount account;
+
+    public MemberHeap(HeapBudget budget) {
+        this.budget = budget;
+        this.fullWorkingBytes =
+                (double) new HeapBudget(Math.max(QUEUES_HEAP_BYTES_MIN, budget.heapBytes())).workingBytes(0);
+    }
+
+    /** Call with the account of each machine that is opened. */
+    public void follow(HeapAccount current) {
+        account = current;
+    }
+
+    public HeapBudget budget() {
+        return budget;
+    }
+
+    /** See {@link HeapAccount#bytes}; 0 until a store is open. */
+    public long dataBytes() {
+        HeapAccount current = account;
+        return current == null ? 0 : current.bytes();
+    }
+
+    public long reservedBytes() {
+        HeapAccount current = account;
+        return current == null ? 0 : current.reservedBytes();
+    }
+
+    public WatchMemory watches() {
+        return watches;
+    }
+
+    private long workingBytes() {
+        return budget.workingBytes(dataBytes());
+    }
+
+    /** What neither the data nor the open watches take. */
+    public long freeBytes() {
+        return budget.workingBytes(dataBytes() + watches.watcherBytes());
+    }
+
+    /** The limit of a queue, which shrinks with the free heap. */
+    public long scaled(long limit) {
+        return Math.round((double) limit * ((double) freeBytes() / fullWorkingBytes));
+    }
+}

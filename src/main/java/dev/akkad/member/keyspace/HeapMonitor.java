@@ -1,0 +1,41 @@
+package dev.akkad.member.keyspace;
+
+import dev.akkad.base.ByteCounts;
+import dev.akkad.base.HeapBudget;
+import dev.akkad.member.MemberHeap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reacts when this member's own data grow: it warns near their limit, and makes the watchers give way. */
+final class HeapMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(HeapMonitor.class);
+
+    private final MemberHeap heap;
+
+    /** 0 = the data are well below the limit. */
+    private long warnedAtBytes;
+
+    HeapMonitor(MemberHeap heap) {
+        this.heap = heap;
+    }
+
+    /** Call after each batch. Data that nothing limits get a new warning for each eighth, so the last names enough. */
+    void check() {
+        long bytes = heap.dataBytes();
+        if (!heap.budget().isNearLimit(bytes + bytes / 8)) {
+            warnedAtBytes = 0;
+        } else if (heap.budget().isNearLimit(bytes) && bytes > warnedAtBytes + warnedAtBytes / 8) {
+            warnedAtBytes = bytes;
+            LOG.warn(
+                    "the heap is nearly full: the data take {}, and their limit is {};"
+                            + " compact, delete keys, or start with {} in AKKAD_JAVA_OPTS",
+                    ByteCounts.text(bytes),
+                    ByteCounts.text(heap.budget().limitBytes()),
+                    HeapBudget.advisedOption(bytes));
+        }
+        int evicted = heap.watches().evictExcess();
+        if (evicted > 0) {
+            LOG.warn("ended {} watch streams, because the data need their part of the heap", evicted);
+        }
+    }
+}

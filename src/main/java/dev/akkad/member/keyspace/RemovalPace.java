@@ -1,0 +1,52 @@
+package dev.akkad.member.keyspace;
+
+import dev.akkad.base.HeapBudget;
+import dev.akkad.machine.Machine;
+import dev.akkad.member.ReadPins;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+
+/** Weighs the removal of compacted revisions against the reads that still need them, and against further entries. */
+final class RemovalPace {
+    /** While writes are refused for lack of room, or soon will be, reads delay a removal no longer than this. */
+    private static final long SHORTAGE_HOLD_MILLIS = 30_000;
+
+    private final MemberEnvironment env;
+    private final MachineState machineState;
+    private final ReadPins pins;
+    private final Machine machine;
+
+    /** The least that the data have taken since no removal was due. */
+    private long lowestBytes;
+
+    RemovalPace(KeyspaceActor.Shared shared, Machine machine) {
+        this.env = shared.env();
+        this.machineState = shared.machineState();
+        this.pins = shared.inFlight().pins;
+        this.machine = machine;
+        this.lowestBytes = machine.heap().bytes();
+    }
+
+    /** How far running reads let a compaction at {@code wanted} remove now. */
+    long removableUpTo(long wanted) {
+        long holdMillis = env.settings().limits().heap().compactionHold().toMillis();
+        if (machineState.spaceLow()
+                || !machine.alarms().isEmpty()
+                || env.heap().budget().isNearLimit(machine.heap().bytes())) {
+            holdMillis = isUrgent() ? 0 : Math.min(holdMillis, SHORTAGE_HOLD_MILLIS);
+        }
+        return pins.removableUpTo(wanted, env.clock().monotonicMillis(), holdMillis);
+    }
+
+    /**
+     * Whether further entries must wait for the removal. A member that catches up gets those at once which were
+     * admitted only after the others had finished it. Ask after each batch.
+     */
+    boolean isUrgent() {
+        HeapBudget budget = env.heap().budget();
+        long bytes = machine.heap().bytes();
+        boolean isDue = machine.finishedCompactRevision() < machine.compactRevision();
+        lowestBytes = isDue ? Math.min(lowestBytes, bytes) : bytes;
+        return bytes > budget.limitBytes() + budget.reserveBytes() && bytes - lowestBytes > budget.reserveBytes() / 2;
+    }
+}

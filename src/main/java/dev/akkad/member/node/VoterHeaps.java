@@ -1,0 +1,51 @@
+package dev.akkad.member.node;
+
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.request.Protocol;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerHeap;
+import dev.akkad.member.state.PeerState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The heaps that limit the cluster's data: those of the voters that are heard.
+ *
+ * @param members all that admit writes, each without knowing of the others' writes in flight
+ * @param areUpgraded false if a voter runs a release without the account, which would go on accepting writes
+ */
+record VoterHeaps(List<PeerHeap> heaps, int members, boolean areUpgraded, long atMillis) {
+    /** Longer than a pause of the garbage collector, which a nearly full heap makes likely. */
+    static final long SILENCE_MILLIS = 5000;
+
+    static VoterHeaps of(MemberEnvironment env, PeerState peers, List<MemberRecord> members) {
+        long now = env.clock().monotonicMillis();
+        List<PeerHeap> heaps = new ArrayList<>();
+        boolean areUpgraded = true;
+        for (MemberRecord voter :
+                members.stream().filter(member -> !member.learner()).toList()) {
+            OptionalLong heard = peers.connections.lastHeardMillis(voter.id());
+            areUpgraded &= !peers.protocols.predates(voter.id(), Protocol.HEAP_ACCOUNT);
+            if (voter.id() == env.settings().memberId()) {
+                heaps.add(new PeerHeap(voter.id(), env.heap().budget(), 0));
+            } else if (heard.isPresent()
+                    ? now - heard.getAsLong() <= SILENCE_MILLIS
+                    : peers.connections.isConnected(voter.id(), now)) {
+                PeerHeap.of(peers, voter.id(), now).ifPresent(heaps::add);
+            }
+        }
+        return new VoterHeaps(heaps, Math.max(1, members.size()), areUpgraded, now);
+    }
+
+    /** The one with the least room; null if no voter is heard. */
+    @Nullable
+    PeerHeap fullest(long ownBytes) {
+        PeerHeap fullest = null;
+        for (PeerHeap heap : heaps) {
+            fullest = fullest == null || heap.roomBytes(ownBytes) < fullest.roomBytes(ownBytes) ? heap : fullest;
+        }
+        return fullest;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.akkad.member.state;
+
+import dev.akkad.base.HeapBudget;
+import dev.akkad.base.SizeLimits;
+import dev.akkad.machine.request.Protocol;
+import dev.akkad.member.codec.MemberReport;
+import java.util.Optional;
+
+/**
+ * A member's heap, as far as this member knows it.
+ *
+ * @param reportedBytes what the data take there; 0 = unknown. Members hold the same data, but pack them differently,
+ *     and finish a compaction at different times
+ */
+public record PeerHeap(long memberId, HeapBudget budget, long reportedBytes) {
+    /** Empty for an older release, and for a peer that has not been heard. */
+    public static Optional<PeerHeap> of(PeerState peers, long id, long nowMillis) {
+        if (!peers.protocols.speaks(id, Protocol.HEAP_ACCOUNT)) {
+            return Optional.empty();
+        }
+        PeerReports.Received last = peers.reports.of(id);
+        if (last == null || last.report().heapBytes() == 0 || !last.isCurrent(nowMillis)) {
+            // A report takes a second or two, but the first ping tells the size of all but the largest heaps.
+            return peers.sizes
+                    .of(id)
+                    .filter(sizes ->
+                            !sizes.equals(SizeLimits.FORMER) && sizes.entryBytesMax() < SizeLimits.REQUEST_BYTES_MAX)
+                    .map(sizes ->
+                            new PeerHeap(id, new HeapBudget((long) SizeLimits.HEAP_SHARE * sizes.entryBytesMax()), 0));
+        }
+        MemberReport report = last.report();
+        // A member that applies nothing would report a full heap however much the others free.
+        boolean isMoving = !report.stuck() && !report.storeStuck() && !report.starting();
+        return Optional.of(new PeerHeap(id, report.heapBudget(), isMoving ? report.heapDataBytes() : 0));
+    }
+
+    /** @param ownBytes what the data take on this member */
+    public long dataBytes(long ownBytes) {
+        return Math.max(ownBytes, reportedBytes);
+    }
+
+    /** Up to the limit; negative beyond it. */
+    public long roomBytes(long ownBytes) {
+        return budget.limitBytes() - dataBytes(ownBytes);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.akkad.member.verdict;
+
+import dev.akkad.base.ByteCounts;
+import dev.akkad.base.HeapBudget;
+import dev.akkad.machine.request.StandbyState;
+import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.verdict.Finding.Advice;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Heaps that the data have nearly filled. */
+record HeapRules(ClusterView seen) {
+    /** A write is refused if it would pass the limit, so the data stop just below it. */
+    private static final double AT_LIMIT = 0.97;
+
+    List<Optional<Finding>> findings() {
+        List<MemberView> members = seen.reporting(
+                report -> report.heapBytes() > 0 && report.heapBudget().isNearLimit(report.heapDataBytes()));
+        if (members.isEmpty()) {
+            return List.of();
+        }
+        List<MemberView> limiting = members.stream()
+                .filter(member -> member.isVoter() && seen.own().enforcesHeap())
+                .toList();
+        List<MemberView> full = limiting.stream()
+                .filter(member -> member.reports(HeapRules::isAtLimit))
+                .toList();
+        String consequence = limiting.isEmpty()
+                ? "No write is refused for that, and a member exits when its heap is exhausted."
+                : "Puts will be refused when the data reach their limit.";
+        String headline = full.isEmpty()
+                ? "The heap of " + Words.names(members) + " is nearly full. " + consequence
+                : "The heap of " + Words.names(full) + " is full. Puts are refused; reads and deletes work.";
+        Finding.Kind kind = full.isEmpty() ? Finding.Kind.HEAP_NEARLY_FULL : Finding.Kind.HEAP_FULL;
+        return List.of(Optional.of(new Finding(
+                kind,
+                headline,
+                0,
+                members,
+                members.stream().map(HeapRules::usage).toList(),
+                advice(members))));
+    }
+
+    private static boolean isAtLimit(MemberReport report) {
+        return report.heapDataBytes() >= AT_LIMIT * report.heapBudget().limitBytes();
+    }
+
+    private static String usage(MemberView member) {
+        MemberReport report = member.reported();
+        return "Keys, history and leases take %s on %s; its heap of %s allows them %s."
+                .formatted(
+                        ByteCounts.text(report.heapDataBytes()),
+                        member.name(),
+                        ByteCounts.text(report.heapBytes()),
+                        ByteCounts.text(report.heapBudget().limitBytes()));
+    }
+
+    private List<Advice> advice(List<MemberView> members) {
+        long dataBytes = members.stream()
+                .mapToLong(member -> member.reported().heapDataBytes())
+                .reduce(0, Math::max);
+        List<Advice> advice = new ArrayList<>();
+        advice.add(Advice.of("Restart " + Words.names(members) + (members.size() > 1 ? ", one at a time," : "")
+                + " with " + HeapBudget.advisedOption(dataBytes) + " in AKKAD_JAVA_OPTS, and twice as much memory."));
+        if (seen.mode() != StandbyState.Mode.SERVING) {
+            return advice;
+        }
+        if (seen.own().revision() > seen.compactRevision()) {
+            advice.add(Advice.of(
+                    "Or drop the history. Every key keeps its current value; watchers that are behind must start again:",
+                    seen.command("compaction " + seen.own().revision())));
+        }
+        advice.add(Advice.of(
+                "Or delete keys, in parts if need be. After each part, put any small key, and then compact."));
+        return advice;
+    }
+}

@@ -1,0 +1,169 @@
+package dev.akkad.member.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.base.HeapBudget;
+import dev.akkad.machine.MachineKit;
+import dev.akkad.machine.request.AuthRequest;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.request.Principal;
+import dev.akkad.machine.request.Protocol;
+import dev.akkad.machine.request.Request;
+import dev.akkad.member.Clock;
+import dev.akkad.member.MemberContexts;
+import dev.akkad.member.codec.SampleReports;
+import dev.akkad.member.state.PendingRequests;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Member 1 has a large heap. Member 2 has a small one, which the data fill. */
+final class HeapRoomTest {
+    private static final HeapBudget SMALL = new HeapBudget(8 << 20);
+    private static final Request PUT = MachineKit.put("k", "v");
+
+    private long nowMillis;
+    private final MemberContext member = MemberContexts.of(1, List.of(), new Clock() {
+        @Override
+        public long monotonicNanos() {
+            return TimeUnit.MILLISECONDS.toNanos(nowMillis);
+        }
+
+        @Override
+        public long monotonicMillis() {
+            return nowMillis;
+        }
+
+        @Override
+        public long wallMillis() {
+            return nowMillis;
+        }
+    });
+    private final MachineKit kit = new MachineKit();
+    private final HeapRoom room = new HeapRoom(member);
+
+    private void found(boolean isLearner, long dataBytes) {
+        kit.machine.bootstrapMembers(LongStream.of(1, 2, 3)
+                .mapToObj(
+                        id -> new MemberRecord(id, "m" + id, List.of("http://m" + id), List.of(), isLearner && id == 2))
+                .toList());
+        report(Map.of("heapBytes", SMALL.heapBytes()));
+        for (int i = 0; kit.machine.heap().bytes() < dataBytes; i++) {
+            kit.done(MachineKit.put("%06d".formatted(i) + "x".repeat(100), ""));
+        }
+    }
+
+    private void report(Map<String, Object> fields) {
+        nowMillis += 1000;
+        member.peerState().protocols.told(2, Protocol.CURRENT.number());
+        member.peerState().connections.heard(2, nowMillis);
+        member.peerState().reports.told(2, SampleReports.of(fields), nowMillis);
+    }
+
+    /** Applies the request unless it is refused. */
+    private @Nullable EtcdError submit(Request request) {
+        EtcdError refusal = room.refusal(kit.machine, Principal.NOBODY, request, room.cost(kit.machine, request, 0));
+        if (refusal == null) {
+            kit.apply(request);
+        }
+        return refusal;
+    }
+
+    @Test
+    void allThatGrowsIsRefusedUntilTheSmallestVoterIsSilent() {
+        found(false, SMALL.limitBytes());
+
+        assertThat(Stream.of(
+                                PUT,
+                                MachineKit.then(MachineKit.put("a", "")),
+                                new Request.LeaseGrant(1, 60),
+                                new AuthRequest.RoleAdd("r"))
+                        .map(this::submit))
+                .containsOnly(EtcdError.NO_SPACE);
+        assertThat(submit(new Request.Compact(2, false))).isNull();
+
+        nowMillis += VoterHeaps.SILENCE_MILLIS + 1;
+        assertThat(submit(PUT)).isNull();
+    }
+
+    @Test
+    void aLearnerSetsNoLimit() {
+        found(true, SMALL.limitBytes());
+
+        assertThat(submit(PUT)).isNull();
+    }
+
+    @Test
+    void nothingIsRefusedWhileAVoterRunsAnOlderRelease() {
+        found(false, SMALL.limitBytes());
+        member.peerState().protocols.told(3, Protocol.ABORTING_MODE.number());
+
+        assertThat(submit(PUT)).isNull();
+        assertThat(submit(MachineKit.delete(MachineKit.ALL))).isNull();
+    }
+
+    @Test
+    void aPeersOwnAccountCountsUnlessItIsStuck() {
+        found(false, 0);
+        report(Map.of("heapBytes", SMALL.heapBytes(), "heapDataBytes", SMALL.limitBytes()));
+        assertThat(submit(PUT)).isEqualTo(EtcdError.NO_SPACE);
+
+        report(Map.of("heapBytes", SMALL.heapBytes(), "heapDataBytes", SMALL.limitBytes(), "stuckMillis", 60_000));
+        assertThat(submit(PUT)).isNull();
+    }
+
+    @Test
+    void writesInFlightCountForEveryMember() {
+        found(false, 0);
+        PendingRequests pending = member.inFlight().pending;
+        pending.register(new PendingRequests.Waiting(7, PendingRequests.Kind.PROPOSAL, 0, 1, outcome -> {})
+                .growing(SMALL.limitBytes() / 3));
+        assertThat(submit(PUT)).isEqualTo(EtcdError.TOO_MANY_REQUESTS);
+
+        member.inFlight().refuse(7, EtcdError.TIMEOUT);
+        assertThat(submit(PUT)).isNull();
+    }
+
+    @Test
+    void aSmallRequestThatCopiesLargeValuesIsRefused() {
+        found(false, 0);
+        kit.done(MachineKit.put("k", "v".repeat(1 << 20)));
+
+        assertThat(submit(new Request.Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, true, false)))
+                .isEqualTo(EtcdError.NO_SPACE);
+    }
+
+    @Test
+    void kubernetesBeginsItsCompactionsButCannotFillTheReserve() {
+        found(false, 2 * SMALL.limitBytes());
+        Request begin = MachineKit.then(MachineKit.put("compact_rev_key", "1"));
+
+        assertThat(IntStream.range(0, 100).filter(i -> submit(begin) == null).count())
+                .isEqualTo(HeapRoom.PASSES_MAX);
+        kit.compactFully(kit.machine.revision());
+        assertThat(submit(begin)).isNull();
+    }
+
+    @Test
+    void aStoreFarBeyondTheLimitIsReducedInParts() {
+        found(false, 2 * SMALL.limitBytes());
+        assertThat(submit(MachineKit.delete(MachineKit.ALL))).isEqualTo(EtcdError.NO_HEAP_TO_DELETE);
+
+        for (int part = 1; submit(PUT) != null; part++) {
+            assertThat(submit(MachineKit.delete(MachineKit.keys("0", "%06d".formatted(100 * part)))))
+                    .isNull();
+            kit.compactFully(kit.machine.revision());
+            assertThat(submit(PUT)).as("the write that frees the tombstones").isNull();
+            kit.compactFully(kit.machine.revision());
+        }
+
+        assertThat(kit.machine.heap().bytes()).isLessThan(SMALL.limitBytes());
+    }
+}
