@@ -11,7 +11,7 @@ def main(library: str, endpoint: str) -> None:
     if library == 'etcd3':
         client = etcd3.client(host, int(port), grpc_options=[('grpc.max_receive_message_length', -1)])
     else:
-        client = etcd3gw.client(host, int(port), api_path='/v3/')
+        client = etcd3gw.Etcd3Client(host, int(port), api_path='/v3/')
     print(len(list(client.get_prefix('/l/'))))
 
 

@@ -30,6 +30,7 @@ final class Frame {
     static final int SETTING_MAX_FRAME_SIZE = 5;
 
     static final int REFUSED_STREAM = 7;
+    static final int INTERNAL_ERROR = 2;
     static final int CANCEL = 8;
     static final int ENHANCE_YOUR_CALM = 11;
 

@@ -281,6 +281,8 @@ final class FrameReader {
 
     private static GrpcCode ofReset(int errorCode) {
         return switch (errorCode) {
+            // A member that must end a call inside a message can send no status.
+            case Frame.INTERNAL_ERROR -> GrpcCode.UNAVAILABLE;
             case Frame.CANCEL -> GrpcCode.CANCELLED;
             case Frame.ENHANCE_YOUR_CALM -> GrpcCode.RESOURCE_EXHAUSTED;
             default -> GrpcCode.INTERNAL;

@@ -7,6 +7,7 @@ import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.ChangeFeed;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.LeaseCalls;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
@@ -128,11 +129,20 @@ final class Replayer implements AutoCloseable {
 
             @Override
             public List<ByteString> keysOf(long lease) throws RpcException, InterruptedException {
-                return targetReader
-                        .call(
-                                LeaseCalls.TIME_TO_LIVE,
-                                LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(true))
-                        .getKeysList();
+                try {
+                    return targetReader
+                            .call(
+                                    LeaseCalls.TIME_TO_LIVE,
+                                    LeaseTimeToLiveRequest.newBuilder()
+                                            .setID(lease)
+                                            .setKeys(true))
+                            .getKeysList();
+                } catch (RpcException e) {
+                    if (e.code() != GrpcCode.RESOURCE_EXHAUSTED) {
+                        throw e;
+                    }
+                    return List.of();
+                }
             }
         };
     }

@@ -12,6 +12,7 @@ import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.wire.pb.mvccpb.Event;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import dev.akkad.wire.pb.standbypb.ReplayedRevision;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.stream.IntStream;
  */
 final class Translator {
     private static final int BYTES_MAX = 1 << 20;
+    private static final int PAGE_KEYS = 200;
     /** A revision with more ranges is taken for the revocation of a lease, if it can be one. */
     private static final int RANGES_MAX = EtcdTransactions.OPS_MAX;
 
@@ -32,6 +34,7 @@ final class Translator {
     interface Before {
         RangeResponse range(RangeRequest.Builder request) throws RpcException, BusyException, InterruptedException;
 
+        /** Empty if the target lacks the memory to list them. */
         List<ByteString> keysOf(long lease) throws RpcException, BusyException, InterruptedException;
     }
 
@@ -156,13 +159,29 @@ final class Translator {
     private long revokedLease() throws RpcException, BusyException, InterruptedException {
         long lease = puts.isEmpty() ? get(key(0)).getLease() : 0;
         boolean matches = lease != 0
-                && before.keysOf(lease).stream()
+                && keysOf(lease).stream()
                         .sorted(ORDER)
                         .toList()
                         .equals(events.stream()
                                 .map(event -> event.getKv().getKey())
                                 .toList());
         return matches ? lease : 0;
+    }
+
+    /** If the target cannot list them, all its keys are read: only whole key-values name their lease. */
+    private List<ByteString> keysOf(long lease) throws RpcException, BusyException, InterruptedException {
+        List<ByteString> keys = new ArrayList<>(before.keysOf(lease));
+        RangeRequest.Builder next = RangeRequest.newBuilder()
+                .setKey(Prefixes.ALL)
+                .setRangeEnd(Prefixes.ALL)
+                .setLimit(PAGE_KEYS);
+        for (boolean more = keys.isEmpty(); more; ) {
+            RangeResponse page = before.range(next);
+            page.getKvsList().stream().filter(kv -> kv.getLease() == lease).forEach(kv -> keys.add(kv.getKey()));
+            next.setKey(page.getKvs(page.getKvsCount() - 1).getKey().concat(Prefixes.ALL));
+            more = page.getMore();
+        }
+        return keys;
     }
 
     private KeyValue get(ByteString key) throws RpcException, BusyException, InterruptedException {

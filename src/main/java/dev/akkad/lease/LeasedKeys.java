@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 
 /** Which lease each key is attached to, and which keys each lease has. One thread writes, any thread reads. */
 final class LeasedKeys {
-    private static final int KEYS_AT_ONCE = 16;
 
     private final PackedKeyMap leaseOfKey = new PackedKeyMap();
 
@@ -45,10 +44,10 @@ final class LeasedKeys {
     Iterator<Bytes> keysOf(long lease) {
         Bytes prefix = joined(lease, Bytes.EMPTY);
         return Stream.iterate(
-                        byLease.someKeys(prefix, prefix, KEYS_AT_ONCE),
+                        byLease.someKeys(prefix, prefix),
                         some -> !some.isEmpty(),
                         some -> byLease.someKeys(
-                                prefix, some.get(some.size() - 1).successor(), KEYS_AT_ONCE))
+                                prefix, some.get(some.size() - 1).successor()))
                 .flatMap(List::stream)
                 .map(key -> key.copyOfRange(Long.BYTES, key.length()))
                 .iterator();

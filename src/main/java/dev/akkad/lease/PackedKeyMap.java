@@ -17,6 +17,7 @@ final class PackedKeyMap {
     private static final int CHUNK_BYTES_MAX = 512;
 
     private static final int CHUNK_OBJECT_BYTES = 104;
+    private static final int UNPACKED_BYTES_MAX = 64 << 10;
 
     /** By the lowest key that each may hold. None is empty. */
     private final TreeMap<Bytes, byte[]> chunks = new TreeMap<>();
@@ -78,18 +79,20 @@ final class PackedKeyMap {
         heapBytes -= before == null ? 0 : CHUNK_OBJECT_BYTES + lowest.length() + before.length;
     }
 
-    /** Up to {@code max} keys that begin with {@code prefix}, from {@code first} on; empty only if there are none. */
-    synchronized List<Bytes> someKeys(Bytes prefix, Bytes first, int max) {
+    /** Some keys that begin with {@code prefix}, from {@code first} on; empty only if there are none. */
+    synchronized List<Bytes> someKeys(Bytes prefix, Bytes first) {
+        long bytes = 0;
         List<Bytes> keys = new ArrayList<>();
         for (byte[] chunk : chunks.tailMap(Objects.requireNonNullElse(chunks.floorKey(first), first))
                 .values()) {
             PrefixCoded.Reader at = new PrefixCoded.Reader(chunk);
             for (at.seek(first); !at.isAtEnd(); at.next()) {
                 Bytes key = at.key();
-                if (keys.size() == max || !key.startsWith(prefix)) {
+                if (bytes >= UNPACKED_BYTES_MAX || !key.startsWith(prefix)) {
                     return keys;
                 }
                 keys.add(key);
+                bytes += key.length();
             }
             if (!keys.isEmpty()) {
                 break;

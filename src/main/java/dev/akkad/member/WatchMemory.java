@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  *
  * <ul>
  *   <li>Open watches and their streams: further ones are refused. If the data grow, the largest streams are ended.
- *   <li>Events that wait for clients: first each stream queues little, and then history is no longer read.
+ *   <li>Events that wait for clients: first each stream queues little, and then watchers that are behind wait.
  *   <li>Long responses that are encoded and not yet sent: further ones wait.
  * </ul>
  *
@@ -23,9 +23,10 @@ import java.util.function.LongSupplier;
 public final class WatchMemory {
     private static final int STREAM_BYTES = 6 << 10;
     private static final int WATCHER_BYTES = 800;
+    private static final int REFUSAL_BYTES = 300;
 
     /** What each stream may queue however little memory is left. */
-    private static final int QUEUED_BYTES_MIN = 32 << 10;
+    public static final int QUEUED_BYTES_MIN = 32 << 10;
 
     private final LongSupplier workingBytes;
     private final AtomicLong watcherBytes = new AtomicLong();
@@ -64,7 +65,8 @@ public final class WatchMemory {
     }
 
     public boolean hasRoomForHistory() {
-        return eventBytes.get() <= percent(25);
+        long bytes = eventBytes.get();
+        return bytes <= QUEUED_BYTES_MIN || bytes <= percent(25);
     }
 
     private boolean hasRoomForFrames() {
@@ -104,14 +106,30 @@ public final class WatchMemory {
             this.onEvicted = onEvicted;
         }
 
-        public boolean hasRoomForWatcher() {
-            return watcherBytes.get() <= percent(40);
+        public synchronized boolean hasRoomForWatcher() {
+            return !isClosed && watcherBytes.get() <= percent(40);
+        }
+
+        /** Whether other streams have used up the budget, so that its client may find room later or on another member. */
+        public synchronized boolean isCrowdedOut() {
+            return 2 * watchers < watcherBytes.get();
         }
 
         /** @param change 1 or −1 */
         public void countWatcher(KeyRange range, int change) {
-            addWatchers(change
-                    * (WATCHER_BYTES + (long) range.key().length() + range.end().length()));
+            addWatchers(change * (WATCHER_BYTES + bytesOf(range)));
+        }
+
+        /** The same for a refused watch, until its client has room for the response. */
+        public void countRefusal(KeyRange range, int change) {
+            addWatchers(change * (REFUSAL_BYTES + bytesOf(range)));
+            if (change > 0) {
+                evictExcess();
+            }
+        }
+
+        private static long bytesOf(KeyRange range) {
+            return (long) range.key().length() + range.end().length();
         }
 
         private synchronized void addWatchers(long bytes) {
@@ -132,9 +150,14 @@ public final class WatchMemory {
             return events > QUEUED_BYTES_MIN && eventBytes.get() > percent(12);
         }
 
+        /** If not, even an empty stream may queue only {@link #QUEUED_BYTES_MIN}. */
+        public boolean takesLongResponses() {
+            return hasRoomForHistory();
+        }
+
         /** Returns false, and takes nothing, if the response must wait. */
         public synchronized boolean takeFrame(long bytes) {
-            boolean hasRoom = hasRoomForFrames();
+            boolean hasRoom = frameBytes.get() == 0 || hasRoomForFrames();
             frames += hasRoom ? counted(frameBytes, bytes) : 0;
             return hasRoom;
         }

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * matter whether the scan sees them.
  */
 final class KeyIndex {
+    /** Keys that share a long prefix take many times more outside their leaf. */
+    private static final int UNPACKED_BYTES_MAX = 256 << 10;
+
     /** Null once it is released. */
     private volatile @Nullable KeyTree tree;
 
@@ -81,11 +84,13 @@ final class KeyIndex {
     /** The next few deleted keys, of one leaf; empty if there are no more. Writer thread only. */
     List<Bytes> deletedFrom(Bytes first) {
         List<Bytes> keys = new ArrayList<>();
+        long[] bytes = {0};
         tree().visitLeaves(first, null, (leaf, from, to) -> {
             if (leaf.hasDeleted()) {
                 leaf.visitChanged(from, tree(), history -> {
-                    if (!history.isLive()) {
+                    if (!history.isLive() && bytes[0] < UNPACKED_BYTES_MAX) {
                         keys.add(history.key());
+                        bytes[0] += history.keyBytes().length;
                     }
                 });
             }

@@ -101,7 +101,7 @@ final class KeyspaceLoader {
 
     private void requireRoom() {
         if (heapBytes() > room.getAsLong()) {
-            throw new HeapTooSmallException(heapBytes());
+            throw new HeapTooSmallException(heapBytes(), heapBytes());
         }
     }
 

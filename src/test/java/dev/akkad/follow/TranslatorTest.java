@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.MachineKit;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.request.Outcome;
@@ -52,6 +53,18 @@ final class TranslatorTest implements Translator.Before {
         assertThat(awkward).isGreaterThan(100);
     }
 
+    @Test
+    void anExpiryIsRecognizedAlthoughTheTargetCannotListTheLease() throws Exception {
+        for (Machine machine : List.of(source, target)) {
+            apply(machine, new Request.LeaseGrant(7, 60));
+            IntStream.range(1000, 2000).forEach(i -> apply(machine, MachineKit.put("k" + i, "", i % 2 * 7L)));
+        }
+
+        assertThat(Translator.condensed(apply(source, new Request.LeaseRevoke(7)), this)
+                        .getRevokedLease())
+                .isEqualTo(7);
+    }
+
     private Stream<RequestOp> ops(int depth) {
         return IntStream.rangeClosed(0, random.nextInt(4)).mapToObj(i -> switch (random.nextInt(depth == 0 ? 10 : 14)) {
             case 0 -> AwkwardWrites.delete(key(), key());
@@ -86,6 +99,6 @@ final class TranslatorTest implements Translator.Before {
 
     @Override
     public List<ByteString> keysOf(long lease) {
-        throw new AssertionError("no key has a lease");
+        return List.of();
     }
 }

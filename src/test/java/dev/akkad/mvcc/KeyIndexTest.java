@@ -101,4 +101,15 @@ class KeyIndexTest {
         });
         assertThat(seen).containsExactly("a", "ab");
     }
+
+    @Test
+    void longDeletedKeysAreUnpackedOneAtATime() {
+        for (int i = 0; i < 10; i++) {
+            String key = "k".repeat(1 << 20) + i;
+            put(key, 8);
+            index.append(index.find(Bytes.utf8(key)), new Revision(9, i), true);
+        }
+
+        assertThat(index.deletedFrom(Bytes.utf8("k")).size()).isOne();
+    }
 }

@@ -14,18 +14,25 @@ import org.slf4j.LoggerFactory;
 final class CallReply<T> implements Reply<Outcome> {
     private static final Logger LOG = LoggerFactory.getLogger(CallReply.class);
 
+    enum Kind {
+        MESSAGE,
+        /** A large one may be rejected, and holds its memory until the client has read it. */
+        RANGE,
+        /** The same, but never rejected: its reader has cut it to the memory that was left. */
+        PAGE
+    }
+
     private final GrpcCall call;
     private final BiConsumer<GrpcCall, T> onDone;
     private final Class<T> type;
-    private final boolean isRange;
+    private final Kind kind;
     private long readNanos;
 
-    /** @param isRange a large range may be rejected, and holds its memory until the client has read it */
-    CallReply(GrpcCall call, BiConsumer<GrpcCall, T> onDone, Class<T> type, boolean isRange) {
+    CallReply(GrpcCall call, BiConsumer<GrpcCall, T> onDone, Class<T> type, Kind kind) {
         this.call = call;
         this.onDone = onDone;
         this.type = type;
-        this.isRange = isRange;
+        this.kind = kind;
     }
 
     @Override
@@ -51,15 +58,20 @@ final class CallReply<T> implements Reply<Outcome> {
     @Override
     public void complete(Outcome outcome) {
         Inbox inbox = call.loop().inbox();
-        long bytes = isRange && outcome instanceof Outcome.Done done && done.response() instanceof Response.Range range
+        long bytes = kind != Kind.MESSAGE
+                        && outcome instanceof Outcome.Done done
+                        && done.response() instanceof Response.Range range
                 ? AnswerMemory.bytes(range)
                 : AnswerMemory.bytes(outcome);
         if (bytes <= AnswerMemory.SMALL_BYTES) {
             inbox.execute(() -> onOutcome(outcome));
-        } else if (!isRange) {
+        } else if (kind == Kind.MESSAGE) {
             // Already in memory, so it cannot be rejected; account for it until it is encoded.
             answers().takeAnyway(bytes);
             inbox.execute(() -> onLargeOutcome(outcome, bytes));
+        } else if (kind == Kind.PAGE) {
+            answers().takeAnyway(bytes);
+            inbox.execute(() -> onLargeRange(outcome, bytes));
         } else if (answers().take(bytes)) {
             inbox.execute(() -> onLargeRange(outcome, bytes));
         } else {

@@ -310,14 +310,19 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     /** A reply that passes the member's outcome to this loop; an error ends the call. */
     public <T> Reply<Outcome> reply(BiConsumer<GrpcCall, T> onDone, Class<T> type) {
-        return new CallReply<>(this, onDone, type, false);
+        return new CallReply<>(this, onDone, type, CallReply.Kind.MESSAGE);
     }
 
     /**
      * Like {@link #reply}, for a range. A large one reserves response memory on the completing thread, or is rejected.
      */
     public Reply<Outcome> rangeReply(BiConsumer<GrpcCall, Response.Range> onDone) {
-        return new CallReply<>(this, onDone, Response.Range.class, true);
+        return new CallReply<>(this, onDone, Response.Range.class, CallReply.Kind.RANGE);
+    }
+
+    /** The same for a later message of a RangeStream, which is never rejected. */
+    public Reply<Outcome> pageReply(BiConsumer<GrpcCall, Response.Range> onDone) {
+        return new CallReply<>(this, onDone, Response.Range.class, CallReply.Kind.PAGE);
     }
 
     /** Takes over memory that was reserved for its response. */

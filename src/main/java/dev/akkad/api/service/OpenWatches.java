@@ -43,6 +43,10 @@ final class OpenWatches {
         this.replays = limits == null ? null : new Replays(limits, record);
     }
 
+    boolean isEmpty() {
+        return open.isEmpty() && creating.isEmpty();
+    }
+
     /** Returns why one more watch is refused, or null. Either way, the session must respond to it. */
     @Nullable
     String admit(KeyRange range) {
@@ -50,6 +54,7 @@ final class OpenWatches {
         Demand watch = record.watchDemand(range);
         if (!memory.hasRoomForWatcher()) {
             creating.add(new Creation(watch, false));
+            memory.countRefusal(range, 1);
             return NO_HEAP;
         }
         ClientLimits limits = loop.oversight().limits();
@@ -60,6 +65,7 @@ final class OpenWatches {
         boolean isAdmitted = decision != ClientLimits.WatchDecision.REFUSED;
         creating.add(new Creation(watch, isAdmitted));
         if (!isAdmitted) {
+            memory.countRefusal(range, 1);
             return TOO_MANY;
         }
         memory.countWatcher(range, 1);
@@ -121,6 +127,8 @@ final class OpenWatches {
     private void release(Creation creation) {
         if (creation.isAdmitted()) {
             memory.countWatcher(creation.watch().ranges().get(0), -1);
+        } else {
+            memory.countRefusal(creation.watch().ranges().get(0), -1);
         }
         ClientLimits limits = loop.oversight().limits();
         if (limits != null && creation.isAdmitted()) {

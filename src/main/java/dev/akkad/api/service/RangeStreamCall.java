@@ -13,6 +13,7 @@ import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.RangeStreamResponse;
+import java.util.function.BiConsumer;
 
 /**
  * {@code KV/RangeStream}: one range in parts, sent as fast as the client reads.
@@ -80,7 +81,8 @@ public final class RangeStreamCall {
                 !isFirst || whole.serializable(),
                 options,
                 isFirst ? Request.Delivery.WHOLE : Request.Delivery.PAGE);
-        call.submit(part, call.rangeReply((same, range) -> onPart(range)));
+        BiConsumer<GrpcCall, Response.Range> onRead = (same, range) -> onPart(range);
+        call.submit(part, isFirst ? call.rangeReply(onRead) : call.pageReply(onRead));
     }
 
     private void onPart(Response.Range part) {

@@ -11,10 +11,10 @@ import org.slf4j.LoggerFactory;
 /** Counts what a stream's client has not read in {@link WatchMemory}, and ends a stream that keeps it from others. On the loop. */
 final class WatchBacklog {
     private static final Logger LOG = LoggerFactory.getLogger(WatchBacklog.class);
-    private static final long STALL_MILLIS = 10_000;
+    private static final long STALL_MILLIS = 5000;
 
-    /** A response of this length may wait for the client as a whole, beyond the transport's own bound. */
-    private static final int LONG_BYTES = 64 << 10;
+    /** A response may wait for the client as a whole. A shorter one is covered by what each stream counts anyway. */
+    private static final int LONG_BYTES = 4 << 10;
 
     private final GrpcCall call;
     private final WatchMemory.Share memory;

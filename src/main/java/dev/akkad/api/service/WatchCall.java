@@ -80,7 +80,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
                 .member()
                 .heap()
                 .watches()
-                .open(() -> call.loop().inbox().execute(() -> call.refuse(EtcdError.WATCH_INTERRUPTED)));
+                .open(() -> call.loop().inbox().execute(this::onEvicted));
         this.backlog = new WatchBacklog(call, memory);
         this.watches = new OpenWatches(call, memory);
         this.wantsBatches = "true".equals(call.header("akkad-watch-batches"));
@@ -102,11 +102,24 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     private void open(WatchStream.Create create) {
         call.record().trace().onWatch(create);
+        // Clients give up a watch that is refused, but try a stream again.
+        if (!memory.hasRoomForWatcher() && memory.isCrowdedOut() && (create.startRevision() > 0 || watches.isEmpty())) {
+            onEvicted();
+            return;
+        }
         String refusal = watches.admit(create.range());
         if (refusal == null) {
             session.create(create);
         } else {
             session.refuse(create, refusal);
+        }
+    }
+
+    private void onEvicted() {
+        if (call.isWritable()) {
+            call.refuse(EtcdError.WATCH_INTERRUPTED);
+        } else {
+            call.abort(EtcdError.WATCH_INTERRUPTED);
         }
     }
 

@@ -62,7 +62,10 @@ public final class BoundedLoad {
         });
         long historyBytes =
                 overwriteBytes / Math.max(1, overwrites) * Math.min(keys, overwrites) + 2 * Long.BYTES * overwrites;
-        return new HeapTooSmallException(Math.max(bytesMax, leaseBytes + store.heapBytes() + keyBytes + historyBytes));
+        long knownBytes = leaseBytes + store.heapBytes();
+        return new HeapTooSmallException(
+                knownBytes + IndexSize.PACKED_KEY_BYTES * Math.max(0, keys - overwrites),
+                Math.max(bytesMax, knownBytes + keyBytes + historyBytes));
     }
 
     private void add(KeyValue kv, long compacted) {

@@ -7,6 +7,8 @@ import dev.akkad.lease.Leases;
 import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.mvcc.IndexSize;
 import dev.akkad.mvcc.Keyspace;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The account of what lasts on the heap: keys, their history, leases and users. Any thread may read it. */
@@ -22,6 +24,9 @@ public final class HeapAccount {
 
     /** A user, a role, or a grant of one to the other. Names count in addition, three times. */
     static final int ACCOUNT_BYTES = 400;
+
+    /** A permission in the merged rights, which are cached for each combination of roles. */
+    private static final int RIGHT_BYTES = 80;
 
     /**
      * All but the store's part, which also changes between two batches.
@@ -71,6 +76,15 @@ public final class HeapAccount {
             bytes += ACCOUNT_BYTES
                     + 3L * user.encode().length()
                     + ACCOUNT_BYTES / 8L * user.roles().size();
+        }
+        for (List<String> roles :
+                accounts.users().stream().map(User::roles).distinct().toList()) {
+            bytes += RIGHT_BYTES
+                    * roles.stream()
+                            .map(accounts::role)
+                            .filter(Objects::nonNull)
+                            .mapToLong(role -> role.permissions().size())
+                            .sum();
         }
         for (Role role : accounts.roles()) {
             bytes += ACCOUNT_BYTES

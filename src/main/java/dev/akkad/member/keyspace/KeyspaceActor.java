@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.base.HeapBudget;
 import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
@@ -50,6 +51,7 @@ import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import org.slf4j.LoggerFactory;
 
 /**
  * The only writer of the state machine. Opens it, and gives its thread to {@link Applier}, {@link MachinePublisher},
@@ -155,16 +157,34 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         return store;
     }
 
-    private static Machine openMachine(Shared shared, CheckpointStore store) {
-        MemberSettings settings = shared.env().settings();
-        Machine machine = Machine.open(
+    /** Far beyond the limit nobody can tell whether a start fits, so the log names the heap that would do before it is tried. */
+    private static Machine load(CheckpointStore store, MemberSettings settings) {
+        HeapBudget heap = settings.limits().heap().budget();
+        try {
+            return load(store, settings, heap.limitBytes() + 2 * heap.reserveBytes());
+        } catch (HeapTooSmallException e) {
+            if (e.leastBytes() > heap.startBytesMax()) {
+                throw e;
+            }
+            LoggerFactory.getLogger(KeyspaceActor.class).warn("{}; trying all the same", e.getMessage());
+            return load(store, settings, heap.startBytesMax());
+        }
+    }
+
+    private static Machine load(CheckpointStore store, MemberSettings settings, long heapBytesMax) {
+        return Machine.open(
                 store,
                 new MachineSettings(
                         settings.limits().txnOpsMax(),
                         settings.limits().quotaBytes(),
                         settings.reconfiguration().learnersMax(),
-                        shared.env().heap().budget().startBytesMax(),
+                        heapBytesMax,
                         !settings.upkeep().leaseCheckpointEvery().isZero()));
+    }
+
+    private static Machine openMachine(Shared shared, CheckpointStore store) {
+        MemberSettings settings = shared.env().settings();
+        Machine machine = load(store, settings);
         shared.env().heap().follow(machine.heap());
         if (machine.appliedIndex() > shared.machineState().appliedIndex()) {
             shared.identities().tokens().skipTo(machine.appliedIndex());

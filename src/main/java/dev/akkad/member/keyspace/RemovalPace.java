@@ -5,6 +5,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.member.ReadPins;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.store.records.CheckpointStore;
 
 /** Weighs the removal of compacted revisions against the reads that still need them, and against further entries. */
 final class RemovalPace {
@@ -35,7 +36,17 @@ final class RemovalPace {
                 || env.heap().budget().isNearLimit(machine.heap().bytes())) {
             holdMillis = isUrgent() ? 0 : Math.min(holdMillis, SHORTAGE_HOLD_MILLIS);
         }
-        return pins.removableUpTo(wanted, env.clock().monotonicMillis(), holdMillis);
+        return pins.removableUpTo(wanted, env.clock().monotonicMillis(), risksAlarm() ? 0 : holdMillis);
+    }
+
+    /** An alarm stays until somebody disarms it, so no read may cause one. */
+    private boolean risksAlarm() {
+        CheckpointStore store = machineState.store();
+        long quota = env.settings().limits().quotaBytes();
+        return store != null
+                && quota > 0
+                && store.sizeBytes() > quota - quota / 10
+                && machine.alarms().isEmpty();
     }
 
     /**

@@ -16,6 +16,7 @@ import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerHeap;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.PendingRequests;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,7 +88,9 @@ final class HeapRoom {
         if (costs.ofDeletingAll() <= room) {
             return new Cost(growthBytes, 0, copyBytes);
         }
-        long bytesMax = Math.max(room, env.settings().limits().requestBytesMax() + SMALL_BYTES);
+        long bytesMax = Math.max(
+                request instanceof StandbyRequest ? env.heap().budget().heapBytes() : room,
+                env.settings().limits().requestBytesMax() + SMALL_BYTES);
         long counted = costs.ofDeletes(request, bytesMax);
         // A count that has stopped early must not fit, even if the room has grown since.
         return new Cost(growthBytes, counted > bytesMax ? HeapBudget.UNLIMITED.heapBytes() : counted, copyBytes);
@@ -106,8 +109,12 @@ final class HeapRoom {
                 || !env.settings().limits().heap().isEnforced()) {
             return null;
         }
-        // A standby has only one writer, whose revisions cannot be split.
-        int shares = request instanceof StandbyRequest ? 1 : heaps.members();
+        if (request instanceof StandbyRequest) {
+            return fitsStandby(fullest, own, inFlight, cost)
+                    ? null
+                    : refusalOfStandby(machine, principal, request, fullest);
+        }
+        int shares = heaps.members();
         long needed = cost.growthBytes() + cost.copyBytes();
         boolean growthFits = needed == 0 || shares * inFlight + needed <= fullest.roomBytes(own);
         boolean deletesFit = cost.deleteBytes() == 0
@@ -124,6 +131,18 @@ final class HeapRoom {
         }
         log(fullest, own);
         return growthFits ? EtcdError.NO_HEAP_TO_DELETE : EtcdError.NO_SPACE;
+    }
+
+    /** A standby's one writer repeats what its source has admitted, also into the reserve, and can split no revision. It copies each compaction a little later, so it needs more room still. */
+    private static boolean fitsStandby(PeerHeap fullest, long ownBytes, long inFlight, Cost cost) {
+        return cost.bytes() == 0
+                || inFlight + cost.bytes() + cost.copyBytes()
+                        <= fullest.roomBytes(ownBytes) + fullest.budget().reserveBytes() * 3 / 2;
+    }
+
+    private EtcdError refusalOfStandby(Machine machine, Principal principal, Request request, PeerHeap fullest) {
+        log(fullest, machine.heap().bytes());
+        return Objects.requireNonNullElse(machine.refusal(principal, request), EtcdError.NO_SPACE);
     }
 
     /** One key can always be deleted after a compaction, however long it is. */

@@ -55,7 +55,8 @@ public final class MachineHistory implements HistoryReader {
         }
         OptionalLong pinned = request.pin().revision();
         request.pin().hold(request.fromRevision() - 1);
-        long oldest = Math.max(request.fromRevision() - 1, pinned.orElse(machine.compactRevision()));
+        long oldest = Math.max(
+                request.fromRevision() - 1, Math.min(pinned.orElse(Long.MAX_VALUE), machine.compactRevision()));
         request.pin().hold(oldest);
 
         Result result = request.fromRevision() < oldest

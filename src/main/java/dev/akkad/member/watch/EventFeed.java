@@ -3,6 +3,7 @@ package dev.akkad.member.watch;
 import dev.akkad.base.Checks;
 import dev.akkad.member.ReadPins;
 import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.WatchMemory;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.Collection;
 import java.util.HashMap;
@@ -85,6 +86,7 @@ final class EventFeed {
     /** Cancels a watch that is no longer permitted and drops its queued events. */
     void revoke(Watcher watcher, String refusal) {
         remove(watcher);
+        watcher.revoke();
         outbox.drop(watcher);
         outbox.answer(Responses.revoked(watcher.id, refusal, hub.revision()));
     }
@@ -195,7 +197,7 @@ final class EventFeed {
         if (watcher == null || isQueued || isRevoked(watcher)) {
             return;
         }
-        if (outbox.room(watchers.size()) > 0 && !ports.isShortOfMemory()) {
+        if (outbox.room(watchers.size()) > 0 && hasMemoryFor(delivered.events())) {
             outbox.events(watcher, delivered.revision(), delivered.events());
             watcher.nextRevision = delivered.revision() + 1;
         } else {
@@ -203,6 +205,11 @@ final class EventFeed {
             leaveHub(watcher);
             lag(watcher);
         }
+    }
+
+    private boolean hasMemoryFor(List<WatchEvent> events) {
+        return !ports.isShortOfMemory()
+                && (ports.takesLongResponses() || ResponseSize.ofEvents(events) <= WatchMemory.QUEUED_BYTES_MIN);
     }
 
     // History.
@@ -218,7 +225,7 @@ final class EventFeed {
                 && outbox.wantsMore(watchers.size())
                 && reads.size() < READS_MAX
                 && joins.size() < outbox.room(watchers.size())) {
-            if (ports.isShortOfMemory()) {
+            if (ports.isShortOfMemory() || !ports.takesLongResponses()) {
                 ports.retryLater();
                 return;
             }

@@ -152,7 +152,7 @@ final class Outbox {
     /** Until it is sent, {@link #wantsMore} is false, so that the watcher's pin stays where it is. */
     void large(Watcher watcher, long headerRevision, HistoryReader.Large large) {
         Events entry = new Events(watcher, progresses, List.of(large.first()));
-        entry.rest = large.rest();
+        entry.rest = new PermittedEvents(watcher, large.rest());
         entry.headerRevision = headerRevision;
         entries.add(entry);
         watcher.queued = null;

@@ -45,4 +45,9 @@ interface SessionPorts {
     default boolean isShortOfMemory() {
         return false;
     }
+
+    /** See {@link dev.akkad.member.WatchMemory.Share#takesLongResponses}. */
+    default boolean takesLongResponses() {
+        return true;
+    }
 }

@@ -137,4 +137,9 @@ final class WatchSession implements SessionPorts {
     public boolean isShortOfMemory() {
         return memory.isFull();
     }
+
+    @Override
+    public boolean takesLongResponses() {
+        return memory.takesLongResponses();
+    }
 }

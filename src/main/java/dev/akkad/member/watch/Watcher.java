@@ -51,6 +51,8 @@ final class Watcher {
     /** Cancelled. */
     boolean gone;
 
+    private volatile boolean isRevoked;
+
     Watcher(
             long id,
             long number,
@@ -66,6 +68,15 @@ final class Watcher {
         this.startRevision = create.startRevision();
         this.fragment = create.fragment();
         this.progressNotify = create.progressNotify();
+    }
+
+    void revoke() {
+        isRevoked = true;
+    }
+
+    /** Any thread may ask. */
+    boolean isRevoked() {
+        return isRevoked;
     }
 
     @Override

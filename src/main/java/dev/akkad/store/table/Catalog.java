@@ -97,7 +97,7 @@ final class Catalog {
     private static void requireHeap(long revisions, long bucketRecords) {
         long heapBytes = TableSet.SLOT_BYTES * revisions + BUCKET_RECORD_BYTES * bucketRecords;
         if (heapBytes > HeapBudget.ofThisProcess().startBytesMax()) {
-            throw new HeapTooSmallException(4 * heapBytes);
+            throw new HeapTooSmallException(heapBytes, 4 * heapBytes);
         }
     }
 

@@ -11,6 +11,7 @@ import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.member.Clock;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.codec.SampleReports;
@@ -18,6 +19,7 @@ import dev.akkad.member.state.PendingRequests;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -165,5 +167,15 @@ final class HeapRoomTest {
         }
 
         assertThat(kit.machine.heap().bytes()).isLessThan(SMALL.limitBytes());
+    }
+
+    @Test
+    void aStandbyRepeatsWhatItsFullSourceTookFromTheReserve() {
+        found(false, SMALL.limitBytes() + SMALL.reserveBytes());
+        Function<String, Request> replay = key -> new StandbyRequest.Replay(
+                0, List.of(), 2, List.of(new StandbyRequest.Replayed(List.of(MachineKit.put(key, "")), 0)), List.of());
+
+        assertThat(submit(replay.apply("compact_rev_key"))).isNull();
+        assertThat(submit(replay.apply("k".repeat((int) SMALL.reserveBytes())))).isEqualTo(EtcdError.NO_SPACE);
     }
 }

@@ -146,4 +146,14 @@ final class MachineHistoryTest {
         assertThat(read(WITH_PREVIOUS, 12, 14)).isInstanceOf(HistoryReader.Unavailable.class);
         assertThat(read(WITH_PREVIOUS, 12, 14)).isEqualTo(new HistoryReader.Compacted(13));
     }
+
+    /** Its outbox was full before the hub overran it. */
+    @Test
+    void aWatcherBehindItsPinIsNotCompacted() throws Exception {
+        largeDelete();
+        pin.hold(11);
+
+        assertThat(read(WITH_PREVIOUS, 4, 14)).isInstanceOf(HistoryReader.Read.class);
+        assertThat(pin.revision()).hasValue(3);
+    }
 }
