@@ -126,7 +126,10 @@ public final class PrefixCoded {
             return true;
         }
 
-        /** Among ascending keys, moves a new reader to the first that is not below this one. Returns whether it is equal. */
+        /**
+         * Among ascending keys, moves a new reader to the first that is not below this one. Returns whether it is
+         * equal.
+         */
         public boolean seek(Bytes sought) {
             byte[] target = sought.unsafeArray();
             while (next()) {

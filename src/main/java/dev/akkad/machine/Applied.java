@@ -11,7 +11,8 @@ import java.util.List;
  *
  * @param outcome the response for the client
  * @param revision the store revision afterwards
- * @param events its changes of keys, in order; only a replay has those of several revisions. Of a large delete, only the first
+ * @param events its changes of keys, in order; only a replay has those of several revisions. Of a large delete, only
+ *     the first
  * @param puts how many keys it has put, listed or not
  * @param deletes the same for deleted keys
  * @param leaseChanges leases granted and revoked, in order

@@ -110,7 +110,9 @@ public final class WatchMemory {
             return !isClosed && watcherBytes.get() <= percent(40);
         }
 
-        /** Whether other streams have used up the budget, so that its client may find room later or on another member. */
+        /**
+         * Whether other streams have used up the budget, so that its client may find room later or on another member.
+         */
         public synchronized boolean isCrowdedOut() {
             return 2 * watchers < watcherBytes.get();
         }

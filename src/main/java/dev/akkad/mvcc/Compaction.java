@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Deletes compacted revisions, in steps small enough to run between requests.
  *
- * <p>One pass over the deleted keys, and then over the unsettled ones, finds their obsolete revisions. They are deleted from the store one by one, oldest
- * first, so a crash in between leaves a history without gaps, and the next start repeats the pass. They leave the index
- * last, because a concurrent hash learns from it which stored revisions to omit.
+ * <p>One pass over the deleted keys, and then over the unsettled ones, finds their obsolete revisions. They are deleted
+ * from the store one by one, oldest first, so a crash in between leaves a history without gaps, and the next start
+ * repeats the pass. They leave the index last, because a concurrent hash learns from it which stored revisions to omit.
  */
 final class Compaction {
     /** Examining this many keys costs about as much as deleting one revision from the store. */
@@ -30,7 +30,10 @@ final class Compaction {
     /** Where the search for deleted keys goes on; null once it has ended. */
     private @Nullable Bytes searchFrom;
 
-    /** Taken after that search, which misses a key that is put again meanwhile. Keys that first change later have nothing to drop, and could keep the pass from ending. */
+    /**
+     * Taken after that search, which misses a key that is put again meanwhile. Keys that first change later have
+     * nothing to drop, and could keep the pass from ending.
+     */
     private PrimitiveIterator.@Nullable OfInt handles;
 
     private @Nullable Obsolete obsolete;

@@ -4,7 +4,8 @@ import java.util.List;
 
 /**
  * The compacted revisions that a hash omits although the store may still hold them: tombstones, and puts that are not
- * visible at the hashed revision. It merges the keys' histories in runs, so that millions of them take a few bytes each.
+ * visible at the hashed revision. It merges the keys' histories in runs, so that millions of them take a few bytes
+ * each.
  *
  * <p>Create it before scanning the store: a revision leaves the index only after it has left the store. Queries must
  * ascend.

@@ -8,7 +8,10 @@ import java.util.function.Consumer;
  * used again and again, because the garbage collector would copy objects several times before they are packed.
  */
 final class KeyBatch {
-    /** Of a packed key: main, sub, create revision, version, size or the sub of its delete, and the main of that. Of a longer history: 0 and its handle. */
+    /**
+     * Of a packed key: main, sub, create revision, version, size or the sub of its delete, and the main of that. Of a
+     * longer history: 0 and its handle.
+     */
     private static final int NUMBERS = 6;
 
     private static final int FIRST_CAPACITY = 64;

@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leaf of the {@link KeyTree}. Most keys are <em>settled</em>: their history is one put, its tombstone, or both. They are {@link PackedKeys}
- * and no objects, so the garbage collector does not walk them, and a reader gets a new history for each. Only the other
- * keys have a history that stays, in {@link UnsettledKeys}.
+ * A leaf of the {@link KeyTree}. Most keys are <em>settled</em>: their history is one put, its tombstone, or both. They
+ * are {@link PackedKeys} and no objects, so the garbage collector does not walk them, and a reader gets a new history
+ * for each. Only the other keys have a history that stays, in {@link UnsettledKeys}.
  *
  * <p>Overwriting a key changes its leaf in place, because a copy for each put would fill the old generation. First
  * {@link #attach} gives the key a history. A reader that misses it sees the packed put, which is right for every
@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes
 final class KeyLeaf implements KeyTree.Node {
-    /** Each new key copies the array, so a leaf of long keys has fewer. The first key does not count, because it alone holds the prefix that all may share. */
+    /**
+     * Each new key copies the array, so a leaf of long keys has fewer. The first key does not count, because it alone
+     * holds the prefix that all may share.
+     */
     private static final int BYTES_MAX = 8 << 10;
 
     private static final int USUAL_BYTES = 2 << 10;

@@ -3,8 +3,9 @@ package dev.akkad.mvcc;
 import java.util.Arrays;
 
 /**
- * A key with a packable history or with a longer one, on its way into a leaf. One object is filled again for each key, because
- * a start packs every key twice, which would take six objects for each. Whoever is passed one must copy it to keep it.
+ * A key with a packable history or with a longer one, on its way into a leaf. One object is filled again for each key,
+ * because a start packs every key twice, which would take six objects for each. Whoever is passed one must copy it to
+ * keep it.
  */
 final class KeyPiece {
     private static final byte[] NOTHING = {};

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * revision.
  *
  * <p>To read, get {@link #compactRevision} first, then {@link #revision}, then read at that revision or an older one.
- * If {@link #retainedRevision} is not above the revision that was read afterwards, the result is complete; otherwise a compaction may have deleted
- * parts of it and the reader must retry. The writer needs none of this.
+ * If {@link #retainedRevision} has not passed that revision afterwards, the result is complete; otherwise a compaction
+ * may have deleted parts of it and the reader must retry. The writer needs none of this.
  */
 public final class Keyspace {
     /** Revision of a store that nothing was ever written to. */
@@ -119,7 +119,10 @@ public final class Keyspace {
         return compactRevision;
     }
 
-    /** Nothing that a reader at this revision or a later one sees has been removed. It lags behind the compact revision while reads hold a compaction back. */
+    /**
+     * Nothing that a reader at this revision or a later one sees has been removed. It lags behind the compact revision
+     * while reads hold a compaction back.
+     */
     public long retainedRevision() {
         return retainedRevision;
     }
@@ -234,7 +237,10 @@ public final class Keyspace {
         return event.isCreate() || revision < oldest ? null : find(event.kv().key(), revision);
     }
 
-    /** Visits the published changes from {@code from} on, with main &lt; {@code toMain}, until the visitor returns false. Those below {@link #retainedRevision} may be missing. */
+    /**
+     * Visits the published changes from {@code from} on, with main &lt; {@code toMain}, until the visitor returns
+     * false. Those below {@link #retainedRevision} may be missing.
+     */
     public void events(Revision from, long toMain, Predicate<Event> visitor) {
         store.scanRevisionsFrom(from, Math.min(toMain, revision() + 1), (at, tombstone, encoded) -> {
             KeyValue kv = KeyValueCodec.decode(encoded);
@@ -335,7 +341,10 @@ public final class Keyspace {
         return true;
     }
 
-    /** Ends the request and publishes it to readers. Returns its changes in sub-revision order; of a large delete only the first, and {@link #events} has them all. */
+    /**
+     * Ends the request and publishes it to readers. Returns its changes in sub-revision order; of a large delete only
+     * the first, and {@link #events} has them all.
+     */
     public List<Event> end() {
         if (events.isEmpty()) {
             return List.of();

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * Rebuilds the index in one scan of the revisions' heads, and verifies that they are consistent.
  *
  * <p>Revisions are in time order, so keys arrive in random order. They are sorted as {@link KeyRuns}, and the tree is
- * bulk-loaded at the end. A key that was overwritten since the last compaction will be an object anyway, and may have many
- * revisions: a hash table collects those, so that they are sorted as one piece, after the key's first put.
+ * bulk-loaded at the end. A key that was overwritten since the last compaction will be an object anyway, and may have
+ * many revisions: a hash table collects those, so that they are sorted as one piece, after the key's first put.
  *
- * <p>Runs take more memory than the tree, because each repeats keys and prefixes. So they are merged early whenever they have used half of the room that was left.
+ * <p>Runs take more memory than the tree, because each repeats keys and prefixes. So they are merged early whenever
+ * they have used half of the room that was left.
  *
  * <p>With an {@link IndexCache}, only the revisions after it are scanned and sorted.
  */

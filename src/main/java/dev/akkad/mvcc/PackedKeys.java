@@ -16,8 +16,9 @@ import java.util.Arrays;
  * </pre>
  *
  * <p>The length of the put is one byte. If its top bit is set, the put is out of date, and the four bytes of the handle
- * name the key's history in {@link UnsettledKeys}. The next bit marks the second form, of a deleted key, in which version 0 stands for a put that is compacted. All other numbers are varints. An entry shares as much as it can,
- * which lets a search skip most entries unread. {@link IndexCacheFormat} stores this layout.
+ * name the key's history in {@link UnsettledKeys}. The next bit marks the second form, of a deleted key, in which
+ * version 0 stands for a put that is compacted. All other numbers are varints. An entry shares as much as it can, which
+ * lets a search skip most entries unread. {@link IndexCacheFormat} stores this layout.
  */
 final class PackedKeys {
     private static final byte[] NOTHING = {};

@@ -8,7 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The histories that a leaf cannot pack, each under a number, its handle. A compaction visits only these and the deleted keys, so its cost follows the writes and not the number of keys. One thread writes, any thread reads.
+ * The histories that a leaf cannot pack, each under a number, its handle. A compaction visits only these and the
+ * deleted keys, so its cost follows the writes and not the number of keys. One thread writes, any thread reads.
  *
  * <p>A leaf holds a handle and not a reference. Otherwise each put would make another old leaf point to a young object,
  * and the garbage collector would have to visit all those leaves in its pause. Here the lowest free handle is used

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * Sends a range response in pieces, as fast as the client reads. Memory holds the key-values once, or of a long
  * response one of its {@link RangeParts}, plus the encoded pieces in flight.
  *
- * <p>If a part cannot be read, the stream is reset inside the message. Some clients take any complete message for the response, whatever status follows it.
+ * <p>If a part cannot be read, the stream is reset inside the message. Some clients take any complete message for the
+ * response, whatever status follows it.
  */
 public final class RangeSender {
     /** Other calls of the loop wait while a piece is encrypted, which takes a young JVM milliseconds. */

@@ -271,7 +271,10 @@ final class GrpcExchange implements Transport {
                 .set(GRPC_MESSAGE, PercentText.encode(error.text())));
     }
 
-    /** Go's client reports CANCEL as an exceeded deadline once its own has passed. Clients resume watches after the other. */
+    /**
+     * Go's client reports CANCEL as an exceeded deadline once its own has passed. Clients resume watches after the
+     * other.
+     */
     @Override
     public void abort(GrpcError error) {
         reset(error.code() == GrpcCode.DEADLINE_EXCEEDED ? Http2Error.CANCEL : Http2Error.INTERNAL_ERROR);

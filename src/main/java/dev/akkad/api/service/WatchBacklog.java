@@ -8,7 +8,10 @@ import dev.akkad.member.WatchMemory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts what a stream's client has not read in {@link WatchMemory}, and ends a stream that keeps it from others. On the loop. */
+/**
+ * Counts what a stream's client has not read in {@link WatchMemory}, and ends a stream that keeps it from others. On
+ * the loop.
+ */
 final class WatchBacklog {
     private static final Logger LOG = LoggerFactory.getLogger(WatchBacklog.class);
     private static final long STALL_MILLIS = 5000;
@@ -58,7 +61,9 @@ final class WatchBacklog {
         }
     }
 
-    /** Call when all is sent that can be. Only what remains then is counted, so a client that keeps up costs nothing. */
+    /**
+     * Call when all is sent that can be. Only what remains then is counted, so a client that keeps up costs nothing.
+     */
     void count() {
         if (waitingBytes != countedBytes) {
             memory.addEvents(waitingBytes - countedBytes);

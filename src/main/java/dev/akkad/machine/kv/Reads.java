@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 /**
  * Serves requests that bypass the log, on any thread and concurrently with the writer.
  *
- * <p>A compaction may delete revisions during a read. It raises the retained revision before it deletes anything, so a response is complete unless that has passed a revision which the request reads. Otherwise the read is retried.
+ * <p>A compaction may delete revisions during a read. It raises the retained revision before it deletes anything, so a
+ * response is complete unless that has passed a revision which the request reads. Otherwise the read is retried.
  */
 public final class Reads {
     /** Each retry takes another write and another compaction during one read, and long reads hold those back. */

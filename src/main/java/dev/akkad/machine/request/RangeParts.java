@@ -7,7 +7,8 @@ import dev.akkad.mvcc.StoredKeyValues;
 
 /**
  * The key-values of a long response that have not been read yet. They are read part by part, as the client takes them,
- * so the response is never in memory. The caller pins the revision meanwhile. Once a compaction has begun to remove it, the next part is refused.
+ * so the response is never in memory. The caller pins the revision meanwhile. Once a compaction has begun to remove it,
+ * the next part is refused.
  *
  * @param request selects them, at a fixed revision
  * @param keys how many they are

@@ -65,7 +65,9 @@ public interface MachineStore extends RevisionStore {
         return 0;
     }
 
-    /** Frees what it can of its heap, because another store is about to replace it. Revisions and leases are gone then. */
+    /**
+     * Frees what it can of its heap, because another store is about to replace it. Revisions and leases are gone then.
+     */
     default void release() {}
 
     /** Receives one record. */

@@ -59,7 +59,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Clients get their response once the entry is applied in memory, because the journal already holds it; the store is
  * written asynchronously. After a restart the actor opens the store at its durable state and asks RaftMember for the
- * later entries. The old machine serves reads until the actor has reapplied what its previous incarnation had applied, if the heap has room for both.
+ * later entries. The old machine serves reads until the actor has reapplied what its previous incarnation had applied,
+ * if the heap has room for both.
  */
 public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(1);
@@ -157,7 +158,10 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         return store;
     }
 
-    /** Far beyond the limit nobody can tell whether a start fits, so the log names the heap that would do before it is tried. */
+    /**
+     * Far beyond the limit nobody can tell whether a start fits, so the log names the heap that would do before it is
+     * tried.
+     */
     private static Machine load(CheckpointStore store, MemberSettings settings) {
         HeapBudget heap = settings.limits().heap().budget();
         try {

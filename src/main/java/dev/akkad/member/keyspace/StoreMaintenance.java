@@ -42,7 +42,9 @@ final class StoreMaintenance {
     /** Defragment returns after this delay even if it is still running. */
     private static final Duration DEFRAGMENT_RESPONSE_DELAY = Duration.ofSeconds(2);
 
-    /** A physical compaction waits this long for running reads. It then returns, and what they need is removed later. */
+    /**
+     * A physical compaction waits this long for running reads. It then returns, and what they need is removed later.
+     */
     private static final long HELD_RESPONSE_MILLIS = 2000;
 
     private static final Duration HELD_RETRY = Duration.ofMillis(100);

@@ -21,8 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Admits a write to the intake of proposals, or refuses it: for overload, for lack of space or heap, or because a peer could
- * not take its entry. Thread-safe.
+ * Admits a write to the intake of proposals, or refuses it: for overload, for lack of space or heap, or because a peer
+ * could not take its entry. Thread-safe.
  */
 final class Admission {
     final Alarms alarms;

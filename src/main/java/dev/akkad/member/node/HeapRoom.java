@@ -133,7 +133,10 @@ final class HeapRoom {
         return growthFits ? EtcdError.NO_HEAP_TO_DELETE : EtcdError.NO_SPACE;
     }
 
-    /** A standby's one writer repeats what its source has admitted, also into the reserve, and can split no revision. It copies each compaction a little later, so it needs more room still. */
+    /**
+     * A standby's one writer repeats what its source has admitted, also into the reserve, and can split no revision. It
+     * copies each compaction a little later, so it needs more room still.
+     */
     private static boolean fitsStandby(PeerHeap fullest, long ownBytes, long inFlight, Cost cost) {
         return cost.bytes() == 0
                 || inFlight + cost.bytes() + cost.copyBytes()

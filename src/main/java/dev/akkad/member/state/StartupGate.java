@@ -14,8 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds client requests until the member's state is whole, and again while a large one is being replaced. An earlier state could lack
- * acknowledged writes, and would admit callers by outdated users and permissions, or with authentication off.
+ * Holds client requests until the member's state is whole, and again while a large one is being replaced. An earlier
+ * state could lack acknowledged writes, and would admit callers by outdated users and permissions, or with
+ * authentication off.
  *
  * <p>The state is whole when it has all that this member may have applied before it started, and holds the member's
  * own publication. That entry is proposed after the first start, so it follows all that was acknowledged before the
@@ -132,7 +133,9 @@ public final class StartupGate {
         }
     }
 
-    /** Call before another machine is opened. The old one goes on serving meanwhile, unless both might not fit the heap. */
+    /**
+     * Call before another machine is opened. The old one goes on serving meanwhile, unless both might not fit the heap.
+     */
     public void makeRoomForSuccessor() {
         for (Machine old : Arrays.asList(machineState.machine(), machineState.opened())) {
             if (old != null

@@ -68,7 +68,8 @@ record HeapRules(ClusterView seen) {
         }
         if (seen.own().revision() > seen.compactRevision()) {
             advice.add(Advice.of(
-                    "Or drop the history. Every key keeps its current value; watchers that are behind must start again:",
+                    "Or drop the history. Every key keeps its current value;"
+                            + " watchers that are behind must start again:",
                     seen.command("compaction " + seen.own().revision())));
         }
         advice.add(Advice.of(

@@ -46,7 +46,10 @@ public final class WatchHub {
                     .on(HubCommand.Close.class, WatchHub::onClose)
                     .build();
 
-    /** Limit for the previous values sent in one flush, and another for the deletes. Watchers that need more read them from history. */
+    /**
+     * Limit for the previous values sent in one flush, and another for the deletes. Watchers that need more read them
+     * from history.
+     */
     static final long FORMER_BYTES_MAX = 8L << 20;
 
     /** A watcher that wants more events of a large revision reads them from history, and leaves the limit to others. */
@@ -186,7 +189,11 @@ public final class WatchHub {
         recent.add(revision, shared);
     }
 
-    /** The same for a revision that is too large for memory. @param scan visits its events while the visitor returns true */
+    /**
+     * The same for a revision that is too large for memory.
+     *
+     * @param scan visits its events while the visitor returns true
+     */
     public void publishLarge(long revision, Consumer<Predicate<Event>> scan) {
         advanceTo(revision);
         scan.accept(event -> {

@@ -125,7 +125,10 @@ final class PendingRevisions {
         return new Revision(Math.max(main, 0), 0);
     }
 
-    /** Visits the revisions from {@code from} on with main &lt; {@code toMain}, durable and then pending, in ascending order. */
+    /**
+     * Visits the revisions from {@code from} on with main &lt; {@code toMain}, durable and then pending, in ascending
+     * order.
+     */
     <T> void scan(Form<T> form, Revision from, long toMain, Predicate<T> visitor) throws IOException {
         if (toMain <= from.main()) {
             return;

@@ -95,7 +95,9 @@ final class HeapClient implements AutoCloseable {
                 .build());
     }
 
-    /** Makes the calls for the numbers from {@code first} to before {@code end} at once, and fails as any of them does. */
+    /**
+     * Makes the calls for the numbers from {@code first} to before {@code end} at once, and fails as any of them does.
+     */
     void forLeases(long first, long end, BiFunction<LeaseGrpc.LeaseFutureStub, Long, ListenableFuture<?>> call) {
         var stub = LeaseGrpc.newFutureStub(channel).withWaitForReady();
         List<ListenableFuture<?>> calls = new ArrayList<>();

@@ -84,9 +84,9 @@ final class LargeRevisionsIT {
             client.deleteBefore(HeapClient.END);
             long revision = client.revision();
 
-            String create =
-                    "{\"create_request\":{\"key\":\"AA==\",\"range_end\":\"AA==\",\"prev_kv\":true,\"start_revision\":%d}}"
-                            .formatted(revision);
+            String create = ("{\"create_request\":{\"key\":\"AA==\",\"range_end\":\"AA==\","
+                            + "\"prev_kv\":true,\"start_revision\":%d}}")
+                    .formatted(revision);
             assertThat(List.of(
                                     line(
                                                     0,
