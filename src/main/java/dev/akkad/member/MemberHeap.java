@@ -9,15 +9,19 @@ public final class MemberHeap {
     /** The limits of the queues are made for a heap of at least this size, without data. */
     private static final long QUEUES_HEAP_BYTES_MIN = 256L << 20;
 
+    private static final int UNCOUNTED_REQUEST_BYTES = 4 << 10;
+
     private final HeapBudget budget;
+    private final RequestMemory arriving;
     private final double fullWorkingBytes;
     private final WatchMemory watches = new WatchMemory(this::workingBytes);
     private volatile @Nullable HeapAccount account;
 
     public MemberHeap(HeapBudget budget) {
         this.budget = budget;
-        this.fullWorkingBytes =
-                (double) new HeapBudget(Math.max(QUEUES_HEAP_BYTES_MIN, budget.heapBytes())).workingBytes(0);
+        long fullBytes = Math.max(QUEUES_HEAP_BYTES_MIN, budget.heapBytes());
+        this.fullWorkingBytes = (double) new HeapBudget(fullBytes).workingBytes(0);
+        this.arriving = new RequestMemory(() -> scaled(fullBytes / 3), UNCOUNTED_REQUEST_BYTES);
     }
 
     /** Call with the account of each machine that is opened. */
@@ -44,6 +48,11 @@ public final class MemberHeap {
         return watches;
     }
 
+    /** For the requests that have arrived in part. */
+    public RequestMemory arriving() {
+        return arriving;
+    }
+
     private long workingBytes() {
         return budget.workingBytes(dataBytes());
     }
@@ -53,8 +62,21 @@ public final class MemberHeap {
         return budget.workingBytes(dataBytes() + watches.watcherBytes());
     }
 
-    /** The limit of a queue, which shrinks with the free heap. */
+    /**
+     * The limit of a queue. It shrinks faster than the free heap, because the copies between the queues do not shrink.
+     */
     public long scaled(long limit) {
-        return Math.round((double) limit * ((double) freeBytes() / fullWorkingBytes));
+        double share = freeShare();
+        return Math.round((double) limit * share * Math.sqrt(share));
+    }
+
+    /** The same for unanswered writes, and faster still: the leader holds those of all members. */
+    public long scaledForWrites(long limit) {
+        double share = freeShare();
+        return Math.round((double) limit * share * share);
+    }
+
+    private double freeShare() {
+        return (double) freeBytes() / fullWorkingBytes;
     }
 }

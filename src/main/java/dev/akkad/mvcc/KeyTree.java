@@ -185,22 +185,35 @@ final class KeyTree {
 
     /** @param history as {@link #find} has returned it since the last change of the tree */
     void append(KeyHistory history, Revision revision, boolean tombstone) {
-        int handle = history.isPackable() ? attach(history) : UnsettledKeys.NONE;
-        if (tombstone == history.isLive()) {
-            leafOf(history).recount(revision.main(), tombstone);
+        if (!history.isPackable() && tombstone != history.isLive()) {
+            extend(history, revision, tombstone); // its leaf does not change
+            return;
         }
+        KeyLeaf leaf = leafOf(history);
+        int handle = history.isPackable() ? attach(history, leaf) : UnsettledKeys.NONE;
+        if (tombstone == history.isLive()) {
+            leaf.recount(revision.main(), tombstone);
+        }
+        extend(history, revision, tombstone);
+        if (history.isPackable()) {
+            settle(handle, leaf);
+        }
+    }
+
+    private void extend(KeyHistory history, Revision revision, boolean tombstone) {
         long before = history.heapBytes();
         history.append(revision, tombstone);
         unsettled.resized(before, history.heapBytes());
-        if (history.isPackable()) {
-            settle(handle);
-        }
     }
 
     /** Makes this copy the history of its settled key, and returns its handle. */
     int attach(KeyHistory history) {
+        return attach(history, leafOf(history));
+    }
+
+    private int attach(KeyHistory history, KeyLeaf leaf) {
         int handle = unsettled.add(history);
-        leafOf(history).attach(history.key(), handle);
+        leaf.attach(history.key(), handle);
         return handle;
     }
 
@@ -218,8 +231,12 @@ final class KeyTree {
 
     /** Packs the history with this handle, which is packable again. */
     void settle(int handle) {
+        settle(handle, leafOf(unsettled.require(handle)));
+    }
+
+    private void settle(int handle, KeyLeaf leaf) {
         KeyHistory history = unsettled.require(handle);
-        if (!leafOf(history).settleInPlace(history)) {
+        if (!leaf.settleInPlace(history)) {
             put(history);
         }
         unsettled.remove(handle);

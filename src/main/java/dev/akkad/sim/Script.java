@@ -476,7 +476,7 @@ enum Script {
             stage.pass(SECOND);
             write.accept(2);
             stage.ask(member, new Request.Compact(stage.world.revisions().last(), true));
-            stage.pass(SECOND);
+            stage.pass(stage.world.bounds().limits().heap().compactionHold().plus(SECOND));
         });
         KeyRange all = new KeyRange(Bytes.utf8("k"), Bytes.utf8("l"));
         var list = (Response.Range) stage.ask(member, new Request.Range(all, 0, false, Request.RangeOptions.DEFAULT));

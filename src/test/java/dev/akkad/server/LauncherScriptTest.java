@@ -293,6 +293,7 @@ class LauncherScriptTest {
                 echo '[INFO] --- compiler:3.14.0:compile (default-compile) @ akkad ---'
                 echo '[INFO] Compiling 500 source files'
                 echo '[INFO] --- jar:3.4.2:jar (default-jar) @ akkad ---'
+                touch target/akkad.jar
                 """);
         assertThat(maven.toFile().setExecutable(true)).isTrue();
 

@@ -8,6 +8,7 @@ import dev.akkad.api.audit.AuditedMember;
 import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.Demand;
 import dev.akkad.base.Bytes;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
@@ -15,6 +16,7 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
+import dev.akkad.member.RequestMemory;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
@@ -40,6 +42,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     private final Transport transport;
     private final CallRecord record;
     private final RequestMemory.Loan requestMemory = RequestMemory.OF_HEAP.loan();
+    private final RequestMemory.Loan arriving;
     private @Nullable GrpcStream stream;
     private byte @Nullable [] message;
     private @Nullable Runnable onEnd;
@@ -71,6 +74,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         this.loop = loop;
         this.method = method;
         this.transport = transport;
+        this.arriving = loop.member().heap().arriving().loan();
         this.record = new CallRecord(loop, method, transport);
     }
 
@@ -199,7 +203,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     @Override
     public boolean hasRoomFor(int bytes) {
-        if (!ended && !requestMemory.growTo(bytes)) {
+        if (!ended && !(requestMemory.growTo(bytes) && arriving.growTo(Math.min(bytes, SizeLimits.ENTRY_BYTES_MIN)))) {
             refuse(EtcdError.TOO_MANY_REQUESTS);
         }
         return !ended;
@@ -220,6 +224,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             message = received;
             return;
         }
+        arriving.giveBack();
         requestMemory.giveBack(); // a stream may stay open for good
         try {
             open.onMessage(received);
@@ -257,6 +262,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     private void handle(byte[] received) {
         message = null;
+        arriving.giveBack();
         if (Admission.needsVoter(loop, method)) {
             ifPromoted(() -> handle(received));
             return;
@@ -525,6 +531,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             audited.onCallEnd();
         }
         record.onEnd(error, loop.clock().nanos());
+        arriving.giveBack();
         requestMemory.giveBack();
         if (isAwaitedByDrain) {
             isAwaitedByDrain = false;

@@ -11,10 +11,11 @@ import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.RangeSender;
 import dev.akkad.api.call.Remote;
-import dev.akkad.api.call.RequestMemory;
 import dev.akkad.api.call.Transport;
+import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Response;
+import dev.akkad.member.RequestMemory;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
@@ -50,6 +51,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     private final Runnable releaseDrain;
 
     private final RequestMemory.Loan requestMemory = RequestMemory.OF_HEAP.loan();
+    private final RequestMemory.Loan arriving;
     /** Since the last object of a stream. */
     private long textBytes;
 
@@ -62,6 +64,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
         this.loop = loop;
         this.route = route;
         this.channel = channel;
+        this.arriving = loop.member().heap().arriving().loan();
         this.releaseDrain = route.isStream() ? () -> {} : loop.drain().hold();
         this.messageBytesMax = loop.settings().limits().messageBytesMax();
         this.objects =
@@ -85,7 +88,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
             return;
         }
         textBytes += text.length;
-        if (requestMemory.growTo(textBytes)) {
+        if (requestMemory.growTo(textBytes) && arriving.growTo(Math.min(textBytes, SizeLimits.ENTRY_BYTES_MIN))) {
             objects.feed(text);
         } else {
             refuse(GrpcErrors.of(EtcdError.TOO_MANY_REQUESTS));
@@ -109,6 +112,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
 
     @Override
     public void onObject(String json) {
+        arriving.giveBack();
         Message message;
         try {
             message = JsonText.parse(route.descriptor().getInputType(), json);
@@ -329,6 +333,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
 
     private void over() {
         releaseDrain.run();
+        arriving.giveBack();
         requestMemory.giveBack();
         isOver = true;
         objects.stop();

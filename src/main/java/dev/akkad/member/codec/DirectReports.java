@@ -27,13 +27,10 @@ final class DirectReports {
         out.number(r.clientCertificateExpiry()).number(r.peerCertificateExpiry());
         out.number(r.lastElectionTerm()).number(r.lastElectionAgeMillis());
         out.bool(r.filesAside()).bool(r.lacksJoinCredentials()).number(r.autopilotWaitMillis());
-        // Only when needed: an older release loads Jackson to skip a text.
-        if (!r.autopilotWait().isEmpty()
-                || (r.failedGuards() | r.roomBytes() | r.medianMicros() | r.p99Micros() | r.heapBytes()) != 0) {
-            out.text(r.autopilotWait()).number(r.failedGuards()).number(r.roomBytes());
-            out.number(r.medianMicros()).number(r.p99Micros());
-            out.number(r.heapBytes()).number(r.heapDataBytes()).bool(r.enforcesHeap());
-        }
+
+        out.text(r.autopilotWait()).number(r.failedGuards()).number(r.roomBytes());
+        out.number(r.medianMicros()).number(r.p99Micros());
+        out.number(r.heapBytes()).number(r.heapDataBytes()).bool(r.enforcesHeap());
         out.close().endKind();
     }
 

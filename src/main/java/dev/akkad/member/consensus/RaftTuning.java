@@ -16,7 +16,10 @@ public final class RaftTuning {
                 settings.timing().heartbeatTicks(),
                 settings.limits().queues().batchBytes(),
                 INFLIGHT_APPENDS_MAX,
-                settings.limits().queues().inflightBytes(),
+                // A follower that pauses leaves them on the heap.
+                Math.min(
+                        settings.limits().queues().inflightBytes(),
+                        settings.limits().heap().budget().heapBytes() / 16),
                 settings.timing().preVote());
     }
 }

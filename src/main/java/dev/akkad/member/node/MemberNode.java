@@ -76,7 +76,7 @@ public final class MemberNode implements Member {
     private final MachineState machineState;
     private final InFlight inFlight;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
-    private final Runnable wakeReads = () -> tellRaft(RaftCommand.DrainReads.INSTANCE);
+
     private final MembershipCalls membership;
     private final Admissions admissions;
     private final Set<SnapshotStreamHandle> snapshotStreams = ConcurrentHashMap.newKeySet();
@@ -369,7 +369,7 @@ public final class MemberNode implements Member {
         if (isLocal && !isAhead(caller)) {
             withReaders(id, pool -> pool.read(List.of(read)));
         } else {
-            inFlight.reads.offer(read, wakeReads);
+            inFlight.reads.offer(read, () -> tellRaft(RaftCommand.DrainReads.INSTANCE));
         }
     }
 
@@ -382,7 +382,7 @@ public final class MemberNode implements Member {
     public void linearize(Reply<Outcome> reply) {
         long id = register(PendingRequests.Kind.READ, reply);
         if (id != 0) {
-            inFlight.reads.offer(new PendingRead(id, null), wakeReads);
+            inFlight.reads.offer(new PendingRead(id, null), () -> tellRaft(RaftCommand.DrainReads.INSTANCE));
         }
     }
 

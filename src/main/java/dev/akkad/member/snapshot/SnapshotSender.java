@@ -62,6 +62,9 @@ public final class SnapshotSender extends AbstractBehavior<SnapshotSender.Comman
         }
     }
 
+    /** The window takes at most this fraction of the free heap. */
+    private static final int WINDOW_HEAP_SHARE = 12;
+
     private final MemberEnvironment env;
     private final PeerState peerState;
     private final Identities identities;
@@ -223,7 +226,7 @@ public final class SnapshotSender extends AbstractBehavior<SnapshotSender.Comman
             if (ahead == null && !isRead) {
                 ahead = snapshot.next(SnapshotWindow.PIECE_BYTES_MAX);
             }
-            while (!isRead && window.hasRoom()) {
+            while (!isRead && window.hasRoom() && window.bytes() < env.heap().freeBytes() / WINDOW_HEAP_SHARE) {
                 Bytes data = ahead == null ? Bytes.EMPTY : ahead;
                 ahead = ahead == null ? null : snapshot.next(SnapshotWindow.PIECE_BYTES_MAX);
                 isRead = ahead == null;

@@ -45,6 +45,11 @@ final class SnapshotWindow {
         return bytes < limitBytes;
     }
 
+    /** Of the pieces that are not acknowledged. */
+    long bytes() {
+        return bytes;
+    }
+
     /** The offset of the first piece that is not acknowledged. */
     long acknowledged() {
         return nextOffset - pieces.size();

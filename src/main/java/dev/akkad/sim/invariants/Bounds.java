@@ -1,5 +1,6 @@
 package dev.akkad.sim.invariants;
 
+import dev.akkad.base.HeapBudget;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
@@ -13,6 +14,7 @@ import dev.akkad.raft.RaftEvent;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,9 @@ import java.util.concurrent.TimeUnit;
 
 /** The limits that a run gives its members, and the checks that no queue, buffer or effort exceeds them. */
 public final class Bounds {
+    /** Short, so that a run can outlast it. */
+    private static final Duration COMPACTION_HOLD = Duration.ofSeconds(3);
+
     /** The memory budget for responses: any list fits, a transaction that reads all keys 100 times does not. */
     public static final long ANSWER_BYTES_MAX = 64 << 10;
 
@@ -59,7 +64,7 @@ public final class Bounds {
                         : new QueueLimits(
                                 16 * scale, 1024L * scale, 16L * scale, 64L * scale, 256 * scale, 4096L * scale),
                 SizeLimits.FORMER,
-                MemberSettings.Heap.UNLIMITED);
+                new MemberSettings.Heap(HeapBudget.UNLIMITED, true, COMPACTION_HOLD));
     }
 
     public MemberSettings.Limits limits() {

@@ -41,6 +41,8 @@ final class OvertakenReadsIT {
     private static final ByteString VALUE = ByteString.copyFromUtf8("v".repeat(20_000));
     private static final String WHOLE = Integer.toString(KEYS);
     private static final String FAILED = "failed";
+    private static final String PYTHON = "src/test/python/long_read.py";
+    private static final String NODE = "src/test/node/long_read.js";
 
     /** Each takes an endpoint, and returns the number of keys that it got, or {@link #FAILED}. */
     private static Map<String, UnaryOperator<String>> lists() {
@@ -49,9 +51,9 @@ final class OvertakenReadsIT {
         lists.put("Go's RangeStream", endpoint -> count(new Etcdctl(endpoint), "--stream"));
         lists.put("akkadctl", endpoint -> count(new Etcdctl(endpoint).akkadctl()));
         lists.put("jetcd", OvertakenReadsIT::listWithJetcd);
-        lists.put("Python", endpoint -> run(Judges.python(), "src/test/python/long_list.py", "etcd3", endpoint));
-        lists.put("the gateway", endpoint -> run(Judges.python(), "src/test/python/long_list.py", "etcd3gw", endpoint));
-        lists.put("Node", endpoint -> run(Judges.node(), "src/test/node/long_list.js", endpoint));
+        lists.put("Python", endpoint -> run(Judges.python(), PYTHON, "list", endpoint));
+        lists.put("the gateway", endpoint -> run(Judges.python(), PYTHON, "gateway", endpoint));
+        lists.put("Node", endpoint -> run(Judges.node(), NODE, "list", endpoint));
         if (Judges.isEtcd35()) {
             lists.remove("Go's RangeStream");
         }
@@ -160,6 +162,8 @@ final class OvertakenReadsIT {
         List<UnaryOperator<String>> snapshots = List.of(
                 endpoint -> save.apply(new Etcdctl(endpoint)),
                 endpoint -> save.apply(new Etcdctl(endpoint).akkadctl()),
+                endpoint -> run(Judges.python(), PYTHON, "snapshot", endpoint),
+                endpoint -> run(Judges.node(), NODE, "snapshot", endpoint),
                 endpoint -> withJetcd(
                         endpoint, client -> client.getMaintenanceClient().snapshot(OutputStream.nullOutputStream())));
 

@@ -61,7 +61,11 @@ final class FullHeapIT {
         Shape shape = new Shape(0, 64, 1, 1, 40, 0, false, 16, 0, Shape.Churn.NONE, 10);
         try (MemoryLimit limit = new MemoryLimit(256 << 20);
                 Labs labs = labs(shape)) {
-            labs.cluster().member(0).tracedBy(limit.entering());
+            labs.cluster()
+                    .member(0)
+                    .tracedBy(limit.entering())
+                    .environment("AKKAD_JAVA_OPTS", "")
+                    .environment("AKKAD_FIT_HEAP", "1");
             check(shape, labs);
         }
     }
@@ -96,6 +100,9 @@ final class FullHeapIT {
         assertThat(member.log()).contains("the heap is nearly full", "-Xmx");
         Usage full = Usage.of(member);
         list(shape, client, filler.liveKeys());
+        cluster.etcdctl(0)
+                .run(HeapClient.LIMIT, "snapshot", "save", cluster.directory() + "/saved.db")
+                .ok();
         restart(shape, labs, client);
         sendToANewMember(shape, cluster);
         empty(client, filler);
@@ -187,9 +194,13 @@ final class FullHeapIT {
         }
         IntStream.range(0, shape.members() == 1 ? 0 : 500).forEach(i -> client.deleteBefore(HeapClient.FIRST));
         cluster.start(index);
-        assertThat(shape.members() == 1 || member.log().contains("applied snapshot"))
-                .as("it gets a snapshot")
-                .isTrue();
+        if (shape.members() > 1) {
+            Eventually.holds(
+                    "it adopts a snapshot",
+                    HeapClient.LIMIT,
+                    () -> member.log().contains("applied snapshot") || !member.isAlive());
+            cluster.awaitSameHash(HeapClient.LIMIT);
+        }
         assertThat(cluster.client(index).hashKv(revision)).isEqualTo(hash);
     }
 

@@ -127,6 +127,15 @@ final class HeapClient implements AutoCloseable {
         }
     }
 
+    /** Returns at once. */
+    ListenableFuture<?> putLater(String key, ByteString value) {
+        return KVGrpc.newFutureStub(channel)
+                .put(PutRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(PREFIX + key))
+                        .setValue(value)
+                        .build());
+    }
+
     long count() {
         return kv().range(all().setCountOnly(true).build()).getCount();
     }

@@ -38,6 +38,8 @@ class FlagTableTest {
             "autopilot",
             "autopilot-grace-period",
             "autopilot-secret-file",
+            "compaction-hold-timeout",
+            "enforce-heap-limit",
             "front",
             "front-serves",
             "keep-log",

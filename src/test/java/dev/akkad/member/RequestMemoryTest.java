@@ -1,7 +1,8 @@
-package dev.akkad.api.call;
+package dev.akkad.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.api.call.ApiSettings;
 import org.junit.jupiter.api.Test;
 
 final class RequestMemoryTest {
