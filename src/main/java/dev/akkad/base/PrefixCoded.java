@@ -132,14 +132,34 @@ public final class PrefixCoded {
          */
         public boolean seek(Bytes sought) {
             byte[] target = sought.unsafeArray();
-            while (next()) {
-                int at = Arrays.mismatch(key, 0, keyLength, target, 0, target.length);
-                if (at < 0 || at == target.length || at < keyLength && Byte.compareUnsigned(key[at], target[at]) > 0) {
-                    return at < 0;
+            for (begin = position; !isAtEnd(); begin = position) {
+                int shared = (int) varint();
+                int suffixEnd = (int) varint() + position;
+                // An entry that shares more differs from the target where the one before does, and so is below it too.
+                if (shared < matched || shared == matched && !isBelow(target, suffixEnd)) {
+                    position = begin;
+                    key = target.clone();
+                    next();
+                    return Arrays.equals(key, 0, keyLength, target, 0, target.length);
                 }
-                matched = at;
+                position = suffixEnd;
+                varint();
             }
             return false;
+        }
+
+        /** Compares the suffix at the position, and raises {@link #matched} if it is below the rest of the target. */
+        private boolean isBelow(byte[] target, int suffixEnd) {
+            int at = position;
+            int same = matched;
+            while (at < suffixEnd && same < target.length && bytes[at] == target[same]) {
+                at++;
+                same++;
+            }
+            boolean isBelow =
+                    same < target.length && (at == suffixEnd || Byte.compareUnsigned(bytes[at], target[same]) < 0);
+            matched = isBelow ? same : matched;
+            return isBelow;
         }
 
         /** Continues the entries below the key that was just sought, with keys from that one on. */
