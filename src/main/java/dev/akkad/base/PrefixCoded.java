@@ -12,6 +12,7 @@ import java.util.Arrays;
 public final class PrefixCoded {
     private static final byte[] NOTHING = {};
     private static final int VARINTS_BYTES_MAX = 20;
+    private static final int LOOPED_BYTES_MAX = 16;
 
     private PrefixCoded() {}
 
@@ -19,6 +20,21 @@ public final class PrefixCoded {
     public static int sharedBytes(Bytes a, Bytes b) {
         int mismatch = Arrays.mismatch(a.unsafeArray(), b.unsafeArray());
         return mismatch < 0 ? a.length() : mismatch;
+    }
+
+    /** How many bytes of a suffix match those of a key from {@code keyFrom} on. */
+    public static int matchingBytes(byte[] suffix, int from, int to, byte[] key, int keyFrom) {
+        int length = Math.min(to - from, key.length - keyFrom);
+        int same = 0;
+        // Most suffixes differ within a few bytes, for which a loop is quicker than Arrays.mismatch.
+        for (; same < Math.min(length, LOOPED_BYTES_MAX); same++) {
+            if (suffix[from + same] != key[keyFrom + same]) {
+                return same;
+            }
+        }
+        int mismatch =
+                same == length ? -1 : Arrays.mismatch(suffix, from, from + length, key, keyFrom, keyFrom + length);
+        return mismatch < 0 ? length : mismatch;
     }
 
     /** Appends entries. Those that a {@link #reader} has been given never change. */
@@ -150,12 +166,8 @@ public final class PrefixCoded {
 
         /** Compares the suffix at the position, and raises {@link #matched} if it is below the rest of the target. */
         private boolean isBelow(byte[] target, int suffixEnd) {
-            int at = position;
-            int same = matched;
-            while (at < suffixEnd && same < target.length && bytes[at] == target[same]) {
-                at++;
-                same++;
-            }
+            int at = position + matchingBytes(bytes, position, suffixEnd, target, matched);
+            int same = matched + at - position;
             boolean isBelow =
                     same < target.length && (at == suffixEnd || Byte.compareUnsigned(bytes[at], target[same]) < 0);
             matched = isBelow ? same : matched;

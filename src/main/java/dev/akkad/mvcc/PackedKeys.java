@@ -1,6 +1,7 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.PrefixCoded;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
@@ -115,13 +116,8 @@ final class PackedKeys {
                     continue; // it differs from the target where the entry before does, and so is below it too
                 }
                 if (shared == matched) {
-                    int at = suffixBegin;
-                    int same = matched;
-                    // Most suffixes differ within a few bytes, for which a loop is quicker than Arrays.mismatch.
-                    while (at < suffixEnd && same < target.length && packed[at] == target[same]) {
-                        at++;
-                        same++;
-                    }
+                    int at = suffixBegin + PrefixCoded.matchingBytes(packed, suffixBegin, suffixEnd, target, matched);
+                    int same = matched + at - suffixBegin;
                     if (at == suffixEnd && same == target.length) {
                         key = target; // never part of a larger array, so a history may keep it
                         return true;

@@ -214,20 +214,26 @@ final class FullHeapIT {
         cluster.awaitSameHash(HeapClient.LIMIT);
     }
 
-    /** An expiry is the same entry as a revocation. */
     private static void empty(HeapClient client, Filler filler) {
         HeapClient.Deletes seen = client.watchDeletes(true);
-        for (long id = 1; id <= filler.leases(); id += 20) {
-            client.forLeases(
-                    id,
-                    Math.min(id + 20, filler.leases() + 1),
-                    (stub, lease) -> stub.leaseRevoke(
-                            LeaseRevokeRequest.newBuilder().setID(lease).build()));
+        if (filler.leases() == 0) {
+            client.empty(() -> seen.await(filler.liveKeys() - client.count()));
+            return;
         }
-        client.empty(() -> seen.await(filler.liveKeys() - client.count()));
+        // An expiry is the same entry, for which no client waits. So the watcher decides, and not a response in time.
+        LongStream.iterate(1, id -> id <= filler.leases(), id -> id + 20)
+                .forEach(id -> HeapClient.passes(
+                        EtcdError.TIMEOUT, () -> revoke(client, id, Math.min(id + 20, filler.leases() + 1))));
         seen.await(filler.liveKeys());
-        if (filler.leases() > 0) {
-            client.compact(client.touch());
-        }
+        assertThat(client.count()).isZero();
+        client.compact(client.touch());
+    }
+
+    private static void revoke(HeapClient client, long first, long end) {
+        client.forLeases(
+                first,
+                end,
+                (stub, id) -> stub.leaseRevoke(
+                        LeaseRevokeRequest.newBuilder().setID(id).build()));
     }
 }
