@@ -9,10 +9,8 @@ public final class MemberHeap {
     /** The limits of the queues are made for a heap of at least this size, without data. */
     private static final long QUEUES_HEAP_BYTES_MIN = 256L << 20;
 
-    private static final int UNCOUNTED_REQUEST_BYTES = 4 << 10;
-
     private final HeapBudget budget;
-    private final RequestMemory arriving;
+    private final ArrivingRequests arriving;
     private final double fullWorkingBytes;
     private final WatchMemory watches = new WatchMemory(this::workingBytes);
     private volatile @Nullable HeapAccount account;
@@ -21,7 +19,7 @@ public final class MemberHeap {
         this.budget = budget;
         long fullBytes = Math.max(QUEUES_HEAP_BYTES_MIN, budget.heapBytes());
         this.fullWorkingBytes = (double) new HeapBudget(fullBytes).workingBytes(0);
-        this.arriving = new RequestMemory(() -> scaled(fullBytes / 3), UNCOUNTED_REQUEST_BYTES);
+        this.arriving = new ArrivingRequests(() -> scaled(fullBytes / 3));
     }
 
     /** Call with the account of each machine that is opened. */
@@ -48,8 +46,7 @@ public final class MemberHeap {
         return watches;
     }
 
-    /** For the requests that have arrived in part. */
-    public RequestMemory arriving() {
+    public ArrivingRequests arriving() {
         return arriving;
     }
 

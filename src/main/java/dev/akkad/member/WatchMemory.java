@@ -125,8 +125,8 @@ public final class WatchMemory {
         /** The same for a refused watch, until its client has room for the response. */
         public void countRefusal(KeyRange range, int change) {
             addWatchers(change * (REFUSAL_BYTES + bytesOf(range)));
-            if (change > 0) {
-                evictExcess();
+            if (change > 0 && watcherBytes.get() > percent(50)) {
+                evict();
             }
         }
 

@@ -176,4 +176,17 @@ class LeaseClockTest {
         clock.promote(0, 0);
         assertThat(expired(60_000, 2_000)).hasSize(LeaseClock.BURST);
     }
+
+    @Test
+    void revokedLeasesDoNotStayQueuedForTheirTtl() {
+        LeaseClock leader = new LeaseClock();
+        leader.promote(0, 0);
+
+        for (long id = 1; id <= LeaseClock.BURST + 1; id++) {
+            leader.granted(new Lease(id, 3600, 0), 0);
+            leader.revoked(id);
+        }
+
+        assertThat(leader.nextDueMillis()).isEqualTo(Long.MAX_VALUE);
+    }
 }

@@ -8,15 +8,14 @@ import dev.akkad.api.audit.AuditedMember;
 import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.Demand;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.AnswerMemory;
+import dev.akkad.member.ArrivingRequests;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
-import dev.akkad.member.RequestMemory;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
@@ -42,7 +41,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     private final Transport transport;
     private final CallRecord record;
     private final RequestMemory.Loan requestMemory = RequestMemory.OF_HEAP.loan();
-    private final RequestMemory.Loan arriving;
+    private final ArrivingRequests.Loan arriving;
     private @Nullable GrpcStream stream;
     private byte @Nullable [] message;
     private @Nullable Runnable onEnd;
@@ -74,7 +73,8 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         this.loop = loop;
         this.method = method;
         this.transport = transport;
-        this.arriving = loop.member().heap().arriving().loan();
+        this.arriving =
+                loop.member().heap().arriving().loan(loop.inbox()::execute, () -> refuse(EtcdError.TOO_MANY_REQUESTS));
         this.record = new CallRecord(loop, method, transport);
     }
 
@@ -203,7 +203,9 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     @Override
     public boolean hasRoomFor(int bytes) {
-        if (!ended && !(requestMemory.growTo(bytes) && arriving.growTo(Math.min(bytes, SizeLimits.ENTRY_BYTES_MIN)))) {
+        if (!ended
+                && !(requestMemory.growTo(bytes)
+                        && arriving.growTo(bytes, loop.clock().nanos()))) {
             refuse(EtcdError.TOO_MANY_REQUESTS);
         }
         return !ended;

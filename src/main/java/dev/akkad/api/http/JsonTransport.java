@@ -11,11 +11,11 @@ import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.RangeSender;
 import dev.akkad.api.call.Remote;
+import dev.akkad.api.call.RequestMemory;
 import dev.akkad.api.call.Transport;
-import dev.akkad.base.SizeLimits;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.RequestMemory;
+import dev.akkad.member.ArrivingRequests;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
@@ -51,7 +51,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     private final Runnable releaseDrain;
 
     private final RequestMemory.Loan requestMemory = RequestMemory.OF_HEAP.loan();
-    private final RequestMemory.Loan arriving;
+    private final ArrivingRequests.Loan arriving;
     /** Since the last object of a stream. */
     private long textBytes;
 
@@ -64,7 +64,10 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
         this.loop = loop;
         this.route = route;
         this.channel = channel;
-        this.arriving = loop.member().heap().arriving().loan();
+        this.arriving = loop.member()
+                .heap()
+                .arriving()
+                .loan(loop.inbox()::execute, () -> refuse(GrpcErrors.of(EtcdError.TOO_MANY_REQUESTS)));
         this.releaseDrain = route.isStream() ? () -> {} : loop.drain().hold();
         this.messageBytesMax = loop.settings().limits().messageBytesMax();
         this.objects =
@@ -84,11 +87,12 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
 
     @Override
     public void onText(byte[] text) {
-        if (isOver) {
-            return;
+        if (isOver || receiver != null && !route.takesMany()) {
+            return; // what follows the only request is ignored, and must not fail it
         }
         textBytes += text.length;
-        if (requestMemory.growTo(textBytes) && arriving.growTo(Math.min(textBytes, SizeLimits.ENTRY_BYTES_MIN))) {
+        if (requestMemory.growTo(textBytes)
+                && arriving.growTo(textBytes, loop.clock().nanos())) {
             objects.feed(text);
         } else {
             refuse(GrpcErrors.of(EtcdError.TOO_MANY_REQUESTS));

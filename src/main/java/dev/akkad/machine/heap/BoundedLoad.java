@@ -76,7 +76,7 @@ public final class BoundedLoad {
         }
         int shared = PrefixCoded.sharedBytes(lastKey, kv.key());
         // A leaf of a few dozen keys holds the shared part twice.
-        long packed = IndexSize.PACKED_KEY_BYTES + kv.key().length() - shared + shared / 16;
+        long packed = (long) IndexSize.PACKED_KEY_BYTES + kv.key().length() - shared + shared / 16;
         keyBytes += kv.lease() == 0 ? packed : 3 * packed;
         keys++;
         lastKey = kv.key();

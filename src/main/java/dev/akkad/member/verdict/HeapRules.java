@@ -14,6 +14,9 @@ record HeapRules(ClusterView seen) {
     /** A write is refused if it would pass the limit, so the data stop just below it. */
     private static final double AT_LIMIT = 0.97;
 
+    /** With less history than this fraction of the data, a compaction is not worth advising. */
+    private static final int HISTORY_SHARE_MIN = 50;
+
     List<Optional<Finding>> findings() {
         List<MemberView> members = seen.reporting(
                 report -> report.heapBytes() > 0 && report.heapBudget().isNearLimit(report.heapDataBytes()));
@@ -66,9 +69,13 @@ record HeapRules(ClusterView seen) {
         if (seen.mode() != StandbyState.Mode.SERVING) {
             return advice;
         }
-        if (seen.own().revision() > seen.compactRevision()) {
+        boolean hasHistory = seen.own().historyBytes() >= dataBytes / HISTORY_SHARE_MIN;
+        if (hasHistory && seen.own().revision() == seen.compactRevision()) {
+            advice.add(
+                    Advice.of("Or put any small key, and ask again: only then can a compaction free the last delete."));
+        } else if (hasHistory) {
             advice.add(Advice.of(
-                    "Or drop the history. Every key keeps its current value;"
+                    "Or drop the history; after a delete, that takes two rounds. Every key keeps its current value;"
                             + " watchers that are behind must start again:",
                     seen.command("compaction " + seen.own().revision())));
         }

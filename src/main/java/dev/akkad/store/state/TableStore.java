@@ -100,7 +100,7 @@ public final class TableStore implements CheckpointStore {
     public void putRevision(Revision revision, boolean tombstone, Bytes encodedKeyValue) {
         Row row = new Row(revision, tombstone, encodedKeyValue);
         int keyBytes = StoreFormat.revisionKeyBytes(tombstone);
-        long accounted = TableSet.SLOT_BYTES + revisions.put(row, staging.unapplied().rows);
+        long accounted = (long) TableSet.SLOT_BYTES + revisions.put(row, staging.unapplied().rows);
         staging.unapplied().accountedBytes += accounted;
         pendingAccountedBytes.addAndGet(accounted);
         staging.unapplied().diskBytes += tombstone ? encodedKeyValue.length() : 0; // the index repeats its key

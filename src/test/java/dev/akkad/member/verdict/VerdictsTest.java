@@ -332,7 +332,11 @@ final class VerdictsTest {
         m2.set("heapDataBytes", limit / 10 * 9);
         says(Kind.HEAP_NEARLY_FULL, "The heap of m2", "Puts will be refused", "Restart m2 with -Xmx384m");
         m2.set("heapDataBytes", limit - 1000);
+        assertThat(commands()).isEmpty();
+        m1.set("inUseBytes", limit);
         says(Kind.HEAP_FULL, "Puts are refused", "compaction 10");
+        compactRevision = 10;
+        says(Kind.HEAP_FULL, "put any small key, and ask again");
 
         m1.set("enforcesHeap", false);
         says(Kind.HEAP_NEARLY_FULL, "No write is refused");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.storage.MachineStore.Bucket;
+import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -93,6 +95,29 @@ public abstract class CheckpointStoreContract {
                     .isNull();
             assertThat(store.revision(at(3))).isNull();
             assertThat(scan(store, 0, 10)).containsExactly("2.0 value 2", "2.1t gone");
+        }
+    }
+
+    @Test
+    void aLargeDeleteIsReadFromAnyPlaceBeforeAndAfterItIsDurable() throws IOException {
+        List<Bytes> tombstones = IntStream.range(0, 1000)
+                .mapToObj(i -> KeyValueCodec.encodeTombstone(Bytes.utf8("k" + i + "x".repeat(i % 200))))
+                .toList();
+        try (CheckpointStore store = open()) {
+            putRange(store, 2, 2);
+            for (int sub = 0; sub < tombstones.size(); sub++) {
+                store.putRevision(new Revision(3, sub), true, tombstones.get(sub));
+            }
+            putRange(store, 4, 4);
+
+            for (int round = 0; round < 2; round++) {
+                for (int first : List.of(0, 1, 500, 999, 1000)) {
+                    List<Bytes> seen = new ArrayList<>();
+                    store.scanRevisionsFrom(new Revision(3, first), 4, (at, tombstone, bytes) -> seen.add(bytes));
+                    assertThat(seen).isEqualTo(tombstones.subList(first, tombstones.size()));
+                }
+                writeAll(store);
+            }
         }
     }
 

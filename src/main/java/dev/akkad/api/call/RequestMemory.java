@@ -1,34 +1,27 @@
-package dev.akkad.member;
+package dev.akkad.api.call;
 
 import dev.akkad.base.SizeLimits;
-import java.util.function.LongSupplier;
 
-/** Accounts for requests from their first bytes, because many at once could exhaust the heap. Thread-safe. */
+/**
+ * Accounts for large requests from their arrival until their calls end. Each is copied several times on its way to the
+ * store, so a few at once could exhaust the heap. Requests within the default {@code --max-request-bytes} are not
+ * counted. Thread-safe.
+ */
 public final class RequestMemory {
-    /**
-     * Those above the default {@code --max-request-bytes}, until their calls end: each is copied several times on its
-     * way to the store. There is one for the process, as there is one heap.
-     */
+    /** One for the process, as the heap is. */
     public static final RequestMemory OF_HEAP = new RequestMemory(
             SizeLimits.ofHeap(Runtime.getRuntime().maxMemory()).requestsBytesMax());
 
-    private final LongSupplier bytesMax;
-    private final int uncountedBytes;
+    private final long bytesMax;
     private long heldBytes;
 
     RequestMemory(long bytesMax) {
-        this(() -> bytesMax, SizeLimits.ENTRY_BYTES_MIN);
-    }
-
-    /** @param uncountedBytes a request up to this size always fits */
-    RequestMemory(LongSupplier bytesMax, int uncountedBytes) {
         this.bytesMax = bytesMax;
-        this.uncountedBytes = uncountedBytes;
     }
 
     /** A request that is alone always fits: its own limit is checked elsewhere. */
     private synchronized boolean resize(long from, long to) {
-        boolean fits = to <= from || heldBytes == from || heldBytes - from + to <= bytesMax.getAsLong();
+        boolean fits = to <= from || heldBytes == from || heldBytes - from + to <= bytesMax;
         heldBytes += fits ? to - from : -from;
         return fits;
     }
@@ -45,7 +38,7 @@ public final class RequestMemory {
 
         /** @return false if there is no room for a request of this size; the loan is then given back */
         public boolean growTo(long requestBytes) {
-            if (requestBytes <= Math.max(bytes, uncountedBytes)) {
+            if (requestBytes <= Math.max(bytes, SizeLimits.ENTRY_BYTES_MIN)) {
                 return true;
             }
             boolean fits = resize(bytes, requestBytes);

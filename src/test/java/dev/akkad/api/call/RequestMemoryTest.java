@@ -1,8 +1,7 @@
-package dev.akkad.member;
+package dev.akkad.api.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.api.call.ApiSettings;
 import org.junit.jupiter.api.Test;
 
 final class RequestMemoryTest {
