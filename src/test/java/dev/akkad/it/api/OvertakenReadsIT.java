@@ -145,10 +145,19 @@ final class OvertakenReadsIT {
     void aListThatIsGivenUpFails() {
         TestCluster cluster = filled("--compaction-hold-timeout=0s");
 
-        // Node's client repeats the call by itself.
+        // Node's client and akkadctl repeat the call by themselves.
         lists().forEach((client, list) -> assertThat(during(cluster, () -> compact(cluster), list))
                 .as(client)
-                .isIn(FAILED, client.equals("Node") ? WHOLE : FAILED));
+                .isIn(
+                        client.equals("Node")
+                                ? List.of(FAILED, WHOLE)
+                                : List.of(client.equals("akkadctl") ? WHOLE : FAILED)));
+
+        // A RangeStream ends between two messages, with a status.
+        assertThat(cluster.member(0).log().lines().filter(line -> line.contains("broke off a list")))
+                .hasSize((int) lists().keySet().stream()
+                        .filter(client -> !client.contains("RangeStream"))
+                        .count());
     }
 
     @Test
