@@ -174,12 +174,31 @@ final class HeapClient implements AutoCloseable {
     void empty(Runnable afterEachPart) {
         for (long left = count(); left > 0; left = count()) {
             ByteString[] end = {END};
-            for (long keys = left / 2; !passes(EtcdError.NO_HEAP_TO_DELETE, () -> deleteBefore(end[0])); keys /= 2) {
+            for (long keys = left / 2;
+                    !passes(EtcdError.NO_HEAP_TO_DELETE, () -> deleteHoweverLong(end[0]));
+                    keys /= 2) {
                 assertThat(keys).as("keys in the next part").isPositive();
                 end[0] = keyAfter(keys);
             }
             afterEachPart.run();
             compact(touch());
+        }
+    }
+
+    /** On a busy machine a large delete can outlast its request. It must take effect all the same, and is not repeated. */
+    private void deleteHoweverLong(ByteString end) {
+        try {
+            deleteBefore(end);
+        } catch (StatusRuntimeException e) {
+            if (!EtcdError.TIMEOUT.text().equals(e.getStatus().getDescription())) {
+                throw e;
+            }
+            RangeRequest rest = all().setRangeEnd(end)
+                    .setCountOnly(true)
+                    .setSerializable(true)
+                    .build();
+            Eventually.holds(
+                    "the delete takes effect", LIMIT, () -> kv().range(rest).getCount() == 0);
         }
     }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 @AsProcesses
 @SharesTheMachine
 final class LargeRevisionsIT {
-    private final TestCluster cluster = TestCluster.create(1, "--election-timeout=5000");
+    private final TestCluster cluster = TestCluster.create(1, "--election-timeout=15000");
     private final ClusterMember member = cluster.member(0);
 
     private HeapClient start(int heapMebibytes) {
