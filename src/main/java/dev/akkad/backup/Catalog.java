@@ -3,6 +3,7 @@ package dev.akkad.backup;
 import dev.akkad.backup.Name.Kind;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,20 @@ public final class Catalog {
     private final NavigableMap<Name, Long> lengths = new TreeMap<>();
     private final Map<Kind, NavigableSet<Name>> byKind = new EnumMap<>(Kind.class);
 
+    private final List<Heartbeat> heartbeats;
+    private final long targetVersion;
+
     /** @param objects names and lengths; foreign names are ignored */
     public Catalog(Map<String, Long> objects) {
+        this.heartbeats = objects.keySet().stream()
+                .flatMap(name -> Heartbeat.parse(name).stream())
+                .sorted(Comparator.comparing(Heartbeat::time)
+                        .thenComparing(Heartbeat::running, Comparator.reverseOrder()))
+                .toList();
+        this.targetVersion = objects.keySet().stream()
+                .mapToLong(TargetRecord::versionOf)
+                .max()
+                .orElse(0);
         objects.forEach((text, bytes) -> Name.parse(text).ifPresent(name -> lengths.put(name, bytes)));
         lengths.keySet()
                 .forEach(name -> byKind.computeIfAbsent(name.kind(), kind -> new TreeSet<>())
@@ -46,6 +59,21 @@ public final class Catalog {
 
     public Optional<Name> newest(Kind kind, long generation) {
         return all(kind, generation).descendingSet().stream().findFirst();
+    }
+
+    /** Oldest first. */
+    public List<Heartbeat> heartbeats() {
+        return heartbeats;
+    }
+
+    public List<Heartbeat> heartbeats(long generation) {
+        return heartbeats.stream()
+                .filter(beat -> beat.generation() == generation)
+                .toList();
+    }
+
+    long targetVersion() {
+        return targetVersion;
     }
 
     /** 0 if there is none. */

@@ -5,8 +5,10 @@ import dev.akkad.input.FileText;
 import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Collects damage, so that one damaged object does not hide the next. */
 final class Findings {
@@ -18,11 +20,15 @@ final class Findings {
     private final Map<String, Name> subjects = new LinkedHashMap<>();
     private final Map<String, Name> archived = new LinkedHashMap<>();
 
+    private final Set<String> locked = new LinkedHashSet<>();
+
     void check(Name subject, Check check) throws IOException {
         try {
             check.run();
         } catch (DamagedException e) {
             (e instanceof ArchivedException ? archived : subjects).put(FileText.of(e), subject);
+        } catch (LockedObjectException e) {
+            locked.add(FileText.of(e));
         }
     }
 
@@ -34,6 +40,11 @@ final class Findings {
             }
         });
         archived.keySet().removeAll(subjects.keySet());
+    }
+
+    /** One text for each object. */
+    List<String> locked() {
+        return List.copyOf(locked);
     }
 
     List<String> archived() {

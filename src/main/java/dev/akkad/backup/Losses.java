@@ -28,8 +28,34 @@ final class Losses {
             long current = generation;
             findings.check(Name.start(generation + 1), () -> check(repository, catalog, current, first));
         }
+        for (long generation : catalog.heartbeats().stream()
+                .map(Heartbeat::generation)
+                .distinct()
+                .toList()) {
+            if (generation >= Math.max(from, oldestKept(catalog))) {
+                findings.check(Name.start(generation + 1), () -> requireEnd(repository, catalog, generation));
+            }
+        }
         for (Name pin : catalog.all(Kind.PINNED).tailSet(first, true)) {
             findings.check(pin, () -> checkPin(repository, catalog, pin));
+        }
+    }
+
+    /** No later object would miss the last ones, as after a copy that was cut short. */
+    static void requireEnd(Repository repository, Catalog catalog, long generation) throws IOException {
+        if (generation > catalog.newestGeneration() && !repository.exists(Name.start(generation))) {
+            throw new DamagedException(missing(generation));
+        }
+        if (catalog.newest(Kind.SNAPSHOT, generation).isPresent()) {
+            long end = new Points(repository, catalog, generation).last().revision();
+            long stored = catalog.heartbeats(generation).stream()
+                    .mapToLong(Heartbeat::revision)
+                    .max()
+                    .orElse(0);
+            // A listing takes time, and may have the heartbeat without the changes before it.
+            if (end < stored && !repository.exists(Name.changes(generation, end + 1))) {
+                requireReached(generation, end, stored);
+            }
         }
     }
 

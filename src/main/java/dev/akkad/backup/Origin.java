@@ -1,27 +1,51 @@
 package dev.akkad.backup;
 
+import dev.akkad.lineage.Lineage;
+import dev.akkad.lineage.Position;
+import dev.akkad.wire.ByteStrings;
 import dev.akkad.wire.pb.backuppb.Header;
 
-/**
- * Which cluster an object is of. Clusters that are made from one template share their id, but no history.
- *
- * @param history akkad's history id; 0 = unknown, and then only the content tells
- */
-public record Origin(long clusterId, long history) {
+/** Which cluster an object is of. Clusters that are made from one template share their id, but no history. */
+public record Origin(long clusterId, Lineage lineage) {
+    /** Only a snapshot's has more of the lineage than its id. */
     public static Origin of(Header header) {
-        return new Origin(header.getClusterId(), header.getHistory());
+        return new Origin(
+                header.getClusterId(), Lineage.decode(header.getHistory(), ByteStrings.bytes(header.getLineage())));
     }
 
     public Header.Builder header() {
-        return Header.newBuilder().setClusterId(clusterId).setHistory(history);
+        return Header.newBuilder().setClusterId(clusterId).setHistory(history());
     }
 
+    public Header.Builder snapshotHeader() {
+        return header().setLineage(ByteStrings.of(lineage.encode()));
+    }
+
+    /** 0 = unknown, and then only the content tells. */
+    public long history() {
+        return lineage.id();
+    }
+
+    public Position at(long revision) {
+        return new Position(clusterId, lineage, revision);
+    }
+
+    /** False also if that is unknown. */
     public boolean differsFrom(Origin other) {
-        return clusterId != other.clusterId || history != other.history && history != 0 && other.history != 0;
+        return clusterId != other.clusterId || at(0).isOfOtherHistoryThan(other.at(0));
+    }
+
+    public boolean hasIdsOf(Origin other) {
+        return clusterId == other.clusterId && history() == other.history();
+    }
+
+    /** For {@code --take-over-from}. */
+    public String id() {
+        return Long.toHexString(history() == 0 ? clusterId : history());
     }
 
     @Override
     public String toString() {
-        return Long.toHexString(clusterId) + (history == 0 ? "" : " with history " + Long.toHexString(history));
+        return Long.toHexString(clusterId) + (history() == 0 ? "" : " with history " + Long.toHexString(history()));
     }
 }

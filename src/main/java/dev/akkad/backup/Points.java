@@ -2,6 +2,7 @@ package dev.akkad.backup;
 
 import dev.akkad.backup.Name.Kind;
 import dev.akkad.backup.storage.ArchivedException;
+import dev.akkad.input.FileText;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.backuppb.Header;
@@ -52,6 +53,20 @@ public final class Points {
             }
         }
         return end;
+    }
+
+    /** What was stored after the end of a point's generation and is missing now, if anything. */
+    public Optional<String> lostAfter(Point end) throws IOException {
+        try {
+            Losses.requireEnd(repository, catalog, end.snapshot().generation());
+            if (generation == 0
+                    && !catalog.heartbeats(catalog.newestGeneration() + 1).isEmpty()) {
+                Losses.requireEnd(repository, catalog, catalog.newestGeneration() + 1);
+            }
+            return Optional.empty();
+        } catch (DamagedException e) {
+            return Optional.of(FileText.of(e));
+        }
     }
 
     /** Where the objects end, whether or not later ones were lost. */
@@ -108,7 +123,7 @@ public final class Points {
         try {
             Origin origin = Origin.of(repository.header(newest));
             return origin.differsFrom(Origin.of(repository.header(previous)))
-                            && origin.equals(Origin.of(repository.header(before)))
+                            && origin.hasIdsOf(Origin.of(repository.header(before)))
                     || repository.header(Name.start(newest.generation())).getReturns();
         } catch (DamagedException e) {
             return false; // a verification reports it
@@ -223,7 +238,11 @@ public final class Points {
         NavigableSet<Name> later = timed.subSet(snapshot, false, Name.start(snapshot.generation() + 1), false);
         Search search = new Search(snapshot, time.toEpochMilli());
         search.through(catalog.changesAfter(snapshot, Long.MAX_VALUE)); // a later snapshot's stamp may be ahead
-        boolean wasIdle = later.stream().anyMatch(name -> name.revision() == search.revision);
+        boolean wasIdle = later.stream().anyMatch(name -> name.revision() == search.revision)
+                || catalog.heartbeats(snapshot.generation()).stream()
+                        .anyMatch(beat -> beat.isIdle()
+                                && beat.revision() == search.revision
+                                && !beat.time().isBefore(time));
         if (search.isClockWrong || search.currentUntil < time.toEpochMilli() && !wasIdle) {
             throw new IOException("the backup cannot tell the revision at " + time + ": "
                     + (search.isClockWrong ? "its clock was wrong" : search.doubt) + " after revision "

@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Deletes what {@link Retention} no longer keeps, and the uploads of killed programs. */
@@ -27,26 +29,39 @@ public record Pruner(Repository repository, Retention retention) {
                 .abortUploads(now.minus(STALE_UPLOAD), name -> Name.parse(name).isPresent());
     }
 
+    /** A generation's last one stays with its changes, because it says where they end. */
+    public void deleteOldHeartbeats(Catalog catalog, Instant now) throws IOException {
+        Map<Long, Heartbeat> last = new HashMap<>();
+        catalog.heartbeats().forEach(beat -> last.put(beat.generation(), beat));
+        for (Heartbeat beat : catalog.heartbeats()) {
+            boolean isNeeded =
+                    beat.equals(last.get(beat.generation())) && !catalog.isPruned(Name.start(beat.generation() + 1));
+            if (!isNeeded && beat.time().isBefore(now.minus(STALE_UPLOAD))) {
+                repository.storage().delete(beat.toString());
+            }
+        }
+    }
+
     /** @param catalog a fresh one, which has the newest pins */
     public Plan plan(Catalog catalog, Instant now) throws IOException {
         Optional<Name> horizon = retention.horizon(catalog, now);
         List<Name> expired = new ArrayList<>();
         if (horizon.isPresent()) {
-            plainStart(catalog, horizon.get()).ifPresent(expired::add);
+            startOfOtherKey(catalog, horizon.get()).ifPresent(expired::add);
             expired.addAll(retention.expired(catalog, horizon.get()));
         }
         return new Plan(catalog, horizon, expired);
     }
 
-    /** A start holds one revision for as long as its generation lasts, which may since have changed to encryption. */
-    private Optional<Name> plainStart(Catalog catalog, Name horizon) throws IOException {
+    /** A start holds one revision for as long as its generation lasts, which may since have changed its recipients. */
+    private Optional<Name> startOfOtherKey(Catalog catalog, Name horizon) throws IOException {
         Name start = Name.start(horizon.generation());
         try {
             boolean isReplaced = catalog.all().contains(start)
                     && catalog.newest(Kind.CHANGES, horizon.generation()).isPresent();
             return isReplaced
-                            && repository.header(horizon).getRecipients() != 0
-                            && repository.header(start).getRecipients() == 0
+                            && repository.header(horizon).getRecipients()
+                                    != repository.header(start).getRecipients()
                     ? Optional.of(start)
                     : Optional.empty();
         } catch (DamagedException e) {

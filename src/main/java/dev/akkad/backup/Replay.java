@@ -15,6 +15,11 @@ import java.util.function.Consumer;
 public record Replay(Repository repository, Catalog catalog, Workspace workspace) {
     /** Starts from an earlier snapshot if the point's own is damaged. */
     public History to(Points.Point point) throws IOException {
+        return to(point, base -> {});
+    }
+
+    /** @param chosen told the snapshot that it starts from */
+    public History to(Points.Point point, Consumer<Name> chosen) throws IOException {
         Name snapshot = point.snapshot();
         for (Name base : catalog.all(Name.Kind.SNAPSHOT, snapshot.generation())
                 .headSet(snapshot, true)
@@ -22,14 +27,32 @@ public record Replay(Repository repository, Catalog catalog, Workspace workspace
             History history;
             try {
                 history = open(base, false);
-            } catch (DamagedException e) {
+            } catch (DamagedException | LockedObjectException e) {
+                if (e instanceof LockedObjectException && !hasDamagedStanza(base)) {
+                    throw e;
+                }
                 workspace.log(
                         "warning: " + e.getMessage() + "; trying the previous snapshot, with its users and roles");
                 continue;
             }
+            chosen.accept(base);
             return complete(history, base, point.revision());
         }
         throw new DamagedException("generation " + snapshot.generation() + " has no intact snapshot up to " + snapshot);
+    }
+
+    /** Whether a key that does not open this snapshot opens the previous one, which has the same recipients. */
+    private boolean hasDamagedStanza(Name snapshot) throws IOException {
+        Name previous = catalog.all(Name.Kind.SNAPSHOT, snapshot.generation()).lower(snapshot);
+        return previous != null
+                && repository.header(previous).getRecipients()
+                        == repository.header(snapshot).getRecipients()
+                && !repository.isLocked(previous);
+    }
+
+    /** Only from the point's own snapshot. */
+    public History exactlyTo(Points.Point point) throws IOException {
+        return complete(open(point.snapshot(), false), point.snapshot(), point.revision());
     }
 
     /**

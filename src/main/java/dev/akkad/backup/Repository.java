@@ -29,8 +29,11 @@ import java.security.DigestOutputStream;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
@@ -47,6 +50,7 @@ public final class Repository {
     private final Storage storage;
     private final Recipients recipients;
     private final Identities identities;
+    private final Set<Name> unencrypted = new ConcurrentSkipListSet<>();
 
     /** @param recipients to whom new objects are encrypted; @param identities with which encrypted ones are read */
     public Repository(Storage storage, Recipients recipients, Identities identities) {
@@ -187,6 +191,28 @@ public final class Repository {
         return header;
     }
 
+    public boolean hasIdentities() {
+        return identities != Identities.NONE;
+    }
+
+    /** Anybody who may write to the storage could have made an object that needs no key. */
+    public Optional<String> warningOfUnencrypted() {
+        return unencrypted.stream()
+                .max(Comparator.naturalOrder())
+                .map(newest -> "warning: " + unencrypted.size() + " of the objects are not encrypted; the newest is "
+                        + newest);
+    }
+
+    /** Whether no given key opens it. */
+    boolean isLocked(Name name) throws IOException {
+        try {
+            wholeHeader(name);
+            return false;
+        } catch (LockedObjectException e) {
+            return true;
+        }
+    }
+
     /** With the hashes. */
     Header wholeHeader(Name name) throws IOException {
         try (InputStream in = decrypted(name, new ByteArrayInputStream(storage.head(name.toString(), BUFFER_BYTES)))) {
@@ -200,11 +226,14 @@ public final class Repository {
     private InputStream decrypted(Name name, InputStream stored) throws IOException {
         byte[] start = stored.readNBytes(GzipHeader.BYTES_MAX);
         InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start), stored);
+        if (!Label.isIn(start) && hasIdentities()) {
+            unencrypted.add(name);
+        }
         try {
             return Label.isIn(start) ? identities.decrypt(whole) : whole;
         } catch (Identities.LockedException e) {
             header(name, start); // damage there also keeps a key from fitting
-            throw new IOException(name + " is encrypted: " + e.getMessage(), e);
+            throw new LockedObjectException(name, e);
         } catch (GeneralSecurityException e) {
             throw new DamagedException(name + " is damaged: " + e.getMessage(), e);
         }

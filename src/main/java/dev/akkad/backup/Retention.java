@@ -3,6 +3,7 @@ package dev.akkad.backup;
 import dev.akkad.backup.Name.Kind;
 import dev.akkad.cli.parser.Failure;
 import dev.akkad.cli.parser.Values;
+import dev.akkad.input.GoText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -12,6 +13,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -32,12 +34,61 @@ public record Retention(Duration changes, int days) {
     /** A leap of the revision by this much is a restore: etcd's manual and akkad's default both add a billion. */
     private static final long BUMP_MIN = 500_000_000;
 
-    /** @param flags include {@code BackupFlags.RETENTION} */
-    public static Retention of(Values flags) throws Failure {
-        if (flags.count("keep-daily") < 0 || flags.duration("keep-changes").isNegative()) {
-            throw Failure.arguments("--keep-changes and --keep-daily must not be negative");
+    public static final Retention DEFAULT = new Retention(Duration.ofHours(48), 30);
+
+    /** As far as flags name it. */
+    public record Given(Optional<Duration> changes, Optional<Integer> days) {
+        /** @param flags include {@code BackupFlags.RETENTION} */
+        public static Given in(Values flags) throws Failure {
+            if (flags.count("keep-daily") < 0 || flags.duration("keep-changes").isNegative()) {
+                throw Failure.arguments("--keep-changes and --keep-daily must not be negative");
+            }
+            return new Given(
+                    flags.isGiven("keep-changes") ? Optional.of(flags.duration("keep-changes")) : Optional.empty(),
+                    flags.isGiven("keep-daily") ? Optional.of(flags.count("keep-daily")) : Optional.empty());
         }
-        return new Retention(flags.duration("keep-changes"), flags.count("keep-daily"));
+
+        public Retention orElse(Retention other) {
+            return new Retention(changes.orElse(other.changes), days.orElse(other.days));
+        }
+    }
+
+    /** The default, or as much more as it takes to keep every snapshot and change of a target. */
+    static Retention holding(Catalog catalog, Instant now) {
+        NavigableSet<Name> snapshots = catalog.all(Kind.SNAPSHOT);
+        if (snapshots.isEmpty()) {
+            return DEFAULT;
+        }
+        int days = (int) snapshots.stream().map(Retention::day).distinct().count();
+        Duration age = new Retention(Duration.ZERO, days)
+                .expired(catalog, snapshots.last()).stream()
+                        .filter(name -> (name.kind() == Kind.CHANGES || name.kind() == Kind.SNAPSHOT)
+                                && !catalog.isPruned(name))
+                        .findFirst()
+                        .map(oldest -> Objects.requireNonNullElse(snapshots.floor(oldest), snapshots.first()))
+                        .map(base -> Duration.between(base.time(), now))
+                        .orElse(Duration.ZERO);
+        // Today's first snapshot must not push the oldest day out.
+        int today = day(snapshots.last()).equals(LocalDate.ofInstant(now, ZoneOffset.UTC)) ? 0 : 1;
+        return new Retention(Duration.ofHours(age.toHours() + 1), days + today).atLeast(DEFAULT);
+    }
+
+    private static LocalDate day(Name snapshot) {
+        return LocalDate.ofInstant(snapshot.time(), ZoneOffset.UTC);
+    }
+
+    public Retention atLeast(Retention other) {
+        return new Retention(Collections.max(List.of(changes, other.changes)), Math.max(days, other.days));
+    }
+
+    /** Snapshots must be at most so far apart, or objects expire late. */
+    public Duration snapshotIntervalMax() {
+        return Collections.min(List.of(changes, DEFAULT.changes)).dividedBy(PARTS);
+    }
+
+    @Override
+    public String toString() {
+        return "--keep-changes " + GoText.duration(changes) + " --keep-daily " + days;
     }
 
     /** The oldest snapshot whose changes stay; empty if nothing may be deleted. */
@@ -77,7 +128,7 @@ public record Retention(Duration changes, int days) {
         Set<LocalDate> seen = new HashSet<>();
         long nextRevision = Long.MAX_VALUE;
         for (Name snapshot : catalog.all(Kind.SNAPSHOT).descendingSet()) {
-            boolean isLastOfDay = seen.add(LocalDate.ofInstant(snapshot.time(), ZoneOffset.UTC));
+            boolean isLastOfDay = seen.add(day(snapshot));
             if (seen.size() <= days
                     && (isLastOfDay
                             || nextRevision < snapshot.revision()

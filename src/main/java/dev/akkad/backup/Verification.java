@@ -15,10 +15,13 @@ public final class Verification {
      * @param hashes how many of the cluster's hashes matched
      * @param sound the snapshots that are intact, as are the changes up to the next one
      * @param archived the old objects that the storage has moved out of reach
+     * @param locked the objects that no given key opens
      */
-    public record Result(int objects, int hashes, Set<Name> sound, List<String> damage, List<String> archived) {
+    public record Result(
+            int objects, int hashes, Set<Name> sound, List<String> damage, List<String> archived, List<String> locked) {
         public String summary() {
-            return "intact objects: " + objects + ", matching hashes: " + hashes;
+            return "intact objects: " + objects + ", matching hashes: " + hashes
+                    + (locked.isEmpty() ? "" : ", locked objects: " + locked.size());
         }
     }
 
@@ -58,7 +61,13 @@ public final class Verification {
         }
         Losses.find(repository, catalog, first, findings);
         findings.requireRecentOnline(catalog);
-        return new Result(intact.size(), hashes, sound, findings.confirmed(repository, catalog), findings.archived());
+        return new Result(
+                intact.size(),
+                hashes,
+                sound,
+                findings.confirmed(repository, catalog),
+                findings.archived(),
+                findings.locked());
     }
 
     private void replay(Name snapshot) throws IOException {
@@ -116,6 +125,9 @@ public final class Verification {
             case SNAPSHOT, INDEX, VERIFIED, PRUNED, PINNED -> {
                 if (!catalog.isPruned(name) || name.kind() == Kind.PINNED) {
                     repository.header(name.snapshot());
+                }
+                if (name.kind() == Kind.INDEX && !findings.locked().isEmpty()) {
+                    repository.wholeHeader(name); // counts it if it is locked
                 }
                 return;
             }

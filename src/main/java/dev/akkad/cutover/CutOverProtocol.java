@@ -6,12 +6,16 @@ import static dev.akkad.machine.request.StandbyState.Mode.HELD;
 import static dev.akkad.machine.request.StandbyState.Mode.SERVING;
 import static dev.akkad.machine.request.StandbyState.Mode.STANDBY;
 
+import dev.akkad.lineage.Lineage;
+import dev.akkad.lineage.Position;
+import dev.akkad.lineage.Relation;
 import dev.akkad.machine.Fences;
 import dev.akkad.machine.request.Response.AlarmMember;
 import dev.akkad.machine.request.Response.Standby;
 import dev.akkad.machine.request.StandbyState.Mode;
 import dev.akkad.mvcc.Keyspace;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -226,7 +230,7 @@ public final class CutOverProtocol<X extends Exception> {
                                     seen.target().revision(),
                                     from.status().revision()));
         }
-        if (!isCertain && !isAhead(seen)) {
+        if (!isCertain && !supersedes(seen)) {
             throw unexpected(seen);
         }
         if (source.hasStandbyState()) {
@@ -241,9 +245,46 @@ public final class CutOverProtocol<X extends Exception> {
         return hasWon(seen) || seen.target().state().id() != 0 && peer(seen.target()) == 0;
     }
 
-    /** If not, the clients may have gone back to the source. A promotion bumps the revision, so the later one wins. */
-    private static boolean isAhead(States seen) {
-        return seen.target().revision() >= seen.source().status().revision();
+    /**
+     * Whether fencing the source strands no write. A forced promotion may have been a drill, so the source must be the
+     * one that was followed, as it was copied. Otherwise the clients have moved, unless the source has overtaken the
+     * target.
+     */
+    private boolean supersedes(States seen) throws X, Refusal, InterruptedException {
+        long revision = seen.source().status().revision();
+        Optional<Lineage> promotion = forcedPromotion(seen);
+        return promotion.isEmpty()
+                ? seen.target().revision() >= revision
+                : relation(seen, promotion.get()) == Relation.BEHIND
+                        && revision == promotion.get().revision();
+    }
+
+    /** Empty also if it is older than the record. */
+    private Optional<Lineage> forcedPromotion(States seen) throws X, Refusal, InterruptedException {
+        return peer(seen.target()) == 0 ? target.lineage().promotion() : Optional.empty();
+    }
+
+    private Relation relation(States seen, Lineage promotion) throws X, Refusal, InterruptedException {
+        return new Position(
+                        source.id(), source.lineage(), seen.source().status().revision())
+                .relationTo(new Position(target.id(), promotion, seen.target().revision()));
+    }
+
+    /** What each side has that the other lacks. */
+    private String sincePromotion(States seen) throws X, Refusal, InterruptedException {
+        Lineage promotion = forcedPromotion(seen).orElse(null);
+        if (promotion == null) {
+            return "";
+        }
+        long atSource = seen.source().status().revision() - promotion.revision();
+        return ". The target had copied revision %d; writes since then: %d at the target, %s at the source%s"
+                .formatted(
+                        promotion.revision(),
+                        seen.target().revision() - promotion.revision() - promotion.bump(),
+                        atSource < 0 ? "an unknown number" : Long.toString(atSource),
+                        relation(seen, promotion) == Relation.UNRELATED
+                                ? ". It has no record of following this source"
+                                : "");
     }
 
     /**
@@ -320,7 +361,7 @@ public final class CutOverProtocol<X extends Exception> {
         return status.state().peer();
     }
 
-    private Refusal unexpected(States seen) {
+    private Refusal unexpected(States seen) throws X, Refusal, InterruptedException {
         Standby to = seen.target();
         Mode from = seen.source().fences().isEmpty() ? mode(seen.source().status()) : FENCED;
         boolean serves = target.hasStandbyState() && mode(to) == SERVING;
@@ -331,12 +372,12 @@ public final class CutOverProtocol<X extends Exception> {
         }
         if (from == SERVING && serves) {
             return new Refusal(
-                    hasTakenOver(seen) && isAhead(seen) ? Refusal.Kind.SUPERSEDED : Refusal.Kind.BOTH_SERVE,
+                    hasTakenOver(seen) && supersedes(seen) ? Refusal.Kind.SUPERSEDED : Refusal.Kind.BOTH_SERVE,
                     "the target is not a standby, and both clusters take writes: the target %s and is at revision %d,"
                                     .formatted(
                                             peer(to) == 0 ? "was promoted" : "took part in a cut-over", to.revision())
                             + " the source is at revision "
-                            + seen.source().status().revision());
+                            + seen.source().status().revision() + sincePromotion(seen));
         }
         if (from == FENCED
                 && (target.hasStandbyState() ? isLost(to) : peer(seen.source().status()) != target.id())) {

@@ -1,5 +1,6 @@
 package dev.akkad.cutover;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.Response.AlarmMember;
 import dev.akkad.machine.request.Response.Standby;
 import dev.akkad.machine.request.StandbyState.Mode;
@@ -18,6 +19,9 @@ public interface Party<X extends Exception> {
 
     /** Without a standby state the mode is always SERVING. */
     Standby status() throws X, Refusal, InterruptedException;
+
+    /** At least as current as the last {@link #status}. */
+    Lineage lineage() throws X, Refusal, InterruptedException;
 
     /** Compare-and-set. A cluster whose release lacks ABORTING becomes a STANDBY instead. */
     Standby transition(Standby from, Mode to, long stateId, long peer) throws X, InterruptedException;

@@ -1,5 +1,6 @@
 package dev.akkad.engine;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.member.node.DiskPorts;
 import dev.akkad.member.node.HostedMember;
 import dev.akkad.server.MemberWiring;
@@ -20,7 +21,7 @@ record DirectoryVolume(ServerSettings settings, Identity identity) implements Vo
             Optional<Identity> known = directory.identity();
             if (known.isEmpty()) {
                 directory.found(identity);
-                directory.restoredFrom(Identity.NO_SNAPSHOT);
+                directory.restoredFrom(Lineage.NO_SNAPSHOT);
             } else if (!known.get().equals(identity)) {
                 throw new IOException(settings.dataDir() + " holds " + known.get()
                         + ", which was not founded as an embedded cluster of this size");

@@ -130,7 +130,8 @@ final class Advice {
 
     private static boolean isContainedInSource(Context context, Standby to) throws RpcException, InterruptedException {
         try {
-            return to.revision() == Keyspace.EMPTY_REVISION || Lineage.check(context.source(), context.target()) > 0;
+            return to.revision() == Keyspace.EMPTY_REVISION
+                    || Continuation.check(context.source(), context.target()) > 0;
         } catch (Failure | IOException e) {
             return false;
         }

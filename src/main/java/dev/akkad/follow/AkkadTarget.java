@@ -6,7 +6,10 @@ import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.AuthCalls;
 import dev.akkad.client.Rpcs.StandbyCalls;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.wire.ByteStrings;
+import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.StandbyMessages;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
@@ -37,6 +40,17 @@ final class AkkadTarget implements Target {
             throw new BusyException();
         }
         stateId = status.getStateId();
+    }
+
+    @Override
+    public void follow(Lineage source) throws RpcException, BusyException, Failure, InterruptedException {
+        try {
+            change(StandbyChange.newBuilder().setSource(ByteStrings.of(source.encode())));
+        } catch (RpcException e) {
+            if (e.code() != GrpcCode.INVALID_ARGUMENT) { // from a release without the record
+                throw e;
+            }
+        }
     }
 
     @Override

@@ -173,7 +173,7 @@ final class Checks implements AutoCloseable {
 
     /** A cut-over catches up first, and then compares every member. */
     private List<Risk> data() throws RpcException, IOException, Failure, InterruptedException {
-        long revision = Lineage.check(context.source(), context.target());
+        long revision = Continuation.check(context.source(), context.target());
         Source member = context.source().currentMember();
         // For the compact revision by number, a member returns the hash from before that compaction.
         HashKVResponse hash = member.hash(member.position().revision() == revision ? 0 : revision);

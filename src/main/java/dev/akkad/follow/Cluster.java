@@ -16,6 +16,8 @@ import dev.akkad.client.Rpcs.HealthCalls;
 import dev.akkad.client.Rpcs.KvCalls;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.client.Rpcs.StandbyCalls;
+import dev.akkad.lineage.Lineage;
+import dev.akkad.lineage.Position;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleListRequest;
@@ -34,7 +36,9 @@ import dev.akkad.wire.pb.standbypb.StandbyChange;
 import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -200,6 +204,11 @@ final class Cluster implements AutoCloseable {
         }
     }
 
+    /** etcd is not asked, because its metrics would count an error. */
+    Lineage lineage() throws RpcException, Failure, InterruptedException {
+        return hasStandbyState ? currentMember().lineage() : Lineage.UNKNOWN;
+    }
+
     long revision() throws RpcException, Failure, InterruptedException {
         return status().getHeader().getRevision();
     }
@@ -266,7 +275,39 @@ final class Cluster implements AutoCloseable {
                                 "akkadctl: members form one cluster only if all were given the same --initial-cluster");
             }
         }
+        requireOneHistory(silent);
         return silent;
+    }
+
+    private void requireOneHistory(List<Address> silent) throws Failure, InterruptedException {
+        Map<Address, Position> seen = new LinkedHashMap<>();
+        for (Address address : settings().addresses()) {
+            Position found =
+                    Position.of(hasStandbyState && !silent.contains(address) ? lineageAt(address) : Lineage.UNKNOWN);
+            for (Map.Entry<Address, Position> other : seen.entrySet()) {
+                if (found.isOfOtherHistoryThan(other.getValue())) {
+                    throw new Failure(
+                                    Failure.ERROR,
+                                    "the %s's endpoints belong to several histories: %s has %x, and %s has %x"
+                                            .formatted(
+                                                    role(),
+                                                    other.getKey().text(),
+                                                    other.getValue().lineage().id(),
+                                                    address.text(),
+                                                    found.lineage().id()))
+                            .withHint("akkadctl: akkadctl status at each of them says where its data came from");
+                }
+            }
+            seen.put(address, found);
+        }
+    }
+
+    private Lineage lineageAt(Address address) throws InterruptedException {
+        try (Cluster there = at(address)) {
+            return Source.lineage(there.client, Deadline.after(PROBE_TIMEOUT));
+        } catch (RpcException e) {
+            return Lineage.UNKNOWN;
+        }
     }
 
     /** Whether any endpoint takes a connection. */

@@ -5,6 +5,7 @@ import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.cutover.Party;
 import dev.akkad.cutover.Refusal;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Fences;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Response.AlarmMember;
@@ -46,6 +47,15 @@ record ClusterParty(Cluster cluster, List<Roster.Node> nodes) implements Party<R
     @Override
     public Standby status() throws RpcException, Refusal, InterruptedException {
         return StandbyMessages.of(statusOf(cluster));
+    }
+
+    @Override
+    public Lineage lineage() throws RpcException, Refusal, InterruptedException {
+        try {
+            return cluster.lineage();
+        } catch (Failure e) {
+            throw new Refusal(e.text());
+        }
     }
 
     private static StandbyStatus statusOf(Cluster asked) throws RpcException, Refusal, InterruptedException {

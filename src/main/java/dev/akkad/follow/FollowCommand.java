@@ -137,6 +137,7 @@ public final class FollowCommand {
     }
 
     private static void fence(Context context) throws RpcException, Refusal, Failure, InterruptedException {
+        context.source().requireOneCluster();
         context.target().requireOneCluster();
         boolean isNew = context.protocol().fence(context.flags().isSet("force"));
         context.print("%s, at revision %d."

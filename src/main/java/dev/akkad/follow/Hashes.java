@@ -26,7 +26,7 @@ final class Hashes {
             if (found.getHash() == expected.getHash()) {
                 return true;
             }
-            if (compactRevision(found) > 0 && Lineage.keys(member, revision) == 0) {
+            if (compactRevision(found) > 0 && Continuation.keys(member, revision) == 0) {
                 return false; // without keys, etcd's hash depends on how far it has got with the compaction
             }
             throw Target.diverged("HashKV of revision %d is %s there, and %s at the source"

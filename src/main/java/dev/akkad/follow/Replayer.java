@@ -49,7 +49,7 @@ final class Replayer implements AutoCloseable {
         this.task = task;
     }
 
-    /** Whether the source has passed the {@link Lineage} check, and the connection stands. Any thread may ask. */
+    /** Whether the source has passed the {@link Continuation} check, and the connection stands. Any thread may ask. */
     boolean isConnected() {
         return isConnected;
     }
@@ -59,7 +59,9 @@ final class Replayer implements AutoCloseable {
         try {
             target.claim();
             Source member = source.currentMember();
-            lag.replayed(Lineage.check(source, targetReader));
+            long revision = Continuation.check(source, targetReader);
+            target.follow(source.lineage().inCluster(source.id()));
+            lag.replayed(revision);
             isConnected = true;
             replay(member);
         } catch (Target.BusyException e) {

@@ -4,6 +4,7 @@ import dev.akkad.auth.Accounts;
 import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
 import dev.akkad.wire.pb.mvccpb.Event;
 import dev.akkad.wire.pb.standbypb.ReplayedRevision;
@@ -27,6 +28,9 @@ interface Target extends AutoCloseable {
 
     /** Returns if this command may write now. */
     void claim() throws RpcException, BusyException, Failure, InterruptedException;
+
+    /** Records whom it follows, if it can. @param source with its cluster id */
+    default void follow(Lineage source) throws RpcException, BusyException, Failure, InterruptedException {}
 
     /** See {@link Cluster#limitTo}. */
     void limitTo(Deadline deadline);

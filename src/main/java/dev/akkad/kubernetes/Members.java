@@ -37,7 +37,8 @@ record Members(Client client) {
                             .map(Members::member)
                             .toList();
             Source source = new Source(client, TIMEOUT);
-            return new ClusterView.Serving(source.history(), source.position().revision(), members);
+            return new ClusterView.Serving(
+                    source.lineage().id(), source.position().revision(), members);
         } catch (RpcException e) {
             client.failOver(Deadline.after(TIMEOUT));
             return e.isTransient() || e.isFromLearner()

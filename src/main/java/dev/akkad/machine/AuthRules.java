@@ -155,6 +155,7 @@ class AuthRules {
         if (request instanceof Request.SetDowngrade
                 || request instanceof Request.ReportBackup
                 || request instanceof Request.PauseAutopilot
+                || request instanceof Request.SetHistory
                 || request instanceof StandbyRequest) {
             return root(accounts, principal);
         }

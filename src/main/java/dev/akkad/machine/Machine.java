@@ -4,6 +4,7 @@ import dev.akkad.auth.Accounts;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
 import dev.akkad.lease.Leases;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.browse.KeyBrowser;
 import dev.akkad.machine.heap.BoundedLoad;
 import dev.akkad.machine.heap.HeapAccount;
@@ -103,7 +104,7 @@ public final class Machine {
         this.meta = new MetaRecords(store);
         Applier lowest =
                 new RequestApplier(keyspace, compactions, kv, leaseApplier, alarms, members, auth, backup, meta);
-        this.standby = new StandbyLayer(store, keyspace, leaseApplier, auth, members, lowest);
+        this.standby = new StandbyLayer(store, keyspace, leaseApplier, auth, members, meta.lineage(), lowest);
         this.guard = new AuthLayer(auth, rules.apply(leases).forLog(), standby);
         this.applier = new CorruptLayer(alarms, new NoSpaceLayer(alarms, guard));
         this.reads = new Reads(keyspace, compactionHashes);
@@ -194,6 +195,7 @@ public final class Machine {
     /** Records the initial members. Allowed only while there are none. */
     public void bootstrapMembers(List<MemberRecord> founders) {
         members.bootstrap(founders);
+        meta.lineage().found();
         stateHashes.applied(appliedIndex);
     }
 
@@ -503,6 +505,10 @@ public final class Machine {
 
     public long liveBytes() {
         return keyspace.liveBytes();
+    }
+
+    public Lineage lineage() {
+        return meta.lineage().get();
     }
 
     public MetaRecords meta() {

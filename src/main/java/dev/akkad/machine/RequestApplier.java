@@ -117,7 +117,7 @@ final class RequestApplier implements Applier {
     }
 
     private Outcome setHistory(Request.SetHistory set) {
-        meta.setHistory(set.id());
+        meta.lineage().apply(set, keyspace.revision());
         return done();
     }
 

@@ -10,6 +10,7 @@ import dev.akkad.machine.request.RequestRules;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.request.StandbyState;
+import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.Keyspace;
@@ -31,6 +32,7 @@ final class StandbyLayer implements Applier {
     private final LeaseApplier leases;
     private final AuthApplier auth;
     private final Members members;
+    private final LineageRecords lineage;
     private final Applier below;
     private volatile StandbyState state;
     private List<Event> replayed = new ArrayList<>();
@@ -41,12 +43,14 @@ final class StandbyLayer implements Applier {
             LeaseApplier leases,
             AuthApplier auth,
             Members members,
+            LineageRecords lineage,
             Applier below) {
         this.store = store;
         this.keyspace = keyspace;
         this.leases = leases;
         this.auth = auth;
         this.members = members;
+        this.lineage = lineage;
         this.below = below;
         Bytes stored = store.get(MachineStore.Bucket.META, StandbyState.RECORD);
         this.state = stored == null ? StandbyState.INITIAL : StandbyState.decode(stored);
@@ -81,6 +85,12 @@ final class StandbyLayer implements Applier {
         if (request instanceof StandbyRequest.Change change) {
             return isAllowed(change) ? APPLY.apply(this, change) : new Outcome.Refused(EtcdError.STANDBY_CHANGED);
         }
+        if (request instanceof Request.SetHistory set && set.step() == Request.SetHistory.Step.FOLLOW) {
+            if (!state.isServing()) { // or the replicator has not seen the promotion yet
+                below.apply(request);
+            }
+            return status();
+        }
         EtcdError refusal = state.mode().refusal();
         return refusal != null && changesCopy(request) ? new Outcome.Refused(refusal) : below.apply(request);
     }
@@ -102,6 +112,10 @@ final class StandbyLayer implements Applier {
     }
 
     private Outcome transition(StandbyRequest.Transition transition) {
+        if (transition.bump() > 0
+                || state.mode() == StandbyState.Mode.HELD && transition.mode() == StandbyState.Mode.SERVING) {
+            lineage.promote(keyspace.revision(), transition.bump(), state.peer());
+        }
         if (transition.bump() > 0) {
             keyspace.bump(transition.bump());
             compact(keyspace.revision());

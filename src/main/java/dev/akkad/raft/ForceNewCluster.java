@@ -16,8 +16,10 @@ public final class ForceNewCluster {
     /**
      * The events to append as one record: they remove all other members, in a new term. Empty if {@code self} is
      * already the only member, or is not a member.
+     *
+     * @param command appended after the removals, if there are any
      */
-    public static List<RaftEvent> events(RaftLog log, long self) {
+    public static List<RaftEvent> events(RaftLog log, long self, Bytes command) {
         Membership membership = log.membership();
         List<Entry> entries = new ArrayList<>();
         long term = log.hardState().term() + 1;
@@ -28,6 +30,9 @@ public final class ForceNewCluster {
             if (id != self) {
                 entries.add(entry(log, entries, term, ConfigChange.Type.REMOVE, id));
             }
+        }
+        if (membership.contains(self) && membership.all().size() > 1) {
+            entries.add(new Entry(log.lastIndex() + entries.size() + 1, term, Entry.Kind.COMMAND, command));
         }
         return entries.isEmpty()
                 ? List.of()

@@ -7,6 +7,7 @@ import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.http2.Front;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.base.HeapTooSmallException;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
@@ -23,15 +24,18 @@ import dev.akkad.server.flags.StartupException;
 import dev.akkad.server.log.ExitLog;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.directory.Identity;
+import dev.akkad.store.directory.Supersession;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -124,6 +128,9 @@ public final class ActorMember implements RunningMember {
                 RemoteSettings remote = MemberWiring.remote(settings, certificates);
                 Identity identity = identity(directory, settings, remote);
                 MemberSettings memberSettings = MemberWiring.settings(settings, identity);
+                boolean frontsServe = settings.client().frontsServe()
+                        || api.listen().stream().anyMatch(ListenAddress::isFront)
+                                && FrontMode.hasServedBefore(directory);
                 boolean isLogEmpty = directory.isUnused();
                 boolean joins = memberSettings.founding().isEmpty();
                 CompletableFuture<MemberSystem> started = new CompletableFuture<>();
@@ -151,9 +158,7 @@ public final class ActorMember implements RunningMember {
                 metrics.bindCluster(member::cluster);
                 metrics.bindMailboxes(member::mailboxes);
                 FrontMode frontMode = new FrontMode(
-                        member.node()::standby,
-                        settings.client().frontsServe(),
-                        reason -> fail(termination, ExitCode.STARTUP, reason));
+                        member.node()::standby, frontsServe, reason -> fail(termination, ExitCode.STARTUP, reason));
                 Vertx vertx = ClientPort.vertx(api.eventLoops(), fronts(api, member.node(), frontMode, metrics));
                 PageHook.Page page =
                         PageHook.start(settings, member.inspection(), certificates.client(), lab, clients.oversight());
@@ -221,7 +226,7 @@ public final class ActorMember implements RunningMember {
         }
         Identity identity = MemberWiring.founder(settings);
         directory.found(identity);
-        directory.restoredFrom(Identity.NO_SNAPSHOT);
+        directory.restoredFrom(Lineage.NO_SNAPSHOT);
         return identity;
     }
 
@@ -321,6 +326,16 @@ public final class ActorMember implements RunningMember {
     @Override
     public void founded(Map<String, Long> witnessed) {
         member.node().admissions().founded(witnessed);
+    }
+
+    @Override
+    public boolean mayBeLoneFounder() {
+        return member.mayBeLoneFounder();
+    }
+
+    @Override
+    public void obeySummons(Set<Long> dismissed, Consumer<Supersession> stop) {
+        member.node().admissions().summonses().obey(dismissed, stop);
     }
 
     /** Lets running calls finish before the member stops. The port may not be open yet, or may have failed to open. */

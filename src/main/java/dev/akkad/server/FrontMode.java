@@ -1,8 +1,17 @@
 package dev.akkad.server;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.Response;
+import dev.akkad.machine.request.StandbyState;
 import dev.akkad.machine.request.StandbyState.Mode;
+import dev.akkad.machine.storage.LineageRecords;
+import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.mvcc.Keyspace;
+import dev.akkad.store.DataDir;
+import dev.akkad.store.RestoreArea;
+import dev.akkad.store.state.TableStore;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +37,32 @@ final class FrontMode implements Supplier<@Nullable Mode> {
         this.status = status;
         this.isToldToServe = isToldToServe;
         this.exit = exit;
+    }
+
+    /**
+     * Release c37a5dea served its fronts without being told to. Its directories are recognized by their lack of a
+     * history id, which they are about to get, so the finding is recorded. Call before the member starts.
+     */
+    static boolean hasServedBefore(DataDir directory) throws IOException {
+        if (!directory.frontsServe() && isServingStoreWithoutId(directory)) {
+            directory.letFrontsServe();
+        }
+        if (directory.frontsServe()) {
+            LOG.warn(
+                    "the fronts serve, as they did under an older release; add --front-serves, which a replaced member needs");
+        }
+        return directory.frontsServe();
+    }
+
+    private static boolean isServingStoreWithoutId(DataDir directory) throws IOException {
+        try (TableStore store = directory.openStore()) {
+            AtomicBoolean hasKeys = new AtomicBoolean();
+            store.scanHeads(0, Long.MAX_VALUE, head -> !hasKeys.compareAndSet(false, true));
+            return hasKeys.get()
+                    && store.appliedIndex() > RestoreArea.INDEX
+                    && LineageRecords.stored(store).equals(Lineage.UNKNOWN)
+                    && store.get(MachineStore.Bucket.META, StandbyState.RECORD) == null;
+        }
     }
 
     @Override

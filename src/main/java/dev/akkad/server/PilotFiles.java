@@ -1,15 +1,17 @@
 package dev.akkad.server;
 
+import dev.akkad.base.Shell;
 import dev.akkad.member.join.JoinFiles;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.directory.Identity;
 import dev.akkad.store.directory.RebuildFiles;
+import dev.akkad.store.directory.Supersession;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A real data directory under autopilot. */
+/** A real data directory, for the pilot. */
 final class PilotFiles implements JoinFiles {
     private final ServerSettings settings;
     private final RebuildFiles files;
@@ -96,5 +98,20 @@ final class PilotFiles implements JoinFiles {
 
     private DataDir open() throws IOException {
         return DataDir.open(settings.dataDir(), settings.walDir(), MemberWiring.directory(settings));
+    }
+
+    @Override
+    public Optional<Supersession> supersession() throws IOException {
+        return files.supersession();
+    }
+
+    @Override
+    public void supersede(Supersession supersession) throws IOException {
+        files.supersede(supersession);
+    }
+
+    @Override
+    public String quotedPath() {
+        return Shell.quote(settings.dataDir().toAbsolutePath().toString());
     }
 }

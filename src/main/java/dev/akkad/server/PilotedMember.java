@@ -15,6 +15,7 @@ import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.ExitCode;
 import dev.akkad.server.flags.StartupException;
 import dev.akkad.server.log.ExitLog;
+import dev.akkad.store.directory.RebuildFiles;
 import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,7 +29,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** A member with {@code --autopilot}: gives its {@link Pilot} a thread, the peer port and the real member. */
+/**
+ * A member with {@code --autopilot}, or a lone founder: gives its {@link Pilot} a thread, the peer port and the real
+ * member.
+ */
 final class PilotedMember implements RunningMember, Pilot.Host {
     private static final long STOP_SECONDS_MAX = 20;
 
@@ -62,6 +66,14 @@ final class PilotedMember implements RunningMember, Pilot.Host {
     static RunningMember start(ServerSettings settings, MemberFactory factory) {
         PilotedMember member = new PilotedMember(settings, factory);
         member.later(Duration.ZERO, member.pilot::start);
+        return member;
+    }
+
+    /** For a member that was started without autopilot. */
+    static RunningMember around(RunningMember started, ServerSettings settings, MemberFactory factory) {
+        PilotedMember member = new PilotedMember(settings, factory);
+        member.current = Optional.of(started);
+        member.submit(() -> member.watch(started));
         return member;
     }
 
@@ -142,6 +154,13 @@ final class PilotedMember implements RunningMember, Pilot.Host {
         }
         current = Optional.of(member);
         member.founded(witnessed);
+        watch(member);
+    }
+
+    private void watch(RunningMember member) throws IOException {
+        member.obeySummons(
+                new RebuildFiles(settings.dataDir()).dismissed(),
+                supersession -> later(Duration.ZERO, () -> pilot.onSuperseded(supersession)));
         member.page().thenAccept(page::complete);
         member.ready()
                 .thenRun(() -> later(Duration.ZERO, () -> {

@@ -3,11 +3,14 @@ package dev.akkad.server;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.server.flags.EtcdUrl;
+import dev.akkad.store.directory.Supersession;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /** A member that has been started. Thread-safe; only {@link #reloadCertificates} may block. */
 public interface RunningMember {
@@ -39,6 +42,14 @@ public interface RunningMember {
 
     /** With {@code --autopilot}: passes on what the process has learned before this member started. */
     default void founded(Map<String, Long> witnessed) {}
+
+    /** Whether it may have founded a cluster alone. */
+    default boolean mayBeLoneFounder() {
+        return false;
+    }
+
+    /** See {@code Summonses#obey}. */
+    default void obeySummons(Set<Long> dismissed, Consumer<Supersession> stop) {}
 
     /** Reads the TLS files again, for new connections. */
     default void reloadCertificates() {}

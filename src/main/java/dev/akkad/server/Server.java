@@ -49,13 +49,26 @@ public final class Server {
         all.forEach(Server::unmarkIfChosen);
         List<RunningMember> members = new ArrayList<>();
         try {
-            all.forEach(settings ->
-                    members.add(hasAutopilot(settings) ? PilotedMember.start(settings, this::start) : start(settings)));
+            all.forEach(settings -> members.add(startWithPilot(settings)));
         } catch (RuntimeException e) {
             members.forEach(RunningMember::stop);
             throw e;
         }
         return members;
+    }
+
+    /** Without autopilot, only a lone founder can need a pilot. */
+    private RunningMember startWithPilot(ServerSettings settings) {
+        try {
+            if (hasAutopilot(settings)
+                    || new RebuildFiles(settings.dataDir()).supersession().isPresent()) {
+                return PilotedMember.start(settings, this::start);
+            }
+        } catch (IOException e) {
+            throw StartupException.directory(e);
+        }
+        RunningMember member = start(settings);
+        return member.mayBeLoneFounder() ? PilotedMember.around(member, settings, this::start) : member;
     }
 
     private static boolean hasAutopilot(ServerSettings settings) {
@@ -126,7 +139,8 @@ public final class Server {
     }
 
     private static void warnOfOtherFiles(Path directory) {
-        Set<String> own = Set.of("member", RebuildFiles.NOTE, RebuildFiles.EPOCH, RebuildFiles.ASIDE);
+        Set<String> own =
+                Set.of("member", RebuildFiles.NOTE, RebuildFiles.EPOCH, RebuildFiles.ASIDE, RebuildFiles.DISMISSED);
         String[] others = directory.toFile().list((parent, name) -> !own.contains(name));
         for (String name : others == null ? new String[0] : others) {
             LOG.atWarn()

@@ -1,6 +1,7 @@
 package dev.akkad.sim;
 
 import dev.akkad.base.EnumNames;
+import dev.akkad.sim.lineage.OperatorActs;
 import dev.akkad.sim.loop.Chance;
 import dev.akkad.sim.options.DataLoss;
 import dev.akkad.sim.options.Fault;
@@ -369,6 +370,37 @@ public enum Scenario {
     /** etcd is lost, its standby is promoted and takes writes, and etcd returns. */
     RETURNING_SOURCE(
             Script.RETURNING_SOURCE.setting() + " crash=10 hand-over=10", EnumSet.of(Defect.PROMOTION_MISTAKEN)),
+    /** The member whose flags name only itself is wiped, restored, or given an old volume. */
+    FIRST_MEMBER(
+            Script.FIRST_MEMBER.setting() + OperatorActs.SETTINGS,
+            EnumSet.of(
+                    Defect.SUMMONS_IGNORED,
+                    Defect.SUCCESSOR_NOT_SUMMONED,
+                    Defect.SUPERSESSION_FORGOTTEN,
+                    Defect.OLD_FOUNDER_REJOINS,
+                    Defect.DISMISSAL_IGNORED,
+                    Defect.RESTORED_OBEYS_SUMMONS,
+                    Defect.GROWN_OBEYS_SUMMONS,
+                    Defect.YOUNGER_HISTORY_SUMMONS,
+                    Defect.LONE_FOUNDER_FOLLOWS,
+                    Defect.CONTESTED_FOUNDER_SERVES)),
+    /** The cluster is restored host by host, while old members run. */
+    RESTORES(
+            Script.RESTORES.setting() + OperatorActs.SETTINGS,
+            EnumSet.of(Defect.UNKNOWN_SNAPSHOT_TRUSTED, Defect.OTHER_SNAPSHOT_TRUSTED, Defect.EARLIER_RESTORE_TRUSTED)),
+    /** A member is forced and the others return; a standby is promoted while a follower is away. */
+    FORCINGS(
+            Script.FORCINGS.setting() + OperatorActs.SETTINGS,
+            EnumSet.of(
+                    Defect.FORCING_KEEPS_HISTORY,
+                    Defect.FORCING_AWAITS_STORE,
+                    Defect.DIVERGED_MEMBER_LEAVES,
+                    Defect.FORCING_STOPS_MAJORITY,
+                    Defect.PROMOTION_CHANGES_ID)),
+    /** A standby is promoted as a drill, and somebody tries to fence etcd. */
+    DRILL(Script.DRILL.setting(), EnumSet.of(Defect.STRANGER_FENCED, Defect.LIVE_SOURCE_FENCED)),
+    /** An operator wipes, restores, forces and promotes, and old volumes return. */
+    OPERATOR_ACTS(Script.OPERATOR_ACTS.setting() + OperatorActs.SETTINGS, EnumSet.noneOf(Defect.class)),
     /** Under autopilot, history fills the quota and the leader changes; then live data fill it. */
     FILLED_QUOTA(
             Script.FILLED_QUOTA.setting() + " quota-bytes=20000 tick-millis=100",

@@ -17,6 +17,7 @@ import dev.akkad.raft.Entry;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.sim.cutover.CutOvers;
 import dev.akkad.sim.cutover.Takeovers;
+import dev.akkad.sim.lineage.OperatorActs;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Coverage;
 import dev.akkad.sim.script.CatchUps;
@@ -85,7 +86,12 @@ enum Script {
     FLAPPING_LEADER(PriorityScripts::crashWheneverLeading),
     WIPED_STANDBY(Takeovers::startWiped),
     DISARMED_FENCE(Takeovers::disarm),
-    RETURNING_SOURCE(Takeovers::promoteAndReturn);
+    RETURNING_SOURCE(Takeovers::promoteAndReturn),
+    DRILL(Takeovers::promoteAsDrill),
+    OPERATOR_ACTS(OperatorActs::any),
+    FIRST_MEMBER(OperatorActs::ofFirstMember),
+    RESTORES(OperatorActs::restores),
+    FORCINGS(OperatorActs::forcings);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);

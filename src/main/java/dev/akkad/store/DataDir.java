@@ -260,13 +260,22 @@ public final class DataDir implements Closeable {
         // Write the identity last: if it exists, so does the rest; if not, the next start begins again.
         JournalMark.create(layout.journalMark());
         Tables.create(layout.store(0));
-        identity = new IdentityFile(IdentityFile.FORMAT, founder, 0, 0).write(layout);
+        identity = new IdentityFile(IdentityFile.FORMAT, founder, 0, 0, false).write(layout);
         layout.keepEtcdOut();
     }
 
     /** Records the hash of the snapshot that the directory was restored from. */
     public synchronized void restoredFrom(long source) throws IOException {
         identity = founded().withSource(source).write(layout);
+    }
+
+    /** See {@link IdentityFile#frontsServe}. */
+    public synchronized boolean frontsServe() {
+        return founded().frontsServe();
+    }
+
+    public synchronized void letFrontsServe() throws IOException {
+        identity = founded().withServingFronts().write(layout);
     }
 
     /** The hash of the snapshot that the directory was restored from; 0 = unknown. */

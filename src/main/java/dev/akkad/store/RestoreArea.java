@@ -1,6 +1,7 @@
 package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.store.directory.DataDirLayout;
 import dev.akkad.store.directory.DataDirLockedException;
@@ -36,9 +37,15 @@ public final class RestoreArea implements Closeable {
     /**
      * @param bump how much to add to the revision, marking all before as compacted; 0 = no bump
      * @param standby whether the new cluster is a standby
+     * @param parent the history that the snapshot is of, as far as that is known
      */
-    public record Options(long bump, boolean standby) {
+    public record Options(long bump, boolean standby, Lineage parent) {
         public static final Options NONE = new Options(0, false);
+
+        /** A snapshot file does not say whose it is. */
+        public Options(long bump, boolean standby) {
+            this(bump, standby, Lineage.UNKNOWN);
+        }
     }
 
     private final Path target;

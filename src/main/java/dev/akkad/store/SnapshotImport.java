@@ -2,13 +2,16 @@ package dev.akkad.store;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Fences;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.StandbyState;
+import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
+import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltDamagedException;
@@ -40,6 +43,7 @@ final class SnapshotImport {
     private final CRC32C content = new CRC32C();
     private long liveBytes;
     private long revision;
+    private long hash;
 
     SnapshotImport(Path source, SnapshotFile file, StoreBuilder target, ReadProgress progress) {
         this.source = source;
@@ -81,6 +85,11 @@ final class SnapshotImport {
             addToMeta(Protocol.RECORD, Protocol.STANDBY.encode());
             addToMeta(StandbyState.RECORD, StandbyState.RESTORED.encode());
         }
+        hash = 1L << Integer.SIZE | content.getValue();
+        addToMeta(
+                LineageRecords.RECORD,
+                Lineage.restored(hash, Math.max(Keyspace.EMPTY_REVISION, revision - bump), options.parent())
+                        .encode());
         for (MemberRecord member : members) {
             byte[] key = Bytes.utf8(Long.toHexString(member.id())).unsafeArray();
             addToBucket(Bucket.MEMBERS, key, member.encode().unsafeArray());
@@ -100,7 +109,7 @@ final class SnapshotImport {
 
     /** A hash of the imported data, never 0. It does not depend on which member the snapshot was taken from. */
     long source() {
-        return 1L << Integer.SIZE | content.getValue();
+        return hash;
     }
 
     /** Revision of the newest record. */
@@ -148,10 +157,8 @@ final class SnapshotImport {
     private void record(byte[] key, byte[] value) throws IOException {
         SnapshotFormat.requirePossible(key.length, value.length); // or no other member could be sent this store
         liveBytes += key.length + value.length;
-        if (!StoreFormat.isInBucket(key, Bucket.MEMBERS)) {
-            content.update(key);
-            content.update(value);
-        }
+        content.update(key);
+        content.update(value);
         target.record(key, value);
         progress.at(ReadProgress.Phase.COPYING, Math.min(liveBytes, database.bytes()), database.bytes());
     }

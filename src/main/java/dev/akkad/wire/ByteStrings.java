@@ -10,17 +10,17 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
 /** Converts between {@link Bytes} and {@link ByteString}. Both are immutable, so they can share an array. */
-final class ByteStrings {
+public final class ByteStrings {
     private ByteStrings() {}
 
-    static ByteString of(Bytes bytes) {
+    public static ByteString of(Bytes bytes) {
         return bytes.isEmpty()
                 ? ByteString.EMPTY
                 : UnsafeByteOperations.unsafeWrap(bytes.unsafeBacking(), bytes.offset(), bytes.length());
     }
 
     /** Copies. */
-    static Bytes bytes(ByteString string) {
+    public static Bytes bytes(ByteString string) {
         return string.isEmpty() ? Bytes.EMPTY : Bytes.wrap(string.toByteArray());
     }
 

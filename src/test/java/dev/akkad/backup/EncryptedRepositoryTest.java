@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.akkad.backup.age.Identities;
 import dev.akkad.backup.age.Recipients;
 import dev.akkad.backup.storage.DirectoryStorage;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.mvccpb.Event;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class EncryptedRepositoryTest {
-    private static final Origin ORIGIN = new Origin(7, 8);
+    private static final Origin ORIGIN = new Origin(7, Lineage.of(8, 0));
     private static final Name NAME = Name.changes(1, 2);
     private static final int SEALED_CHUNK_BYTES = (1 << 16) + 16;
 

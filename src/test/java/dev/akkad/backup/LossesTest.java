@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.backup.storage.DirectoryStorage;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.backuppb.Header;
 import java.io.IOException;
@@ -30,7 +31,7 @@ final class LossesTest {
         for (long revision = 2; revision <= 5; revision++) {
             repository.append(
                     1,
-                    new Origin(7, 0),
+                    new Origin(7, Lineage.UNKNOWN),
                     List.of(Change.newBuilder().setRevision(revision).build()));
         }
     }
@@ -85,7 +86,7 @@ final class LossesTest {
     void aStartAloneShowsHowFarAGenerationWas() throws IOException {
         repository.create(
                 Name.start(2),
-                new Origin(7, 0).header(),
+                new Origin(7, Lineage.UNKNOWN).header(),
                 List.of(Change.newBuilder().setRevision(900).build()));
         create(Name.snapshot(3, 5, Instant.ofEpochMilli(1)));
 

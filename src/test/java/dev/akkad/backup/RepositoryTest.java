@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.backup.Name.Kind;
 import dev.akkad.backup.storage.DirectoryStorage;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.backuppb.Header;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class RepositoryTest {
-    private static final Origin ORIGIN = new Origin(7, 0);
+    private static final Origin ORIGIN = new Origin(7, Lineage.UNKNOWN);
 
     @TempDir
     private Path root;
@@ -236,7 +237,7 @@ final class RepositoryTest {
         for (int generation = 1; generation <= 3; generation++) {
             repository.create(
                     Name.snapshot(generation, 100 + generation, Instant.ofEpochMilli(generation)),
-                    new Origin(7, 1 + generation % 2).header().build(),
+                    new Origin(7, Lineage.of(1 + generation % 2, 0)).header().build(),
                     out -> {});
         }
         Points points = new Points(repository, repository.catalog(), 0);

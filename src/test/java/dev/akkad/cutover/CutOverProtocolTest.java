@@ -5,6 +5,7 @@ import static dev.akkad.machine.request.StandbyState.Mode.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.Response.AlarmMember;
 import dev.akkad.machine.request.Response.Standby;
 import dev.akkad.machine.request.StandbyState;
@@ -237,6 +238,11 @@ final class CutOverProtocolTest {
 
         Party<IOException> party(Network network) {
             return new Party<>() {
+                @Override
+                public Lineage lineage() {
+                    return Lineage.UNKNOWN;
+                }
+
                 @Override
                 public long id() {
                     return id;

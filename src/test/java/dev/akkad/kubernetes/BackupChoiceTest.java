@@ -7,6 +7,7 @@ import dev.akkad.backup.Name;
 import dev.akkad.backup.Origin;
 import dev.akkad.backup.Repository;
 import dev.akkad.backup.storage.DirectoryStorage;
+import dev.akkad.lineage.Lineage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,7 +34,10 @@ final class BackupChoiceTest {
         repository()
                 .create(
                         Name.snapshot(generation, revision, Instant.parse("2026-01-05T10:00:00Z")),
-                        new Origin(1, history).header().setRevision(revision).build(),
+                        new Origin(1, Lineage.of(history, 0))
+                                .header()
+                                .setRevision(revision)
+                                .build(),
                         out -> {});
     }
 

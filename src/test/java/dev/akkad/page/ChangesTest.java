@@ -2,6 +2,7 @@ package dev.akkad.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.LastBackup;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.verdict.ClusterView;
@@ -43,7 +44,7 @@ final class ChangesTest {
                 0,
                 LastBackup.NONE,
                 false,
-                0,
+                Lineage.UNKNOWN,
                 new TreeMap<>());
         return new Changes.State(
                 view, List.of(), List.of(new Finding(kind, "why", 0, List.of(), List.of(), List.of())));

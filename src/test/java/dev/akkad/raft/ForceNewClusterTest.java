@@ -2,6 +2,7 @@ package dev.akkad.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.base.Bytes;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ final class ForceNewClusterTest {
     }
 
     private static Raft alone(RaftLog log, long self) {
-        ForceNewCluster.events(log, self).forEach(log::apply);
+        ForceNewCluster.events(log, self, Bytes.EMPTY).forEach(log::apply);
         Raft raft = Raft.recover(Cores.settings(self), new SplittableRandom(self), log, 0);
         Cores.persist(raft, raft.step(Input.Campaign.INSTANCE));
         return raft;
@@ -40,9 +41,9 @@ final class ForceNewClusterTest {
     @Test
     void aLoneMemberIsUnchanged() {
         RaftLog log = log(3, 0, 1);
-        ForceNewCluster.events(log, 1).forEach(log::apply);
+        ForceNewCluster.events(log, 1, Bytes.EMPTY).forEach(log::apply);
 
-        assertThat(ForceNewCluster.events(log, 1)).isEmpty();
-        assertThat(ForceNewCluster.events(log, 9)).isEmpty();
+        assertThat(ForceNewCluster.events(log, 1, Bytes.EMPTY)).isEmpty();
+        assertThat(ForceNewCluster.events(log, 9, Bytes.EMPTY)).isEmpty();
     }
 }

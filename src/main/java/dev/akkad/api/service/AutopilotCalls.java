@@ -6,6 +6,7 @@ import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.AutopilotStatus;
+import dev.akkad.wire.ByteStrings;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.pb.autopilotpb.AutopilotStatusResponse;
@@ -41,7 +42,8 @@ public final class AutopilotCalls {
     private static void answer(GrpcCall call, Response unused) {
         AutopilotStatus status = call.loop().member().diagnosis().autopilot();
         call.complete(AutopilotStatusResponse.newBuilder()
-                .setHistory(status.history())
+                .setHistory(status.lineage().id())
+                .setLineage(ByteStrings.of(status.lineage().encode()))
                 .setEnabled(status.isEnabled())
                 .setPaused(status.isPaused())
                 .setMaxLearners(status.learnersMax())

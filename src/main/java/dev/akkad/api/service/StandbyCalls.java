@@ -4,9 +4,12 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.base.Checks;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.Privilege;
+import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyRequest;
+import dev.akkad.wire.ByteStrings;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.StandbyMessages;
@@ -23,13 +26,16 @@ public final class StandbyCalls {
 
     public static void change(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         StandbyChange asked = StandbyChange.parseFrom(message);
-        StandbyRequest change;
+        Request change;
         try {
             Checks.require(
                     asked.getClusterId() == Origins.of(call).clusterId(),
                     "the change is meant for cluster %x",
                     asked.getClusterId());
-            change = StandbyMessages.of(asked);
+            change = asked.getSource().isEmpty()
+                    ? StandbyMessages.of(asked)
+                    : new Request.SetHistory(
+                            Request.SetHistory.Step.FOLLOW, Lineage.decode(ByteStrings.bytes(asked.getSource())));
         } catch (IllegalArgumentException e) {
             call.fail(new GrpcError(GrpcCode.INVALID_ARGUMENT, "akkad: " + e.getMessage()));
             return;
@@ -38,7 +44,7 @@ public final class StandbyCalls {
         call.member().authorize(Privilege.ROOT, call.reply((same, allowed) -> submit(same, change), Response.class));
     }
 
-    private static void submit(GrpcCall call, StandbyRequest request) {
+    private static void submit(GrpcCall call, Request request) {
         call.member().submit(request, call.reply(StandbyCalls::answer, Response.Standby.class));
     }
 

@@ -25,6 +25,7 @@ final class VerdictMessages {
         VerdictResponse.Builder response = VerdictResponse.newBuilder()
                 .setCluster(Long.toHexString(clusterId))
                 .setJudge(seen.self().name())
+                .setLineage(seen.lineage().sentence())
                 .setTerm(seen.own().term())
                 .setHasLeader(seen.own().leader() != 0)
                 .setIsLeader(seen.own().leader() == seen.self().id())

@@ -6,7 +6,6 @@ import com.exceptionfactory.jagged.RecipientStanzaReader;
 import com.exceptionfactory.jagged.framework.format.StandardPayloadKeyReader;
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
-import dev.akkad.base.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,8 +25,6 @@ import javax.crypto.SecretKey;
 /** The private keys with which files are decrypted. Thread-safe. */
 public final class Identities {
     public static final Identities NONE = new Identities(List.of());
-
-    private static final int FILE_BYTES_MAX = 1 << 20;
 
     /** Above the header of a file with the most recipients. */
     private static final int HEADER_BYTES_MAX = 1 << 13;
@@ -51,21 +48,14 @@ public final class Identities {
     public static Identities in(List<Path> files) throws IOException {
         List<String> keys = new ArrayList<>();
         for (Path file : files) {
-            List<String> lines;
-            try (InputStream in = Files.newInputStream(file)) {
-                lines = TextFiles.decode(in.readNBytes(FILE_BYTES_MAX))
-                        .lines()
-                        .map(String::strip)
-                        .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                        .toList();
-            }
+            List<String> lines = Recipients.linesOf(file);
             if (lines.isEmpty() || !lines.stream().allMatch(Identities::isValid)) {
                 throw new IOException(
                         file + " is not an identity file of age-keygen, whose keys begin with AGE-SECRET-KEY-1");
             }
             keys.addAll(lines);
         }
-        return new Identities(keys);
+        return keys.isEmpty() ? NONE : new Identities(keys);
     }
 
     /** Writes a new file as {@code age-keygen} does, and returns its recipient. */

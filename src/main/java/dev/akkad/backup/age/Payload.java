@@ -56,14 +56,17 @@ final class Payload extends InputStream {
         return count;
     }
 
-    /** The last chunk is sealed as such, so a file that was cut at the end of a chunk fails too. */
+    /**
+     * The last chunk is sealed as such, so a file that was cut at the end of a chunk fails too. Only the first chunk
+     * may be empty.
+     */
     private void openNext() throws IOException {
         int length = carried + in.readNBytes(sealed, carried, sealed.length - carried);
         boolean isEnd = length < sealed.length;
         if (isEnd) {
             nonce.setLastChunkFlag();
         }
-        if (length < TAG_BYTES) {
+        if (length < TAG_BYTES || length == TAG_BYTES && carried > 0) {
             throw new EOFException();
         }
         try {

@@ -4,13 +4,17 @@ import com.exceptionfactory.jagged.RecipientStanzaWriter;
 import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaWriterFactory;
 import dev.akkad.base.Checks;
+import dev.akkad.base.TextFiles;
 import dev.akkad.store.SnapshotFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +27,9 @@ public final class Recipients {
 
     /** Their fingerprints must fit into the part of a header that a listing reads. */
     private static final int COUNT_MAX = 16;
+
+    private static final int ABBREVIATION_LENGTH = 12;
+    private static final int FILE_BYTES_MAX = 1 << 20;
 
     private final List<String> keys;
 
@@ -41,6 +48,22 @@ public final class Recipients {
             Checks.require(isValid(key), "expected a recipient as age-keygen prints it: age1 and 58 more characters");
         }
         return new Recipients(keys);
+    }
+
+    /** The texts in a file as {@code age -R} reads it: one on each line that is not empty or a comment. */
+    public static List<String> linesOf(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return TextFiles.decode(in.readNBytes(FILE_BYTES_MAX))
+                    .lines()
+                    .map(String::strip)
+                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                    .toList();
+        }
+    }
+
+    /** Enough for an operator to recognize each. */
+    public List<String> abbreviations() {
+        return keys.stream().map(key -> key.substring(0, ABBREVIATION_LENGTH)).toList();
     }
 
     private static boolean isValid(String key) {

@@ -45,6 +45,10 @@ final class Anchor {
         last = next;
     }
 
+    void requireCluster(long clusterId) throws ReplacedException {
+        requireOrigin(new Origin(clusterId, origin.lineage()));
+    }
+
     /** Also learns a history id that a new cluster did not have yet. */
     void requireOrigin(Origin found) throws ReplacedException {
         if (found.differsFrom(origin)) {
@@ -76,7 +80,7 @@ final class Anchor {
             }
             return;
         }
-        requireOrigin(new Origin(found.getHeader().getClusterId(), 0));
+        requireCluster(found.getHeader().getClusterId());
         if (event != null && !isResultOf(event, found.getKvsList(), isLarge)) {
             throw new ReplacedException("its revision " + known.getRevision() + " is another change");
         }

@@ -153,4 +153,9 @@ final class Backlog {
     synchronized Optional<Instant> currentUntil(long revision) {
         return Optional.ofNullable(positions.floorEntry(revision)).map(Map.Entry::getValue);
     }
+
+    /** The newest revision that this connection has seen, and when it last did. */
+    synchronized Optional<Map.Entry<Long, Instant>> lastSeen() {
+        return Optional.ofNullable(positions.lastEntry());
+    }
 }

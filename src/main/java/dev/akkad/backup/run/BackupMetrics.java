@@ -20,6 +20,7 @@ final class BackupMetrics {
     private long revision;
     private long generation;
     private Instant generationStart = Instant.EPOCH;
+    private Instant snapshotCurrentAt = Instant.EPOCH;
     private int damage;
 
     synchronized void add(Task task) {
@@ -48,6 +49,11 @@ final class BackupMetrics {
         return completeUntil;
     }
 
+    /** Another one would hold the same. */
+    synchronized void snapshotIsCurrent() {
+        snapshotCurrentAt = Instant.now();
+    }
+
     synchronized void verified(int findings) {
         damage = findings;
     }
@@ -70,8 +76,8 @@ final class BackupMetrics {
                 completeUntil.getEpochSecond());
         page.gauge(
                 "akkad_backup_last_snapshot_timestamp_seconds",
-                "Time of the newest snapshot.",
-                snapshot.getEpochSecond());
+                "When the newest snapshot was taken, or last found to be current.",
+                Math.max(snapshot.getEpochSecond(), snapshotCurrentAt.getEpochSecond()));
         page.gauge(
                 "akkad_backup_last_verification_timestamp_seconds",
                 "When a snapshot last passed a verification.",

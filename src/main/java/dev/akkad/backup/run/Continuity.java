@@ -6,12 +6,14 @@ import dev.akkad.backup.Name;
 import dev.akkad.backup.Name.Kind;
 import dev.akkad.backup.Origin;
 import dev.akkad.backup.Repository;
+import dev.akkad.backup.TargetRecord;
 import dev.akkad.cli.daemon.Source;
 import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.ChangeFeed;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.input.FileText;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.backuppb.Change;
@@ -29,9 +31,10 @@ import java.util.Optional;
  *
  * @param onSharedTarget called if the cluster returns to the target after another one
  */
-record Continuity(Run run, Source source, Runnable onSharedTarget) {
+record Continuity(Run run, Source source, Succession succession, Runnable onSharedTarget) {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final Duration EVENTS_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration ID_TIMEOUT = Duration.ofSeconds(5);
     private static final int GENERATIONS_COMPARED = 32;
 
     /** Each takes a watch. */
@@ -43,6 +46,9 @@ record Continuity(Run run, Source source, Runnable onSharedTarget) {
      * @param began the time of the generation's oldest object
      */
     record Tail(long generation, Instant began, Origin origin, Change last, ChangeFeed feed) {}
+
+    /** The target and the cluster, as one attempt has found them. */
+    private record Found(Catalog catalog, TargetRecord record, Origin cluster) {}
 
     Tail find() throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
         Optional<Tail> tail = tryOnce();
@@ -60,36 +66,68 @@ record Continuity(Run run, Source source, Runnable onSharedTarget) {
     /** Empty if another program is, or may be, about to store something. */
     private Optional<Tail> tryOnce()
             throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
+        Origin origin = identify();
         Catalog catalog = repository().catalog();
+        Found found = new Found(catalog, TargetRecord.read(repository().storage(), catalog), origin);
         long generation = catalog.newestGeneration();
-        if (generation == 0) {
-            return begin(1, "the target holds no backup", false);
-        }
         Optional<Name> snapshot = catalog.newest(Kind.SNAPSHOT);
         if (snapshot.isPresent()) {
-            run.requireNoDowngrade(header(snapshot.get()).orElse(Header.getDefaultInstance()));
+            run.requireNoDowngrade(
+                    header(snapshot.get()).map(Header::getRecipients).orElse(0L));
+        }
+        if (!succession.permitsRecipients(found.record(), catalog)) {
+            return Optional.empty();
+        }
+        if (generation == 0) {
+            return begin(found, "the target holds no backup", false);
         }
         Comparison stored;
         try {
             stored = end(catalog, generation);
         } catch (DamagedException e) {
-            return begin(generation + 1, FileText.of(e), false);
+            return begin(found, FileText.of(e), false);
         }
         Header last = stored.header();
-        run.requireNoDowngrade(last);
-        Source.Position position = source.position();
-        Origin origin = new Origin(position.clusterId(), source.history());
-        if (origin.differsFrom(Origin.of(last))) {
-            if (hasSnapshotOf(origin, last.getClusterId(), catalog)) {
-                onSharedTarget.run();
-            }
-            return begin(generation + 1, "the cluster id was " + Origin.of(last), false);
+        run.requireNoDowngrade(last.getRecipients());
+        boolean isRecordCurrent = found.record().content().getGeneration() >= generation;
+        if (!origin.differsFrom(Origin.of(last))
+                && !(isRecordCurrent
+                        && found.record().owner().filter(origin::differsFrom).isPresent())) {
+            return compareEnd(found, stored);
         }
+        Optional<Tail> tail = begin(found, "the cluster id was " + Origin.of(last), false);
+        if (tail.isPresent()
+                && run.settings().takesOverFrom().isEmpty()
+                && formerOrigins(catalog).stream().skip(1).anyMatch(origin::hasIdsOf)) {
+            onSharedTarget.run();
+        }
+        return tail;
+    }
+
+    /** A new history gets its id within moments, unless some member runs an older release. */
+    private Origin identify() throws RpcException, InterruptedException {
+        long clusterId = source.position().clusterId();
+        Lineage lineage = source.lineage();
+        Deadline deadline = Deadline.after(ID_TIMEOUT);
+        while (lineage.id() == 0 && lineage.kind() != Lineage.Kind.UNKNOWN && !deadline.isOver()) {
+            Deadline.after(POLL).await();
+            lineage = source.lineage();
+        }
+        return new Origin(clusterId, lineage);
+    }
+
+    /** For a cluster that may be the newest generation's. Only its content can show that. */
+    private Optional<Tail> compareEnd(Found found, Comparison stored)
+            throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
+        Catalog catalog = found.catalog();
+        long generation = catalog.newestGeneration();
+        Header last = stored.header();
+        Source.Position position = source.position();
         long newest = Math.max(
                 last.getRevision(),
                 catalog.newest(Kind.SNAPSHOT, generation).map(Name::revision).orElse(0L));
         if (position.revision() < newest) {
-            return beginOtherHistory(catalog, "the cluster went back from revision " + newest);
+            return beginOtherHistory(found, "the cluster went back from revision " + newest);
         }
         long compacted = source.compactRevision(0, position.revision());
         if (compacted > last.getRevision()) {
@@ -99,7 +137,7 @@ record Continuity(Run run, Source source, Runnable onSharedTarget) {
             return isRecent
                     ? Optional.empty()
                     : begin(
-                            generation + 1,
+                            found,
                             "the cluster has compacted revision " + last.getRevision() + ", which leaves a gap",
                             false);
         }
@@ -108,9 +146,12 @@ record Continuity(Run run, Source source, Runnable onSharedTarget) {
             boolean isRekeyed = last.getRecipients() != 0
                     && last.getRecipients() != repository().recipients().id();
             return beginOtherHistory(
-                    catalog,
+                    found,
                     "the cluster's revision " + last.getRevision() + " no longer matches the backup's"
                             + (isRekeyed ? ", or no recipient is the same" : ""));
+        }
+        if (!run.tenure().claim(found.record(), catalog, found.cluster(), generation)) {
+            return Optional.empty();
         }
         run.workspace().log("generation " + generation + " continues after revision " + last.getRevision());
         Change change = Change.newBuilder()
@@ -119,7 +160,8 @@ record Continuity(Run run, Source source, Runnable onSharedTarget) {
                 .addAllEvents(events.get())
                 .build();
         Instant began = start(generation).map(Continuity::timeOf).orElse(Instant.EPOCH);
-        return Optional.of(new Tail(generation, began, origin, change, source.batchedFeed(last.getRevision() + 1)));
+        return Optional.of(
+                new Tail(generation, began, found.cluster(), change, source.batchedFeed(last.getRevision() + 1)));
     }
 
     private Comparison end(Catalog catalog, long generation) throws IOException {
@@ -143,37 +185,58 @@ record Continuity(Run run, Source source, Runnable onSharedTarget) {
         return Instant.ofEpochMilli(header.getTime());
     }
 
-    /** A new id may be that of a restored cluster. One that returns shows that two clusters take turns. */
-    private boolean hasSnapshotOf(Origin origin, long newestId, Catalog catalog) throws IOException {
-        for (int back = 1; back <= GENERATIONS_COMPARED; back++) {
-            Optional<Name> snapshot = catalog.newest(Kind.SNAPSHOT, catalog.newestGeneration() - back);
-            Optional<Origin> earlier = snapshot.isEmpty()
-                    ? Optional.empty()
-                    : header(snapshot.get()).map(Origin::of);
-            if (earlier.filter(known ->
-                            known.equals(origin) || known.clusterId() != newestId && !known.differsFrom(origin))
-                    .isPresent()) {
-                return true;
-            }
+    /** Of the recent generations, newest first. */
+    private List<Origin> formerOrigins(Catalog catalog) throws IOException {
+        List<Origin> origins = new ArrayList<>();
+        long newest = catalog.newestGeneration();
+        for (long generation = newest; generation > Math.max(0, newest - GENERATIONS_COMPARED); generation--) {
+            Optional<Header> header =
+                    header(catalog.newest(Kind.SNAPSHOT, generation).orElse(Name.start(generation)));
+            (header.isPresent() ? header : lastHeader(catalog, generation))
+                    .map(Origin::of)
+                    .ifPresent(origins::add);
         }
-        return false;
+        return origins;
+    }
+
+    private Optional<Header> lastHeader(Catalog catalog, long generation) throws IOException {
+        return header(catalog.newest(Kind.CHANGES, generation).orElse(Name.start(generation)));
+    }
+
+    /** An older release ignores the record, and may have begun later generations for another cluster. */
+    private boolean mayBegin(Found found) throws IOException, RpcException, Failure, InterruptedException {
+        Catalog catalog = found.catalog();
+        List<Origin> former = formerOrigins(catalog);
+        boolean isRecordCurrent = found.record().content().getGeneration() >= catalog.newestGeneration();
+        Optional<Origin> owner = found.record()
+                .owner()
+                .filter(recorded -> isRecordCurrent || recorded.hasIdsOf(found.cluster()))
+                .or(() -> former.stream().findFirst());
+        Instant written = lastHeader(catalog, catalog.newestGeneration())
+                .map(Continuity::timeOf)
+                .orElse(Instant.EPOCH);
+        return owner.isEmpty() || succession.permits(found.cluster(), owner.get(), former, catalog, written);
     }
 
     /**
      * For a cluster with the same id and other content. If it continues an earlier generation, it may have been
      * restored from that one; if that happens twice in a row, two clusters take turns.
      */
-    private Optional<Tail> beginOtherHistory(Catalog catalog, String reason)
-            throws IOException, RpcException, ChangeFeed.GapException, InterruptedException {
+    private Optional<Tail> beginOtherHistory(Found found, String reason)
+            throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
+        Catalog catalog = found.catalog();
         long newest = catalog.newestGeneration();
         boolean returns = false;
         for (long earlier = newest - 1; earlier >= Math.max(1, newest - GENERATIONS_COMPARED_BY_CONTENT); earlier--) {
             returns |= continues(catalog, earlier);
         }
-        if (returns && start(newest).filter(Header::getReturns).isPresent()) {
+        Optional<Tail> tail = begin(found, reason, returns);
+        if (tail.isPresent()
+                && returns
+                && start(newest).filter(Header::getReturns).isPresent()) {
             onSharedTarget.run();
         }
-        return begin(newest + 1, reason, returns);
+        return tail;
     }
 
     private boolean continues(Catalog catalog, long generation)
@@ -235,10 +298,14 @@ record Continuity(Run run, Source source, Runnable onSharedTarget) {
         return events.subList(0, revisions);
     }
 
-    private Optional<Tail> begin(long generation, String reason, boolean returns)
-            throws IOException, RpcException, ChangeFeed.GapException, InterruptedException {
+    private Optional<Tail> begin(Found found, String reason, boolean returns)
+            throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
+        long generation = found.catalog().newestGeneration() + 1;
+        Origin origin = found.cluster();
+        if (!mayBegin(found) || !run.tenure().claim(found.record(), found.catalog(), origin, generation)) {
+            return Optional.empty();
+        }
         Source.Position position = source.position();
-        Origin origin = new Origin(position.clusterId(), source.history());
         long revision = position.revision();
         Instant time = run.clocks().later(position.time());
         // Opened first, so that a slow snapshot cannot lose to a compaction.

@@ -6,6 +6,7 @@ import dev.akkad.cli.daemon.Workspace;
 import dev.akkad.client.ChangeFeed;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.backuppb.Change;
 import java.time.Duration;
@@ -94,7 +95,7 @@ final class Receiver {
     /** A silent watch does not tell an idle cluster from a member that is cut off. */
     private void probe() throws Anchor.ReplacedException, RpcException, InterruptedException {
         Source.Position position = source.position();
-        anchor.requireOrigin(new Origin(position.clusterId(), asksForHistory() ? source.history() : 0));
+        anchor.requireOrigin(new Origin(position.clusterId(), asksForHistory() ? source.lineage() : Lineage.UNKNOWN));
         if (position.revision() < received) {
             throw new Anchor.ReplacedException("it went back from revision " + received);
         }

@@ -3,6 +3,7 @@ package dev.akkad.backup.run;
 import dev.akkad.backup.Name;
 import dev.akkad.backup.Origin;
 import dev.akkad.backup.Repository;
+import dev.akkad.backup.TargetRecord;
 import dev.akkad.cli.daemon.Source;
 import dev.akkad.cli.daemon.Task;
 import dev.akkad.cli.parser.Failure;
@@ -65,7 +66,8 @@ final class Recorder {
                 && Origin.of(repository.header(next))
                         .differsFrom(new Origin(
                                 current.source().position().clusterId(),
-                                current.source().history()))) {
+                                current.source().lineage()))
+                && !isRecordedOwner(current)) {
             throw sharedTarget();
         }
         current.backlog().end(Backlog.End.STOPPED);
@@ -73,6 +75,13 @@ final class Recorder {
                 isReplaced
                         ? "another program has begun generation " + next.generation()
                         : Name.start(current.generation()) + " is missing");
+    }
+
+    private boolean isRecordedOwner(Recording current) throws IOException {
+        return TargetRecord.read(run.repository().storage(), run.listing().refresh())
+                .owner()
+                .filter(current.anchor().origin()::hasIdsOf)
+                .isPresent();
     }
 
     /** Its start is its oldest object, and so the first that a lifecycle rule deletes. */
@@ -113,9 +122,25 @@ final class Recorder {
             } catch (IOException e) {
                 upload.failed(e);
                 upload.awaitRetry();
+            } catch (Failure e) {
+                onFailure(e);
             }
             watch.awaitRetry();
         }
+    }
+
+    /** A member that has come back empty must not end the backup of the others. */
+    private void onFailure(Failure failure) throws Failure, InterruptedException {
+        if (!(failure.getCause() instanceof Succession.RefusedException)
+                || !run.tenure().wasGranted()
+                || run.settings().once()) {
+            throw failure;
+        }
+        watch.failed(new IOException(failure.text()));
+        Deadline.after(run.settings().changesInterval())
+                .within(Duration.ofMinutes(1))
+                .await();
+        client.failOver(Deadline.NEVER);
     }
 
     void compareClocks() {
@@ -126,7 +151,7 @@ final class Recorder {
             throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
         compareClocks();
         Source second = source.copy();
-        Continuity.Tail tail = new Continuity(run, source, this::onSharedTarget).find();
+        Continuity.Tail tail = new Continuity(run, source, new Succession(run, source), this::onSharedTarget).find();
         Backlog backlog = new Backlog(tail.last().getRevision(), run.settings().changesInterval());
         Recording current = new Recording(tail.generation(), new Anchor(tail.origin(), tail.last()), second, backlog);
         recording = current;
@@ -162,6 +187,7 @@ final class Recorder {
             }
             last.backlog().end(Backlog.End.STOPPED);
             last.backlog().awaitStored(Long.MAX_VALUE);
+            run.heartbeats().end(last);
             run.workspace().log("stopped after revision " + last.backlog().stored());
         }
     }

@@ -6,7 +6,6 @@ import dev.akkad.cli.daemon.Task;
 import dev.akkad.cli.daemon.Workspace;
 import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.Deadline;
-import dev.akkad.wire.pb.backuppb.Header;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -34,6 +33,8 @@ final class Run implements AutoCloseable {
     private final BackupMetrics metrics = new BackupMetrics();
     private final Listing listing;
     private final Clocks clocks;
+    private final Tenure tenure = new Tenure(this);
+    private final Heartbeats heartbeats = new Heartbeats(this);
     private final AtomicBoolean needsSnapshot = new AtomicBoolean();
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<Optional<Failure>> outcomes = new LinkedBlockingQueue<>();
@@ -66,6 +67,14 @@ final class Run implements AutoCloseable {
         return clocks;
     }
 
+    Tenure tenure() {
+        return tenure;
+    }
+
+    Heartbeats heartbeats() {
+        return heartbeats;
+    }
+
     /** After damage. */
     void requestSnapshot() {
         needsSnapshot.set(true);
@@ -79,9 +88,9 @@ final class Run implements AutoCloseable {
         return metrics;
     }
 
-    /** A forgotten flag must not put secrets into the storage. @param stored of one of the newest objects */
-    void requireNoDowngrade(Header stored) throws Failure {
-        if (repository.recipients().isEmpty() && stored.getRecipients() != 0) {
+    /** A forgotten flag must not put secrets into the storage. @param stored the id of the newest recipients */
+    void requireNoDowngrade(long stored) throws Failure {
+        if (repository.recipients().isEmpty() && stored != 0) {
             throw new Failure(Failure.ERROR, "the backup in " + repository.storage() + " is encrypted")
                     .withHint("akkadctl: pass --encrypt-to; a backup without encryption needs another target");
         }

@@ -14,8 +14,10 @@ import dev.akkad.cli.session.Interrupts;
 import dev.akkad.cli.session.Session;
 import dev.akkad.client.Client;
 import dev.akkad.client.Deadline;
+import dev.akkad.input.TypedPaths;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The action of {@code akkadctl backup run}. */
@@ -46,15 +48,30 @@ public final class RunCommand {
         }
     }
 
-    private static Recipients recipients(Values flags) throws Failure {
+    /** An unset variable in a manifest, or an empty file, must not switch encryption off. */
+    private static Recipients recipients(Values flags) throws Failure, IOException {
+        List<String> texts = new ArrayList<>(given(flags, "encrypt-to"));
+        Recipients all = recipients("--encrypt-to", texts);
+        for (String file : given(flags, "recipients-file")) {
+            List<String> lines = file.isEmpty() ? List.of() : Recipients.linesOf(TypedPaths.of(file));
+            if (lines.isEmpty()) {
+                throw Failure.arguments("--recipients-file=" + file + " names no recipient");
+            }
+            texts.addAll(lines);
+            all = recipients("--recipients-file=" + file, texts);
+        }
+        return all;
+    }
+
+    private static List<String> given(Values flags, String name) {
+        return flags.isGiven(name) ? List.of(flags.text(name).split(",", -1)) : List.of();
+    }
+
+    private static Recipients recipients(String flag, List<String> texts) throws Failure {
         try {
-            // An unset variable in a manifest must not switch encryption off.
-            return Recipients.of(
-                    flags.isGiven("encrypt-to")
-                            ? List.of(flags.text("encrypt-to").split(",", -1))
-                            : List.of());
+            return Recipients.of(texts);
         } catch (IllegalArgumentException e) {
-            throw Failure.arguments("--encrypt-to: " + e.getMessage());
+            throw Failure.arguments(flag + ": " + e.getMessage());
         }
     }
 

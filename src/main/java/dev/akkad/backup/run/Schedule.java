@@ -28,12 +28,13 @@ final class Schedule {
     private final Recorder recorder;
     private final Snapshots snapshots;
     private final Verifier verifier;
-    private final Pruner pruner;
+
     private final Reporter reporter;
     private final Task start;
     private final Task snapshot;
     private final Task verification;
     private final Task retention;
+    private final Task heartbeat;
     private Deadline nextAbort = Deadline.after(Duration.ZERO);
 
     Schedule(Run run, Recorder recorder) {
@@ -41,26 +42,31 @@ final class Schedule {
         this.recorder = recorder;
         this.snapshots = new Snapshots(run);
         this.verifier = new Verifier(run);
-        this.pruner = new Pruner(run.repository(), run.settings().retention());
+
         this.reporter = new Reporter(run, recorder);
         this.start = run.task("start", Duration.ofSeconds(2));
         this.snapshot = run.task("snapshot", Duration.ofMinutes(1));
         this.verification = run.task("verification", Duration.ofHours(1));
+        this.heartbeat = run.task("heartbeat", TICK_MAX);
         this.retention = run.task("retention", Duration.ofMinutes(1));
     }
 
     /** Returns only with {@code --once}. */
     void run() throws Failure, InterruptedException {
         recorder.compareClocks();
-        while (!start.attempt(this::probe)) {
+        boolean isProbed = start.attempt(this::probe);
+        run.start("watch", recorder::run);
+        run.tenure().await(); // nothing is deleted before the target is known to be this cluster's
+        while (!isProbed) {
             retention.attempt(this::prune);
             start.awaitRetry();
+            isProbed = start.attempt(this::probe);
         }
+        run.start("heartbeat", () -> repeat(() -> heartbeat.attempt(this::beat)));
         if (run.settings().once()) {
             once();
             return;
         }
-        run.start("watch", recorder::run);
         run.start(
                 "retention",
                 () -> repeat(() -> {
@@ -86,7 +92,6 @@ final class Schedule {
 
     private void once() throws Failure, InterruptedException {
         retention.attempt(this::prune);
-        run.start("watch", recorder::run);
         snapshotIfDue();
         verification.complete(verifier::verifyIfDue);
         snapshot.complete(this::catchUp);
@@ -107,15 +112,24 @@ final class Schedule {
         return recording;
     }
 
-    private void prune() throws IOException {
+    private void beat() throws IOException, Failure, InterruptedException {
+        Recorder.Recording recording = recorder.awaitRecording();
+        run.tenure().renew();
+        run.heartbeats().beatIfDue(recording);
+    }
+
+    private void prune() throws IOException, Failure {
         if (!run.settings().deletes()) {
             return;
         }
+        run.tenure().renew();
+        Pruner pruner = new Pruner(run.repository(), run.tenure().retention());
         Instant now = run.clocks().earlier(Instant.now());
         Catalog recent = run.listing().recent();
         if (nextAbort.isOver()) {
             nextAbort = Deadline.after(Pruner.STALE_UPLOAD);
             pruner.abortUploads(now);
+            pruner.deleteOldHeartbeats(recent, now);
         }
         if (pruner.isDue(recent, now)) {
             Pruner.Plan plan = pruner.plan(run.listing().refresh(), now);
@@ -135,6 +149,8 @@ final class Schedule {
         if (!recording.backlog().awaitStored(revision)) {
             throw new IOException("the watch ended before revision " + revision);
         }
+        recording.backlog().seen(position);
+        run.heartbeats().end(recording);
         run.workspace().log("backed up to revision " + revision);
         reporter.report(recording.source(), position.time());
     }

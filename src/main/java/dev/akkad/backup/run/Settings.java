@@ -11,16 +11,18 @@ import java.util.List;
  * The flags of {@code backup run}.
  *
  * @param deletes false if another program applies the retention
+ * @param takesOverFrom the id of an owner that may be displaced; empty = none
  */
 record Settings(
         Duration changesInterval,
         Duration fullInterval,
         Duration verifyInterval,
-        Retention retention,
+        Retention.Given retention,
         boolean deletes,
         Duration callTimeout,
         Duration staleAfter,
-        boolean once) {
+        boolean once,
+        String takesOverFrom) {
     /** Suits a daily job. */
     private static final Duration STALE_AFTER_ONCE = Duration.ofHours(25);
 
@@ -32,11 +34,12 @@ record Settings(
                 positive(flags, "changes-interval"),
                 positive(flags, "full-interval"),
                 positive(flags, "verify-interval"),
-                Retention.of(flags),
+                Retention.Given.in(flags),
                 !flags.isSet("no-delete"),
                 positive(flags, "command-timeout"),
                 staleAfter(flags),
-                flags.isSet("once"));
+                flags.isSet("once"),
+                flags.text("take-over-from"));
     }
 
     private static Duration staleAfter(Values flags) throws Failure {

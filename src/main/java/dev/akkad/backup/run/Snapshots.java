@@ -119,14 +119,15 @@ final class Snapshots {
         } catch (DamagedException e) {
             return Optional.of(FileText.of(e));
         }
-        run.requireNoDowngrade(header); // another program may have changed to encryption
+        run.requireNoDowngrade(header.getRecipients()); // another program may have changed to encryption
         if (isRequested.get()) {
             return Optional.of("the backup is damaged");
         }
         // After a wrong clock, another snapshot of the same revision would still not be the newest.
         boolean isAhead = newest.time().isAfter(clocks.now())
                 && newest.revision() >= recording.backlog().stored();
-        if (!isAhead && clocks.hasPassed(interval, newest.time())) {
+        boolean isOld = !isAhead && clocks.hasPassed(interval, newest.time());
+        if (isOld && !isIdleSince(newest, recording)) {
             return Optional.of("--full-interval has passed");
         }
         long changes = catalog.bytes(catalog.changesAfter(newest, Long.MAX_VALUE));
@@ -141,7 +142,16 @@ final class Snapshots {
                             : "the recipients have changed");
         }
         boolean isSame = header.getAuth().equals(recording.source().auth());
+        if (isOld && isSame) {
+            run.metrics().snapshotIsCurrent();
+        }
         return isSame ? Optional.empty() : Optional.of("users or roles have changed");
+    }
+
+    /** Retention counts time by the snapshots, so an idle cluster still gets one now and then. */
+    private boolean isIdleSince(Name snapshot, Recording recording) throws RpcException, InterruptedException {
+        return !clocks.hasPassed(run.tenure().retention().snapshotIntervalMax(), snapshot.time())
+                && recording.source().position().revision() == snapshot.revision();
     }
 
     /** Through a temporary file: the stream has no revision, and slow storage must not hold up a member. */
@@ -149,7 +159,7 @@ final class Snapshots {
         workspace.log("taking a snapshot: " + reason);
 
         try (ScratchFile file = new ScratchFile(workspace.directory())) {
-            Header.Builder header = recording.anchor().origin().header();
+            Header.Builder header = recording.anchor().origin().snapshotHeader();
             Source.Position position = download(recording.source(), file, header);
             recording.anchor().require(recording.source());
             SnapshotFile.verifyHash(file.channel(), workspace.hashProgress());

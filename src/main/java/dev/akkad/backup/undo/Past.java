@@ -18,6 +18,7 @@ import dev.akkad.cli.session.Session;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.ClusterCalls;
 import dev.akkad.input.GoText;
+import dev.akkad.lineage.Relation;
 import dev.akkad.store.SnapshotFile;
 import dev.akkad.wire.pb.etcdserverpb.MemberListRequest;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
@@ -159,23 +160,22 @@ final class Past implements Closeable {
             Repository repository = Repository.forReading(storage, flags);
             Catalog catalog = repository.restorableCatalog();
             Points.Point point = new Points(repository, catalog, generation).at(revision);
-            requireSameCluster(
-                    Origin.of(repository.header(point.snapshot())),
-                    point.snapshot().generation());
+            requireSameCluster(Origin.of(repository.header(point.snapshot())), point);
             return new Replay(repository, catalog, workspace).to(point);
         }
     }
 
-    private void requireSameCluster(Origin stored, long found) throws Failure, InterruptedException {
+    private void requireSameCluster(Origin stored, Points.Point point) throws Failure, InterruptedException {
         try {
             long id = session.call(ClusterCalls.LIST, MemberListRequest.getDefaultInstance())
                     .getHeader()
                     .getClusterId();
-            Origin own = new Origin(id, Source.history(session.client(), session.deadline()));
-            if (stored.differsFrom(own)) {
+            Origin own = new Origin(id, Source.lineage(session.client(), session.deadline()));
+            boolean isPast = stored.at(point.revision()).relationTo(own.at(Long.MAX_VALUE)) == Relation.BEHIND;
+            if (!isPast && stored.differsFrom(own)) {
                 refuseOther(
                         "the backup is of cluster " + stored + ", not " + own,
-                        "--generation " + found,
+                        "--generation " + point.snapshot().generation(),
                         session.flags().isGiven("generation"));
                 hasOtherId = stored.clusterId() != own.clusterId();
             }

@@ -24,7 +24,7 @@ final class BackupCommand {
                                     Flag.bool("once", "catch up, do what is due, and exit"),
                                     Flag.duration(
                                             "changes-interval", "5s", "how long a change waits before its upload"),
-                                    Flag.duration("full-interval", "1h", "longest time between snapshots"),
+                                    Flag.duration("full-interval", "1h", "longest time between snapshots, unless idle"),
                                     Flag.duration("verify-interval", "24h", "time between verifications"),
                                     Flag.bool(
                                             "no-delete",
@@ -33,6 +33,11 @@ final class BackupCommand {
                                             "encrypt-to",
                                             "",
                                             "age recipients (age1...), each of whose private keys can restore"),
+                                    Flag.list("recipients-file", "", "files with further recipients, as for age -R"),
+                                    Flag.text(
+                                            "take-over-from",
+                                            "",
+                                            "id of the target's owner, which this cluster replaces"),
                                     Flag.duration(
                                             "stale-after",
                                             "15m",

@@ -13,8 +13,11 @@ import dev.akkad.client.Rpcs.KvCalls;
 import dev.akkad.client.Rpcs.LeaseCalls;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.client.Rpcs.VerdictCalls;
+import dev.akkad.lineage.Lineage;
+import dev.akkad.wire.ByteStrings;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.autopilotpb.AutopilotStatusRequest;
+import dev.akkad.wire.pb.autopilotpb.AutopilotStatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;
@@ -95,20 +98,21 @@ public final class Source {
         return new Position(header.getClusterId(), header.getRevision(), time);
     }
 
-    /** akkad's history id; 0 for etcd, for older releases, behind a proxy, and just after a founding. */
-    public long history() throws RpcException, InterruptedException {
-        return history(client, deadline());
+    /** Unknown for etcd, for older releases, and behind a proxy. It has no id just after a founding or a restore. */
+    public Lineage lineage() throws RpcException, InterruptedException {
+        return lineage(client, deadline());
     }
 
-    public static long history(Client client, Deadline deadline) throws RpcException, InterruptedException {
+    public static Lineage lineage(Client client, Deadline deadline) throws RpcException, InterruptedException {
         try {
-            return client.call(AutopilotCalls.STATUS, AutopilotStatusRequest.getDefaultInstance(), deadline)
-                    .getHistory();
+            AutopilotStatusResponse status =
+                    client.call(AutopilotCalls.STATUS, AutopilotStatusRequest.getDefaultInstance(), deadline);
+            return Lineage.decode(status.getHistory(), ByteStrings.bytes(status.getLineage()));
         } catch (RpcException e) {
             if (e.code() != GrpcCode.UNIMPLEMENTED) {
                 throw e;
             }
-            return 0;
+            return Lineage.UNKNOWN;
         }
     }
 

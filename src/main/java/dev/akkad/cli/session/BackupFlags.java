@@ -14,8 +14,8 @@ public final class BackupFlags {
             Flag.text("s3-kms-key-id", "", "KMS key for server-side encryption; implies --s3-sse=aws:kms"));
 
     public static final List<Flag> RETENTION = List.of(
-            Flag.duration("keep-changes", "48h", "how long every revision stays restorable"),
-            Flag.integer("keep-daily", 30, "number of days whose last snapshot is kept"));
+            Flag.duration("keep-changes", "48h", "how long every revision stays restorable; the target records it"),
+            Flag.integer("keep-daily", 30, "number of days whose last snapshot is kept; likewise recorded"));
 
     public static final Flag IDENTITY =
             Flag.list("identity", "", "files with the age private keys of an encrypted backup");

@@ -1,6 +1,7 @@
 package dev.akkad.cli.utl;
 
 import dev.akkad.backup.Catalog;
+import dev.akkad.backup.KeyUse;
 import dev.akkad.backup.Name;
 import dev.akkad.backup.Points;
 import dev.akkad.backup.Pruner;
@@ -8,6 +9,7 @@ import dev.akkad.backup.Replay;
 import dev.akkad.backup.Repository;
 import dev.akkad.backup.Retention;
 import dev.akkad.backup.Spans;
+import dev.akkad.backup.TargetRecord;
 import dev.akkad.backup.Verification;
 import dev.akkad.backup.age.Identities;
 import dev.akkad.backup.storage.Storage;
@@ -20,6 +22,7 @@ import dev.akkad.cli.session.BackupFlags;
 import dev.akkad.input.TypedPaths;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -41,10 +44,21 @@ final class BackupCommands {
                                     "<target>",
                                     "Reads every object, replays the changes and compares hashes",
                                     BackupCommands::verify,
+                                    Flag.bool("newest", "only what a restore of the newest revision needs"),
                                     BackupFlags.IDENTITY,
                                     BackupFlags.WORK_DIR)
                             .with(BackupFlags.STORAGE)
-                            .examples("backup verify /mnt/backup", "exits 1 if anything is damaged or missing"),
+                            .examples("backup verify /mnt/backup", "exits 1 if anything is damaged, missing or locked"),
+                    Command.<Job>of(
+                                    "keys",
+                                    "<target>",
+                                    "Lists which keys the stored objects need",
+                                    BackupCommands::keys,
+                                    BackupFlags.IDENTITY)
+                            .with(BackupFlags.STORAGE)
+                            .examples(
+                                    "backup keys /mnt/backup --identity new.key",
+                                    "exits 1 while another key is needed"),
                     BackupRestore.COMMAND,
                     Command.<Job>of(
                                     "prune",
@@ -102,7 +116,9 @@ final class BackupCommands {
             Repository repository = job.flags().isGiven("identity")
                     ? Repository.forReading(storage, job.flags())
                     : new Repository(storage);
-            return reading.read(new Replay(repository, repository.restorableCatalog(), workspace));
+            T result = reading.read(new Replay(repository, repository.restorableCatalog(), workspace));
+            repository.warningOfUnencrypted().ifPresent(workspace::log);
+            return result;
         }
     }
 
@@ -124,10 +140,52 @@ final class BackupCommands {
     }
 
     private static void verify(Job job) throws Failure, IOException {
-        Verification.Result result =
-                read(job, 1, replay -> Verification.from(replay.catalog().all().first(), replay));
+        Verification.Result result = read(job, 1, replay -> {
+            Catalog catalog = replay.catalog();
+            TargetRecord.read(replay.repository().storage(), catalog)
+                    .damage()
+                    .ifPresent(damage -> replay.workspace().log("warning: " + damage));
+            return Verification.from(
+                    job.flags().isSet("newest")
+                            ? catalog.all(Name.Kind.SNAPSHOT).last()
+                            : catalog.all().first(),
+                    replay);
+        });
         job.io().out().println(result.summary());
-        requireIntact(job, result.damage(), result.archived());
+        List<String> errors = new ArrayList<>(result.damage());
+        result.locked().stream()
+                .findFirst()
+                .ifPresent(first -> errors.add(first + "; akkadutl backup keys lists what is locked"));
+        requireIntact(job, errors, result.archived());
+    }
+
+    private static void keys(Job job) throws Failure, IOException {
+        List<String> errors = new ArrayList<>();
+        int locked = read(job, 1, replay -> {
+            Repository repository = replay.repository();
+            TargetRecord record = TargetRecord.read(repository.storage(), replay.catalog());
+            int objects = 0;
+            for (KeyUse use : KeyUse.of(replay, errors::add)) {
+                boolean isLocked = repository.hasIdentities() && use.isLockedIn(repository);
+                job.io().out().println(describe(use, record) + (isLocked ? ", locked" : ""));
+                objects += isLocked ? use.objects() : 0;
+            }
+            return objects;
+        });
+        if (locked > 0) {
+            errors.add(locked + " objects need another key than those of --identity");
+        }
+        requireIntact(job, errors, List.of());
+    }
+
+    private static String describe(KeyUse use, TargetRecord record) {
+        List<String> known = record.abbreviationsOf(use.recipients());
+        String keys = known.isEmpty()
+                ? "unrecorded recipients %016x".formatted(use.recipients())
+                : String.join("... or ", known) + "...";
+        return (use.recipients() == 0 ? "no key" : keys) + ": " + use.objects() + " objects, up to revision "
+                + use.lastRevision() + " of generation " + use.last().generation() + " at " + use.newest()
+                + (use.pinned() > 0 ? ", " + use.pinned() + " pinned" : "");
     }
 
     private static void requireIntact(Job job, List<String> damage, List<String> archived) throws Failure {
@@ -139,17 +197,25 @@ final class BackupCommands {
     }
 
     private static void prune(Job job) throws Failure, IOException {
-        Retention retention = Retention.of(job.flags());
+        Retention.Given given = Retention.Given.in(job.flags());
         boolean isDry = job.flags().isSet("dry-run");
         Pruner.Plan done = read(job, 1, replay -> {
-            Pruner pruner = new Pruner(replay.repository(), retention);
             Instant now = Instant.now();
+            Storage storage = replay.repository().storage();
+            TargetRecord record = TargetRecord.read(storage, replay.catalog());
+            Pruner pruner = new Pruner(replay.repository(), record.retention(given, replay.catalog(), now));
             Pruner.Plan plan = pruner.plan(replay.catalog(), now);
             if (isDry) {
                 plan.expired().forEach(job.io().out()::println);
             } else {
                 pruner.carryOut(plan, now);
                 pruner.abortUploads(now);
+                pruner.deleteOldHeartbeats(replay.catalog(), now);
+                // Last, because full storage would refuse it before.
+                if (record.replace(storage, record.withRetention(pruner.retention()))
+                        .isEmpty()) {
+                    throw new IOException("another process has changed the target's record meanwhile; prune again");
+                }
             }
             return plan;
         });

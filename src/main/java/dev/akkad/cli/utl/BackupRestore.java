@@ -1,9 +1,13 @@
 package dev.akkad.cli.utl;
 
 import dev.akkad.backup.History;
+import dev.akkad.backup.LockedObjectException;
+import dev.akkad.backup.Name;
+import dev.akkad.backup.Origin;
 import dev.akkad.backup.Points;
 import dev.akkad.backup.Replay;
 import dev.akkad.backup.SnapshotWriter;
+import dev.akkad.backup.StateName;
 import dev.akkad.cli.daemon.ScratchFile;
 import dev.akkad.cli.parser.Command;
 import dev.akkad.cli.parser.Failure;
@@ -13,6 +17,7 @@ import dev.akkad.cli.session.BackupFlags;
 import dev.akkad.cli.session.SnapshotTarget;
 import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.server.Restore;
 import dev.akkad.server.RestoredMember;
 import dev.akkad.server.config.ServerSettings;
@@ -53,6 +58,7 @@ final class BackupRestore {
                             "bump-revision",
                             0,
                             "with a directory: add this, and compact; 0 = no (default: past all revisions)"),
+                    Flag.text("state", "", "the exact state, by the name that an earlier restore has printed"),
                     BackupFlags.IDENTITY,
                     BackupFlags.WORK_DIR)
             .with(POINT)
@@ -75,12 +81,33 @@ final class BackupRestore {
     private final Job job;
     private final Replay replay;
     private final Points.Point point;
+    private final Optional<StateName> named;
+    /** The point's snapshot, or an earlier one if that is damaged. */
+    private Name base;
+
     private String contents = "";
 
     private BackupRestore(Job job, Replay replay) throws Failure, IOException {
         this.job = job;
         this.replay = replay;
-        this.point = point(job.flags(), replay);
+        Values flags = job.flags();
+        this.named = flags.isGiven("state") ? Optional.of(state(flags)) : Optional.empty();
+        this.point = named.isPresent() ? named.get().point() : point(flags, replay);
+        this.base = point.snapshot();
+        if (Stream.of("state", "rev", "time").noneMatch(flags::isGiven)) {
+            new Points(replay.repository(), replay.catalog(), flags.number("generation"))
+                    .lostAfter(point)
+                    .ifPresent(loss -> replay.workspace().log("warning: " + loss + "; this restores what is left"));
+        }
+    }
+
+    private static StateName state(Values flags) throws Failure {
+        if (Stream.of("rev", "time", "generation", "bump-revision").anyMatch(flags::isGiven)) {
+            throw Failure.arguments("--state excludes --rev, --time, --generation and --bump-revision");
+        }
+        return StateName.parse(flags.text("state"))
+                .orElseThrow(() -> Failure.arguments(
+                        "--state=" + flags.text("state") + " (expected: a name that a restore has printed)"));
     }
 
     static Points.Point point(Values flags, Replay replay) throws Failure, IOException {
@@ -127,7 +154,7 @@ final class BackupRestore {
             throw Failure.arguments("--config-file excludes the member's other flags, which it would ignore");
         }
         for (String word : more) {
-            if (word.matches("--(rev|time|generation|identity|bump-revision)(=.*)?")) {
+            if (word.matches("--(state|rev|time|generation|identity|bump-revision)(=.*)?")) {
                 throw Failure.arguments(word + " must stand before --, which begins the member's flags");
             }
         }
@@ -156,7 +183,7 @@ final class BackupRestore {
                 target.publish();
             }
         });
-        return report();
+        return report(bump());
     }
 
     private Points.Point toDirectory(Path directory, RestoredMember member) throws Failure, IOException {
@@ -166,7 +193,9 @@ final class BackupRestore {
                     RestoreBars bars = new RestoreBars(job.io(), System::nanoTime)) {
                 SnapshotWriter.write(history, file.out());
                 long revision = new Restore(
-                                Path.of(point.snapshot().toString()), true, new RestoreArea.Options(bump, false))
+                                Path.of(point.snapshot().toString()),
+                                true,
+                                new RestoreArea.Options(bump, false, parent()))
                         .into(SnapshotFile.open(file.channel()), directory, member, bars);
                 job.io()
                         .out()
@@ -175,15 +204,20 @@ final class BackupRestore {
         });
         Ownership.advice(directory).ifPresent(job.io().err()::println);
         if (member.members().size() > 1) {
-            job.io()
-                    .err()
-                    .println(("the other members must restore the same; if the backup goes on meanwhile,"
-                                    + " add --generation %d --rev %d --bump-revision %d")
-                            .formatted(point.snapshot().generation(), point.revision(), bump));
+            job.io().err().println("the other members must restore the same: give them --state " + state(bump));
         } else {
             job.io().err().println("this is a cluster of one; for more members, restore with their --initial-cluster");
         }
-        return report();
+        return report(bump);
+    }
+
+    private Lineage parent() throws IOException {
+        Origin origin = Origin.of(replay.repository().header(base));
+        return origin.lineage().inCluster(origin.clusterId());
+    }
+
+    private StateName state(long bump) {
+        return new StateName(new Points.Point(base, point.revision()), bump);
     }
 
     /**
@@ -191,6 +225,9 @@ final class BackupRestore {
      * number, so that members agree on it even if another generation grows between their restores.
      */
     private long bump() throws IOException {
+        if (named.isPresent()) {
+            return named.get().bump();
+        }
         if (job.flags().isGiven("bump-revision")) {
             return job.flags().number("bump-revision");
         }
@@ -208,8 +245,10 @@ final class BackupRestore {
             }
         } catch (DamagedException e) {
             replay.workspace().log("warning: " + e.getMessage() + "; trying again without the snapshot's index");
+        } catch (LockedObjectException e) {
+            // The replay below tells a missing key from a damaged object.
         }
-        write(replay.to(point), sink);
+        write(named.isPresent() ? replay.exactlyTo(point) : replay.to(point, chosen -> base = chosen), sink);
     }
 
     private void write(History history, Sink sink) throws Failure, IOException {
@@ -222,8 +261,9 @@ final class BackupRestore {
         }
     }
 
-    private Points.Point report() {
+    private Points.Point report(long bump) {
         job.io().out().flush();
+        job.io().err().println("its state is " + state(bump));
         job.io().err().println(contents);
         job.io()
                 .err()

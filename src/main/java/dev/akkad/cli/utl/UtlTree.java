@@ -29,6 +29,7 @@ public final class UtlTree {
                 List.of(
                         snapshot(),
                         BackupCommands.BACKUP,
+                        LineageCommands.LINEAGE,
                         Command.<Job>of(
                                         "defrag",
                                         "",

@@ -2,6 +2,7 @@ package dev.akkad.machine.request;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Checkpoint;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyVersion;
 import java.util.List;
@@ -180,8 +181,17 @@ public sealed interface Request {
 
     record ReportBackup(LastBackup backup) implements Request {}
 
-    /** Gives the history an id, unless it has one. */
-    record SetHistory(long id) implements Request {}
+    /** Changes the record of lineage. */
+    record SetHistory(Step step, Lineage lineage) implements Request {
+        public enum Step {
+            /** Gives the history this id and record, unless it has an id. */
+            NAME,
+            /** Begins a forced history with this id, index and time. */
+            FORCE,
+            /** Names the source of a standby, which a promotion makes its parent. */
+            FOLLOW
+        }
+    }
 
     /** Pauses or resumes autopilot on all members. */
     record PauseAutopilot(boolean isPaused) implements Request {}

@@ -21,20 +21,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MetaRecords {
     private static final String PREFIX = "akkad_";
-    private static final Bytes HISTORY = Bytes.utf8(PREFIX + "history");
+
     private static final Bytes PAUSED = Bytes.utf8(PREFIX + "autopilot_paused");
     private static final Bytes ORIGIN = Bytes.utf8(PREFIX + "origin");
     private static final String REPLACED = PREFIX + "replaced/";
 
     private final MachineStore store;
     private final Map<Long, List<String>> successorUrls = new ConcurrentSkipListMap<>();
-    private volatile long history;
+    private final LineageRecords lineage;
     private volatile long origin;
     private volatile boolean isAutopilotPaused;
 
     public MetaRecords(MachineStore store) {
         this.store = store;
-        this.history = id(store.get(Bucket.META, HISTORY));
+        this.lineage = new LineageRecords(store);
         this.origin = id(store.get(Bucket.META, ORIGIN));
         this.isAutopilotPaused = store.get(Bucket.META, PAUSED) != null;
         store.scan(Bucket.META, (key, value) -> {
@@ -51,27 +51,13 @@ public final class MetaRecords {
         return key.utf8().startsWith(PREFIX);
     }
 
-    /** The {@link #history} of a store whose machine is not open yet. @param meta reads {@link Bucket#META} */
-    public static long storedHistory(Function<Bytes, @Nullable Bytes> meta) {
-        return id(meta.apply(HISTORY));
-    }
-
-    /** The same for its {@link #origin}. */
+    /** The {@link #origin} of a store whose machine is not open yet. @param meta reads {@link Bucket#META} */
     public static long storedOrigin(Function<Bytes, @Nullable Bytes> meta) {
         return id(meta.apply(ORIGIN));
     }
 
-    /** An id that no other founding or restore gets; 0 until the members have agreed on one. */
-    public long history() {
-        return history;
-    }
-
-    /** The first proposal stands, because leaders may propose without knowing of each other's. */
-    public void setHistory(long id) {
-        if (history == 0) {
-            store.put(Bucket.META, HISTORY, encode(id));
-            history = id;
-        }
+    public LineageRecords lineage() {
+        return lineage;
     }
 
     public boolean isAutopilotPaused() {
@@ -125,11 +111,11 @@ public final class MetaRecords {
         origin = memberId;
     }
 
-    private static Bytes encode(long id) {
+    static Bytes encode(long id) {
         return Bytes.utf8(HexFormat.of().toHexDigits(id));
     }
 
-    private static long id(@Nullable Bytes stored) {
+    static long id(@Nullable Bytes stored) {
         return stored == null ? 0 : Long.parseUnsignedLong(stored.utf8(), 16);
     }
 }

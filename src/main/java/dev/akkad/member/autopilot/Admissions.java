@@ -12,6 +12,7 @@ import dev.akkad.member.join.JoinHandler;
 import dev.akkad.member.join.JoinRequest;
 import dev.akkad.member.join.JoinRules;
 import dev.akkad.member.join.JoinTransport;
+import dev.akkad.member.join.Summons;
 import dev.akkad.member.join.Witness;
 import dev.akkad.member.membership.HealthyPeers;
 import dev.akkad.member.protocol.CheckCommand;
@@ -42,6 +43,7 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
     private final RuleContext context;
     private final MemberSettings settings;
     private final Presences presences;
+    private final Summonses summonses;
     private final Steps steps;
     private final long startedMillis;
     private volatile BooleanSupplier hasOwnCertificate = () -> false;
@@ -53,6 +55,7 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
         this.context = context;
         this.settings = context.env().settings();
         this.presences = new Presences(context);
+        this.summonses = new Summonses(context);
         this.steps = new Steps(context, "join");
         this.startedMillis = context.nowMillis();
     }
@@ -64,7 +67,12 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
     /** @param hasCertificate whether this member's own peer certificate would let it join */
     public void connect(JoinTransport transport, BooleanSupplier hasCertificate) {
         presences.connect(transport);
+        summonses.connect(transport);
         hasOwnCertificate = hasCertificate;
+    }
+
+    public Summonses summonses() {
+        return summonses;
     }
 
     /** Takes over what this process has seen before it founded the cluster. */
@@ -85,8 +93,12 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
     @Override
     public void handle(JoinRequest request, boolean isCertified, Consumer<JoinAnswer> replyAsIs) {
         Consumer<JoinAnswer> reply = answer -> replyAsIs.accept(answer.by(settings.name(), 0));
+        Summons summons = request.summons();
         if (!isAddressee(request)) {
             reply.accept(JoinAnswer.misaddressed(settings.name()));
+        } else if (summons != null && !request.fromOlderRelease()) {
+            summonses.receive(summons, request.signature(), isCertified);
+            reply.accept(JoinAnswer.undecided("it has heard the summons"));
         } else if (!isOfThisCluster(request)) {
             reply.accept(JoinAnswer.undecided("it has another --initial-cluster-token"));
         } else if (context.raftState().isNew() && !settings.founding().isEmpty()) {
@@ -163,7 +175,8 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
     private JoinRules.Cluster cluster(Machine machine) {
         CheckpointStore store = context.machineState().store();
         return new JoinRules.Cluster(
-                machine.meta().history(),
+                machine.lineage(),
+                summonses.founder(machine).map(Map.Entry::getValue).orElse(List.of()),
                 machine.members(),
                 machine.removedMembers(),
                 machine.meta().replaced(),

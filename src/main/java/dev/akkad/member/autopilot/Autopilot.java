@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.member.MemberIds;
+import dev.akkad.member.MemberSettings;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.state.MemberPorts;
@@ -39,15 +40,25 @@ public final class Autopilot {
                 || change.kind() == MemberChange.Kind.PROMOTE && isByItself;
     }
 
+    /** Without {@code --autopilot}, a lone founder that has rejoined must still be promoted. */
+    public static boolean isNeeded(MemberSettings settings) {
+        return settings.autopilot().enabled()
+                || settings.autopilot().founders().size() == 1
+                        && settings.founding().isEmpty()
+                        && MemberIds.isAddedByAutopilot(settings.memberId());
+    }
+
     public static Behavior<Check> create(
             RuleContext context,
             ActorRef<GuardianCommand> guardian,
             ActorRef<CheckCommand> checks,
             MemberPorts.Upkeep disk) {
         return Behaviors.withTimers(timers -> {
-            List<Rule> rules =
-                    List.of(new Promotion(context), new Space(context, disk), new Repair(context, guardian, checks));
-            Rule copy = new CopyCheck(context, checks);
+            boolean isEnabled = context.env().settings().autopilot().enabled();
+            List<Rule> rules = isEnabled
+                    ? List.of(new Promotion(context), new Space(context, disk), new Repair(context, guardian, checks))
+                    : List.of(new Promotion(context));
+            Rule copy = isEnabled ? new CopyCheck(context, checks) : machine -> {};
             timers.startTimerWithFixedDelay(Check.INSTANCE, INTERVAL);
             return Behaviors.receiveMessage(check -> {
                 Machine machine = context.machine();

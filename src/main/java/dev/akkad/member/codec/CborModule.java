@@ -63,6 +63,7 @@ final class CborModule extends SimpleModule {
             Map.entry(PeerMessage.ChangeAsked.class, "change"),
             Map.entry(PeerMessage.ChangeRefused.class, "changeRefused"),
             Map.entry(PeerMessage.YouAreRemoved.class, "removed"),
+            Map.entry(PeerMessage.RemovedByForce.class, "forced"),
             Map.entry(PeerMessage.HashQuestion.class, "hash"),
             Map.entry(PeerMessage.HashAnswer.class, "hashed"),
             Map.entry(PeerMessage.ReportRequest.class, "picture"),

@@ -179,6 +179,9 @@ public sealed interface PeerMessage {
     /** The receiver was removed from the cluster, and its messages are dropped. */
     record YouAreRemoved() implements PeerMessage {}
 
+    /** The same from a forced history, whose other messages the receiver ignores. An older release drops it. */
+    record RemovedByForce(Bytes lineage) implements PeerMessage {}
+
     /**
      * A ping, which is sent back at once with {@code echo} set.
      *

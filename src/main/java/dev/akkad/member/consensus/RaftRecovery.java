@@ -15,7 +15,6 @@ import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MutableRaftState;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.raft.ForceNewCluster;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
@@ -62,13 +61,16 @@ final class RaftRecovery {
                         boolean isNew = log.lastIndex() == 0 && log.hardState().term() == 0;
                         raftState.journalReplayed(isNew);
                         if (isNew) {
+                            peerState.histories.replayed(0);
                             return FoundingCheck.create(env, raftState, peerState, guardian, () -> running.apply(log));
                         }
                         List<RaftEvent> alone = alone(env, raftState, log);
+                        alone.forEach(log::apply);
+                        Forcings.announce(log, peerState.histories);
                         if (alone.isEmpty()) {
                             return running.apply(log);
                         }
-                        alone.forEach(log::apply);
+
                         persist.accept(alone);
                         return persisting(guardian, () -> running.apply(log));
                     }
@@ -104,7 +106,7 @@ final class RaftRecovery {
         if (!raftState.mustForceNewCluster()) {
             return List.of();
         }
-        List<RaftEvent> events = ForceNewCluster.events(log, env.settings().memberId());
+        List<RaftEvent> events = Forcings.events(env, log);
         LOG.warn(
                 "forcing a new one-member cluster; previous membership: voters {}, learners {}",
                 log.membership().voters().stream().map(Long::toHexString).toList(),

@@ -1,6 +1,7 @@
 package dev.akkad.member.join;
 
 import dev.akkad.store.directory.Identity;
+import dev.akkad.store.directory.Supersession;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -30,6 +31,14 @@ public interface JoinFiles {
     OptionalLong markedHistory() throws IOException;
 
     void mark(String reason, long history) throws IOException;
+
+    /** Present from a summons until the member has rejoined, or an operator has kept its files. */
+    Optional<Supersession> supersession() throws IOException;
+
+    void supersede(Supersession supersession) throws IOException;
+
+    /** The data directory, for a command that an operator can paste. */
+    String quotedPath();
 
     /** Where {@link #setAside} keeps files, for messages. */
     String aside();

@@ -4,6 +4,7 @@ import dev.akkad.member.AutopilotSettings;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a {@link Joiner} asks each peer, in every round. An older release sends only the first six fields.
@@ -15,6 +16,7 @@ import java.util.Objects;
  * @param lostId the member that its files belong to; 0 = none. A leader of an older release must have named it
  * @param to the peer URLs of the addressee
  * @param signature of {@link #claim} with the shared secret; empty = it has none
+ * @param summons from a leader, which asks nothing
  */
 public record JoinRequest(
         String name,
@@ -25,7 +27,8 @@ public record JoinRequest(
         long lostId,
         List<String> to,
         Disk disk,
-        String signature) {
+        String signature,
+        @Nullable Summons summons) {
     /** Why the asker has no usable data. */
     public enum State {
         /** No sign that a cluster has run. */
@@ -33,7 +36,9 @@ public record JoinRequest(
         EMPTY,
         DAMAGED,
         /** Its files are sound, but their member was removed. */
-        REMOVED
+        REMOVED,
+        /** It founded a cluster alone, and has given way to an older one. */
+        SUPERSEDED
     }
 
     /**
@@ -55,6 +60,26 @@ public record JoinRequest(
         to = to == null ? List.of() : List.copyOf(to);
         disk = Objects.requireNonNullElse(disk, Disk.UNKNOWN);
         signature = Objects.requireNonNullElse(signature, "");
+    }
+
+    public JoinRequest(
+            String name,
+            List<String> peerUrls,
+            long token,
+            long clusterId,
+            long nonce,
+            long lostId,
+            List<String> to,
+            Disk disk,
+            String signature) {
+        this(name, peerUrls, token, clusterId, nonce, lostId, to, disk, signature, null);
+    }
+
+    /** An older release takes it for a {@link #probe}. Whoever hears its signature cannot join with it. */
+    public static JoinRequest summoning(String name, AutopilotSettings settings, List<String> to, Summons summons) {
+        String signature =
+                settings.secret().map(secret -> secret.sign(summons.claim())).orElse("");
+        return new JoinRequest(name, settings.peerUrls(), 0, 0, 0, 0, to, Disk.UNKNOWN, signature, summons);
     }
 
     /** Asks only who runs at {@code to}. */

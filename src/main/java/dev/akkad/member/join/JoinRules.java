@@ -1,5 +1,7 @@
 package dev.akkad.member.join;
 
+import dev.akkad.lineage.Lineage;
+import dev.akkad.lineage.Position;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.MemberIds;
@@ -26,12 +28,14 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
     private static final Duration SILENCE = Duration.ofSeconds(2);
 
     /**
+     * @param founderUrls of the member that founded it alone, or of that one's successor; empty = there is none
      * @param replaced as in {@code MetaRecords}
      * @param corrupt the ids with a CORRUPT alarm; 0 = no majority agrees
      * @param dataBytes the size of a copy
      */
     public record Cluster(
-            long history,
+            Lineage lineage,
+            List<String> founderUrls,
             List<MemberRecord> members,
             Set<Long> removed,
             Map<Long, List<String>> replaced,
@@ -75,10 +79,10 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
     /** @param hasCredential whether the asker has a peer certificate for its URLs, or the shared secret */
     public Step next(JoinRequest request, boolean hasCredential) {
         JoinRequest.Disk disk = request.disk();
-        if (disk.history() != 0 && disk.history() != cluster.history()) {
+        if (!maySetAside(disk.history())) {
             return new Wait(("its files are of history %x, but the cluster's is %x; if the cluster's is the right one,"
                             + " start it on an empty data directory")
-                    .formatted(disk.history(), cluster.history()));
+                    .formatted(disk.history(), cluster.lineage().id()));
         }
         List<MemberRecord> places = cluster.members().stream()
                 .filter(member -> overlaps(member, request))
@@ -100,6 +104,16 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
             return admit(old, request);
         }
         return refusal(request, old, hasCredential).<Step>map(Wait::new).orElseGet(() -> change(request, old));
+    }
+
+    /** Who forces a cluster has given up the other members' files. After a restore, they may be the right ones. */
+    private boolean maySetAside(long history) {
+        return switch (Position.of(Lineage.of(history, 0)).relationTo(Position.of(cluster.lineage()))) {
+            case SAME -> true;
+            case BEHIND -> cluster.lineage().forcingOf(history).isPresent();
+            case UNKNOWN -> history == 0;
+            case DESCENDED, DIVERGED, UNRELATED -> false;
+        };
     }
 
     /** For the voter that an operator has added to a single member. Until it starts there is no leader to ask. */
@@ -149,7 +163,9 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
         boolean isKnown = old != null && (isOpen || hasSameUrls(old, request))
                 || request.peerUrls().equals(settings.founders().get(request.name()))
                 || cluster.replaced().containsValue(request.peerUrls());
-        if (!settings.enabled()) {
+        boolean isSummoned =
+                request.disk().state() == State.SUPERSEDED && request.peerUrls().equals(cluster.founderUrls());
+        if (!settings.enabled() && !isSummoned) {
             return Optional.of("it runs without --autopilot; use akkadctl member replace, or member add");
         } else if (request.fromOlderRelease()) {
             return Optional.of("it runs an older release than the leader; upgrade it, or use akkadctl member replace");

@@ -64,9 +64,14 @@ final class Joiner implements JoinHandler {
         this.signature = autopilot.secret().map(secret -> secret.sign(claim)).orElse("");
         this.state = state;
         this.lostId = lostId;
-        this.isNoted = state == State.DAMAGED || state == State.REMOVED; // the files show that a cluster has run
+        this.isNoted = state != State.MAY_FOUND && state != State.EMPTY; // the files show that a cluster has run
         this.peers = flags.others();
         this.unconfirmed = new TreeSet<>(peers.keySet());
+    }
+
+    /** For peers that its flags do not name. */
+    synchronized void alsoAsk(Map<String, List<String>> others) {
+        peers.putAll(others);
     }
 
     /** One round's, by the addressee's name. The parameters are those of {@link JoinRequest.Disk}. */

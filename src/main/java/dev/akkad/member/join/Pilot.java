@@ -5,6 +5,7 @@ import dev.akkad.member.Clock;
 import dev.akkad.member.join.JoinRequest.State;
 import dev.akkad.member.meter.AutopilotLog;
 import dev.akkad.store.directory.Identity;
+import dev.akkad.store.directory.Supersession;
 import dev.akkad.store.level.DamagedException;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import java.util.random.RandomGenerator;
 /**
  * The life of a process with {@code --autopilot}. Without usable data it runs a {@link Joiner} and prepares the
  * directory for what that decides. It then starts the member, and begins again if the member's data turn out to be
- * damaged, or the member was replaced.
+ * damaged, or the member was replaced. Without that flag, it only rejoins a lone founder after a {@link Summons}.
  *
  * <p>All methods run on the host's one thread. An exception from any of them ends the process. Each write to the
  * directory is a task of its own, so that the simulation can crash the process after it.
@@ -92,6 +93,11 @@ public final class Pilot {
     }
 
     public void start() throws IOException {
+        Optional<Supersession> supersession = files.supersession();
+        if (supersession.isPresent()) {
+            giveWay(supersession.get());
+            return;
+        }
         OptionalLong marked = files.markedHistory();
         if (marked.isPresent()) {
             new Enrolment(State.DAMAGED, marked.getAsLong()).start();
@@ -113,6 +119,36 @@ public final class Pilot {
                 && !files.hasNote()
                 && !files.hasFilesAside();
         new Enrolment(mayFound ? State.MAY_FOUND : State.EMPTY, 0).start();
+    }
+
+    /** The member is a lone founder, and the leader of an older history has summoned it. */
+    public void onSuperseded(Supersession supersession) throws IOException {
+        files.supersede(supersession);
+        step("this member founded an empty cluster, but belongs to the older history %x; it stops serving"
+                .formatted(supersession.history()));
+        host.stopMember(this::start);
+    }
+
+    private void giveWay(Supersession supersession) throws IOException {
+        if (supersession.rejoins() && !flags.isAlone()) {
+            Enrolment enrolment = new Enrolment(State.SUPERSEDED, 0);
+            enrolment.joiner.alsoAsk(supersession.peers());
+            enrolment.start();
+            return;
+        }
+        log.waiting(
+                clock.wallMillis(),
+                RULE,
+                supersession.rejoins()
+                        ? "it cannot rejoin with --force-new-cluster"
+                        : ("an operator must choose between this member's data and the older history %x of %s."
+                                        + " To set its data aside and rejoin: akkadutl lineage rejoin %s"
+                                        + " ; to go on alone: akkadutl lineage keep %3$s")
+                                .formatted(
+                                        supersession.history(),
+                                        String.join(", ", supersession.peers().keySet()),
+                                        files.quotedPath()));
+        host.later(ROUND, this::start);
     }
 
     /** The member serves clients. */
@@ -151,17 +187,19 @@ public final class Pilot {
     /** The way from no usable data to a member, under one nonce. */
     private final class Enrolment {
         private final long history;
+        private final boolean isSuperseded;
         private final boolean hasFiles;
         private final Joiner joiner;
 
         Enrolment(State state, long history) throws IOException {
-            if (flags.others().isEmpty() && state != State.MAY_FOUND) {
+            if (flags.others().isEmpty() && state != State.MAY_FOUND && state != State.SUPERSEDED) {
                 throw new IOException("cannot join: --initial-cluster names no other member");
             } else if (flags.isAlone() && !flags.others().isEmpty()) {
                 throw new IOException("--force-new-cluster is for the member that still has its data");
             }
             this.history = history;
-            this.hasFiles = state == State.DAMAGED || state == State.REMOVED;
+            this.isSuperseded = state == State.SUPERSEDED;
+            this.hasFiles = state == State.DAMAGED || state == State.REMOVED || isSuperseded && files.hasLog();
             this.joiner = new Joiner(flags, nonces.nextLong() | 1, state, hasFiles ? files.memberId() : 0);
         }
 
@@ -193,7 +231,10 @@ public final class Pilot {
         }
 
         private void carryOut(Joiner.Decision decision, JoinTransport transport) throws IOException {
-            if (decision instanceof Joiner.Wait wait) {
+            if (isSuperseded && files.supersession().isEmpty()) {
+                host.stopListening(); // an operator has kept the files, or the real ones are back
+                host.later(Duration.ZERO, Pilot.this::start);
+            } else if (decision instanceof Joiner.Wait wait) {
                 log.waiting(clock.wallMillis(), RULE, wait.reason());
                 host.later(ROUND, () -> ask(transport));
             } else if (decision instanceof Joiner.Remember) {
@@ -215,7 +256,12 @@ public final class Pilot {
 
         private void setAside() throws IOException {
             if (files.markedHistory().isEmpty()) {
-                files.mark("its member was replaced; the files are not known to be damaged", history);
+                files.mark(
+                        (isSuperseded
+                                        ? "its member founded an empty cluster beside an older one"
+                                        : "its member was replaced")
+                                + "; the files are not known to be damaged",
+                        history);
             }
             files.setAside();
             step("kept the old files as " + files.aside());

@@ -1,5 +1,6 @@
 package dev.akkad.member.node;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Protocol;
@@ -12,7 +13,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SplittableRandom;
 
 /**
  * Proposes the id of a history that has none: after its founding, its restore, or its upgrade from a release without
@@ -60,7 +60,8 @@ final class HistoryProposer {
             return Optional.empty();
         }
         nextMillis = now + REPEAT_MILLIS;
-        return Optional.of(new Request.SetHistory(known != 0 ? known : draw()));
+        return Optional.of(new Request.SetHistory(
+                Request.SetHistory.Step.NAME, known != 0 ? Lineage.of(known, 0) : named(machine.lineage())));
     }
 
     /** One peer's id is not enough for a leader: that peer may be left of an earlier founding or restore. */
@@ -88,11 +89,10 @@ final class HistoryProposer {
                 && peerState.histories.of(peer).equals(OptionalLong.of(0));
     }
 
-    /** Not from the member's generator, which belongs to Raft's thread. */
-    private long draw() {
-        long seed = env.nextId()
-                ^ Long.reverse(env.clock().monotonicNanos())
-                ^ env.clock().wallMillis();
-        return new SplittableRandom(seed).nextLong() | 1;
+    /** A history that is older than the record gets no time, which would make it look young. */
+    private Lineage named(Lineage origin) {
+        return origin.kind() == Lineage.Kind.UNKNOWN
+                ? Lineage.of(env.newHistoryId(), peerState.histories.snapshot())
+                : origin.named(env.newHistoryId(), env.clock().wallMillis());
     }
 }

@@ -3,6 +3,7 @@ package dev.akkad.member.node;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.Clock;
 import dev.akkad.member.ExitReason;
@@ -104,9 +105,13 @@ public final class HostedMember {
         });
     }
 
-    /** Call before {@link #start}, with the id of the history that the store holds. */
-    public void storedHistory(long id) {
-        context.peerState().histories.stored(id);
+    /**
+     * Call before {@link #start}, with what the store holds.
+     *
+     * @param snapshot as in the identity file
+     */
+    public void stored(Lineage lineage, long appliedIndex, long snapshot) {
+        context.peerState().histories.stored(lineage, appliedIndex, snapshot);
     }
 
     /**

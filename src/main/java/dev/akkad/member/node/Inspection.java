@@ -69,7 +69,7 @@ public final class Inspection implements Diagnosis {
     @Override
     public AutopilotStatus autopilot() {
         return new AutopilotStatus(
-                node.history(),
+                member.peerState().histories.lineage(),
                 settings().autopilot().enabled(),
                 node.meters().autopilot().isPaused(),
                 settings().reconfiguration().learnersMax(),

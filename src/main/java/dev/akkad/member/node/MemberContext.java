@@ -62,7 +62,7 @@ public record MemberContext(
         PeerState peerState = new PeerState(
                 settings.autopilot().leaderPriority(),
                 () -> PreferredLeader.fitIndex(settings.memberId(), machineState, inFlight));
-        peerState.histories.follow(machineState::history);
+        peerState.histories.follow(machineState::lineage);
         return new MemberContext(
                 env,
                 raftState,

@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import dev.akkad.base.HeapTooSmallException;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Milestones;
@@ -29,6 +30,7 @@ import dev.akkad.member.maintenance.SnapshotStreams;
 import dev.akkad.member.maintenance.SpaceMonitor;
 import dev.akkad.member.maintenance.SpaceReclaimer;
 import dev.akkad.member.membership.MembershipChangeForwarder;
+import dev.akkad.member.meter.Drops;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.ForwarderCommand;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -123,6 +125,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final ActorRef<CheckCommand> checks;
     private final ActorRef<ForwarderCommand> forwarder;
     private final ReportExchange reports;
+    private final ForcedRemoval forcedRemoval;
     private final Runnable noSpace;
     private final Runnable lowSpace;
     private final SnapshotStreams snapshotStreams;
@@ -153,6 +156,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.peerState = member.peerState();
         this.ports = ports;
         this.reports = node.exchange;
+        this.forcedRemoval = new ForcedRemoval(member);
         this.noSpace = node.admission.alarms::raiseNoSpace;
         this.lowSpace = node.admission::onLowSpace;
         this.supervision = supervision;
@@ -207,7 +211,14 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         ActorRef<PeerProbe.Command> probe = supervision.spawn(
                 context,
                 "peer-probe",
-                PeerProbe.create(env, raftState, machineState, peerState, reports, preferred),
+                PeerProbe.create(
+                        env,
+                        raftState,
+                        machineState,
+                        peerState,
+                        reports,
+                        preferred,
+                        node.admissions().summonses()),
                 DEFAULT);
         peerState.transport().receiver(new PeerRouter(member, raft, context.getSelf(), probe));
     }
@@ -243,7 +254,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                     context, "index-cache", IndexCacheKeeper.create(env, machineState, ports.upkeep()), UPKEEP);
         }
         supervision.spawn(context, "space", SpaceMonitor.create(machineState, ports.upkeep(), lowSpace), BLOCKING);
-        if (env.settings().autopilot().enabled()) {
+        if (Autopilot.isNeeded(env.settings())) {
             supervision.spawn(
                     context,
                     "autopilot",
@@ -476,6 +487,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             raft.tell(new RaftCommand.PeerKnows(peer.from(), known.started()));
         } else if (peer.message() instanceof PeerMessage.YouAreRemoved) {
             leave(true);
+        } else if (peer.message() instanceof PeerMessage.RemovedByForce forced) {
+            onForcedRemoval(peer.from(), forced);
         } else if (peer.message() instanceof PeerMessage.ChangeAsked asked) {
             raft.tell(new RaftCommand.AskChange(peer.from(), asked));
         } else if (peer.message() instanceof PeerMessage.ChangeRefused refusal) {
@@ -492,6 +505,18 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             leases.tell(new LeaseCommand.FromPeer(peer.from(), peer.message()));
         }
         return this;
+    }
+
+    private void onForcedRemoval(long from, PeerMessage.RemovedByForce notice) {
+        try {
+            forcedRemoval.onNotice(
+                    from,
+                    Lineage.decode(notice.lineage()),
+                    () -> leave(true),
+                    reason -> supervision.end(ExitReason.REFUSED, reason, null));
+        } catch (IllegalArgumentException e) {
+            env.dropped(Drops.Reason.MALFORMED, from);
+        }
     }
 
     private Behavior<GuardianCommand> onDefragment(Defragment defragment) {

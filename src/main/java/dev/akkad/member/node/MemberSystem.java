@@ -1,10 +1,11 @@
 package dev.akkad.member.node;
 
 import akka.actor.typed.ActorSystem;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.machine.storage.MetaRecords;
 import dev.akkad.member.Clock;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
@@ -181,10 +182,12 @@ public final class MemberSystem {
         SplittableRandom random = new SplittableRandom(settings.memberId() ^ clock.monotonicNanos());
         LevelJournal journal = directory.openJournal();
         Map<Long, List<String>> storedUrls;
-        long storedHistory;
+        Lineage lineage;
+        long storedIndex;
         try (TableStore store = directory.openStore()) {
             storedUrls = storedPeerUrls(store);
-            storedHistory = MetaRecords.storedHistory(key -> store.get(MachineStore.Bucket.META, key));
+            lineage = LineageRecords.stored(store);
+            storedIndex = store.appliedIndex();
         }
         HostedMember hosted = new HostedMember(
                 settings.withFoundersAt(storedUrls),
@@ -192,8 +195,7 @@ public final class MemberSystem {
                 clock,
                 new RequestIds(settings.memberId(), clock.wallMillis()),
                 random.split());
-        hosted.context().peerState().restoredFrom(directory.source());
-        hosted.storedHistory(storedHistory);
+        hosted.stored(lineage, storedIndex, directory.source());
         OwnAddress ownAddress = OwnAddress.of(settings.memberId(), storedUrls);
         RemoteSettings first =
                 firstAddress(settings.clusterId(), ownAddress, ownAddress.registered(remote), isAddressNamed);
@@ -256,6 +258,11 @@ public final class MemberSystem {
         Map<Long, List<String>> others = new TreeMap<>(storedUrls);
         others.remove(member.env().settings().memberId());
         return storedUrls.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(others.values()));
+    }
+
+    /** By its store at the start, or else by its flags. */
+    public boolean mayBeLoneFounder() {
+        return (storedUrls.isEmpty() ? member.env().settings().founding().size() : storedUrls.size()) == 1;
     }
 
     /** Blocks for at most {@code wait}; false once the member has known a leader, or stops. */

@@ -57,7 +57,7 @@ final class Observer {
                 status.store().compactRevision(),
                 machine == null ? LastBackup.NONE : machine.lastBackup(),
                 node.meters().autopilot().isPaused(),
-                node.history(),
+                member.peerState().histories.lineage(),
                 member.peerState().histories.foreign());
     }
 

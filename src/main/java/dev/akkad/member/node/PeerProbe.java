@@ -7,6 +7,7 @@ import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.Durations;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.autopilot.PreferredLeader;
+import dev.akkad.member.autopilot.Summonses;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.state.Connections;
 import dev.akkad.member.state.MachineState;
@@ -61,7 +62,8 @@ final class PeerProbe {
             MachineState machineState,
             PeerState peerState,
             ReportExchange reports,
-            PreferredLeader preferred) {
+            PreferredLeader preferred,
+            Summonses summonses) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             PeerProbe probe = new PeerProbe(env, raftState, machineState, peerState);
             timers.startTimerWithFixedDelay(Probe.NOW, INTERVAL);
@@ -70,6 +72,7 @@ final class PeerProbe {
             return Behaviors.receive(Command.class)
                     .onMessageEquals(Probe.NOW, () -> {
                         preferred.check();
+                        summonses.send();
                         return probe.onProbe(reports);
                     })
                     .onMessageEquals(Probe.GREET, () -> probe.onGreet(timers))
@@ -120,7 +123,7 @@ final class PeerProbe {
                 sentNanos,
                 echo,
                 Protocol.CURRENT.number(),
-                peerState.source(),
+                peerState.histories.snapshot(),
                 env.clock().wallMillis(),
                 env.settings().limits().sizes().entryBytesMax(),
                 raftState.stall().isOwn(env.clock().monotonicMillis()),

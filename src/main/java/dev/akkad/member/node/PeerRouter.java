@@ -2,7 +2,8 @@ package dev.akkad.member.node;
 
 import akka.actor.typed.ActorRef;
 import dev.akkad.base.Bytes;
-import dev.akkad.member.ExitReason;
+import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.Machine;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
@@ -10,17 +11,13 @@ import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.raft.Message;
-import dev.akkad.store.directory.Identity;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,19 +29,12 @@ import org.slf4j.LoggerFactory;
 final class PeerRouter implements PeerTransport.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(PeerRouter.class);
 
-    /** The snapshot that each peer last reported to be restored from. */
-    private final Map<Long, Long> sources = new ConcurrentHashMap<>();
-
-    /**
-     * Leaders restored from another snapshot. Each is pinged once more, because it may have been restored again since.
-     */
-    private final Set<Long> mismatchedLeaders = ConcurrentHashMap.newKeySet();
-
     private final long self;
     private final ActorRef<RaftCommand> raft;
     private final ActorRef<GuardianCommand> guardian;
     private final MemberEnvironment env;
     private final RaftState raftState;
+    private final MachineState machineState;
     private final PeerState peerState;
     private final HistoryGuard histories;
     private final ActorRef<PeerProbe.Command> probe;
@@ -59,6 +49,7 @@ final class PeerRouter implements PeerTransport.Receiver {
         this.guardian = guardian;
         this.env = member.env();
         this.raftState = member.raftState();
+        this.machineState = member.machineState();
         this.peerState = member.peerState();
         this.histories = new HistoryGuard(member, guardian);
         this.probe = probe;
@@ -86,14 +77,12 @@ final class PeerRouter implements PeerTransport.Receiver {
             if (genuine.size() < batch.messages().size()) {
                 env.dropped(Reason.MISADDRESSED, from);
             }
-            if (peerState.source() != 0 && !sharesSource(from, genuine)) {
-                env.dropped(Reason.OTHER_SNAPSHOT, from);
-            } else if (histories.admits(from, batch)) {
+            if (histories.admits(from, batch)) {
                 raft.tell(new RaftCommand.FromPeer(genuine));
             }
         } else if (message instanceof PeerMessage.RoundTrip trip) {
             onRoundTrip(from, trip);
-        } else if (histories.admits(from, message)) {
+        } else if (message instanceof PeerMessage.RemovedByForce || histories.admits(from, message)) {
             guardian.tell(new GuardianCommand.FromPeer(from, message));
         }
     }
@@ -117,6 +106,11 @@ final class PeerRouter implements PeerTransport.Receiver {
     public void turnedAway(long from) {
         echo(from, 0); // first, so that a member of another history does not believe it
         peerState.send(from, new PeerMessage.YouAreRemoved());
+        Machine machine = machineState.opened();
+        if (machine != null && machine.lineage().kind() == Lineage.Kind.FORCED) {
+            peerState.send(
+                    from, new PeerMessage.RemovedByForce(machine.lineage().encode()));
+        }
     }
 
     @Override
@@ -126,15 +120,12 @@ final class PeerRouter implements PeerTransport.Receiver {
 
     /** Echoes on the transport's thread, so that the round trip measures the network and not an actor's mailbox. */
     private void onRoundTrip(long from, PeerMessage.RoundTrip trip) {
-        peerState.histories.told(from, trip.history(), env.clock().monotonicMillis());
+
         if (!trip.echo()) {
             echo(from, trip.sentNanos());
         }
-        // The check of the source has the more exact advice.
-        if (differs(trip.source()) || histories.admits(from, trip)) {
+        if (histories.admitsPing(from, trip)) {
             onAnnouncement(from, trip);
-        } else {
-            histories.endIfOutnumbered();
         }
     }
 
@@ -148,41 +139,9 @@ final class PeerRouter implements PeerTransport.Receiver {
         peerState.sizes.told(from, trip.entryBytesMax());
         raftState.stall().told(from, trip.stalled());
         peerState.priorities.told(from, trip.candidacy(), env.clock().monotonicMillis());
-        Long before = sources.put(from, trip.source());
-        if (differs(trip.source()) && !Objects.equals(before, trip.source())) {
-            LOG.error(
-                    "ignoring member {}: it was restored from another snapshot, or only one of the two was restored",
-                    Long.toHexString(from));
-        }
-        if (mismatchedLeaders.remove(from) && differs(trip.source())) {
-            guardian.tell(new GuardianCommand.Fatal(
-                    ExitReason.REFUSED,
-                    "this member was restored from another snapshot than the majority, or only one side was;"
-                            + " restore all members from one file",
-                    null));
-        }
+
         if (trip.echo()) {
             probe.tell(new PeerProbe.Echoed(from, trip.sentNanos(), trip.wallMillis()));
         }
-    }
-
-    private boolean differs(long source) {
-        return source != 0 && peerState.source() != 0 && source != peerState.source();
-    }
-
-    /**
-     * Members restored from different snapshots would apply one log to different data, so Raft gets no messages from a
-     * peer that may be one of them.
-     */
-    private boolean sharesSource(long from, List<Message> messages) {
-        Long source = sources.get(from);
-        if (source == null ? peerState.source() == Identity.NO_SNAPSHOT : !differs(source)) {
-            return true;
-        }
-        if (source != null && messages.stream().anyMatch(Message.Heartbeat.class::isInstance)) {
-            mismatchedLeaders.add(from);
-        }
-        peerState.send(from, PeerProbe.roundTrip(env, raftState, peerState, 0, false));
-        return false;
     }
 }

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Principal;
@@ -18,6 +19,7 @@ import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.member.state.RaftView;
+import dev.akkad.store.RestoreArea;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -134,6 +136,9 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
             // (FoundingCheck).
             return this;
         }
+        if (!isPublished && (isAsRestored(machine) || peerState.histories.isContested(now))) {
+            return this;
+        }
         Optional<Request.SetClusterVersion> next = next(machine, now);
         if (next.isEmpty()) {
             agreedAtMillis = now;
@@ -149,6 +154,11 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
                     now);
         }
         return check(machine);
+    }
+
+    /** A published member that is still as it was restored counts as restored again (HistoryGuard). */
+    private static boolean isAsRestored(Machine machine) {
+        return machine.lineage().kind() == Lineage.Kind.RESTORED && machine.appliedIndex() <= RestoreArea.INDEX;
     }
 
     /** Not as a client's request, which would wait for the publication. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.member.join.JoinAnswer;
 import dev.akkad.member.join.JoinRequest;
+import dev.akkad.member.join.Summons;
 import dev.akkad.member.remote.PeerUrls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,10 +31,18 @@ final class JoinJson {
     static Optional<JoinRequest> request(String header) {
         try {
             return Optional.ofNullable(JSON.readValue(Base64.getDecoder().decode(header), JoinRequest.class))
-                    .filter(request -> !request.name().isEmpty() && PeerUrls.areValid(request.peerUrls()));
+                    .filter(request -> !request.name().isEmpty() && PeerUrls.areValid(request.peerUrls()))
+                    .filter(JoinJson::hasValidPeers);
         } catch (IOException | IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    private static boolean hasValidPeers(JoinRequest request) {
+        Summons summons = request.summons();
+        return summons == null
+                || !summons.peers().isEmpty()
+                        && summons.peers().values().stream().allMatch(urls -> urls != null && PeerUrls.areValid(urls));
     }
 
     static String encode(JoinAnswer answer) {

@@ -1,5 +1,6 @@
 package dev.akkad.member.state;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberChange;
@@ -68,12 +69,14 @@ public interface MachineState {
         return current == null ? StandbyState.INITIAL : current.standby();
     }
 
-    /** The id of the history; 0 = none is agreed or applied yet. */
-    default long history() {
+    /** As applied here; unknown until a store is open. */
+    default Lineage lineage() {
         Machine current = opened();
-        long history = current == null ? 0 : current.meta().history();
         Machine serving = machine(); // a reopened machine may lack what its predecessor had applied
-        return history != 0 || serving == null ? history : serving.meta().history();
+        if (serving != null && (current == null || current.appliedIndex() < serving.appliedIndex())) {
+            return serving.lineage();
+        }
+        return current == null ? Lineage.UNKNOWN : current.lineage();
     }
 
     /** The protocol that all members support, according to the log. */

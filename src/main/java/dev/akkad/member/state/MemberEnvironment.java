@@ -5,6 +5,7 @@ import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.meter.MemberMeters;
+import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -27,5 +28,11 @@ public record MemberEnvironment(
     /** Counts and logs a message from or to {@code peer} that is dropped. */
     public void dropped(Drops.Reason reason, long peer) {
         meters.peers().drops.add(reason, peer, 1, clock.monotonicMillis());
+    }
+
+    /** Not from the member's generator, which belongs to Raft's thread. */
+    public long newHistoryId() {
+        long seed = nextId() ^ Long.reverse(clock.monotonicNanos()) ^ clock.wallMillis();
+        return new SplittableRandom(seed).nextLong() | 1;
     }
 }

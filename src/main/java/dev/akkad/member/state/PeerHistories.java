@@ -1,45 +1,94 @@
 package dev.akkad.member.state;
 
+import dev.akkad.lineage.Lineage;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
-/** The id of this member's history, and those that its peers have announced lately; 0 = none. Thread-safe. */
+/** This member's lineage, and what its peers have announced of theirs lately. Thread-safe. */
 public final class PeerHistories {
     /** Peers announce theirs once a second. */
     private static final long CURRENT_MILLIS = 5_000;
 
-    private record Announcement(long history, long atMillis) {}
+    private record Announcement(Lineage lineage, long atMillis) {}
 
     private final Map<Long, Announcement> announcements = new ConcurrentHashMap<>();
-    private volatile LongSupplier applied = () -> 0;
-    private volatile long own;
+    private volatile Supplier<Lineage> applied = () -> Lineage.UNKNOWN;
+    private volatile Lineage stored = Lineage.UNKNOWN;
+    private volatile long storedIndex;
+    private volatile long source;
+    private volatile long replayedIndex = -1;
+    private volatile Set<Long> dismissed = Set.of();
+    private volatile long contestedUntilMillis = Long.MIN_VALUE;
 
-    /** @param history reads the id from the open state machine */
-    public void follow(LongSupplier history) {
-        applied = history;
+    /** @param lineage reads it from the open state machine */
+    public void follow(Supplier<Lineage> lineage) {
+        applied = lineage;
     }
 
-    /** Call before the first actor starts: Raft runs while the state machine is still being opened. */
-    public void stored(long history) {
-        own = history;
+    /**
+     * Call before the first actor starts: Raft runs while the state machine is still being opened.
+     *
+     * @param snapshot as the identity file has it, which is older than the record
+     */
+    public void stored(Lineage lineage, long index, long snapshot) {
+        stored = lineage;
+        storedIndex = index;
+        source = snapshot;
     }
 
+    /** The last entry that the store had at the start. */
+    public long storedIndex() {
+        return storedIndex;
+    }
+
+    /** The journal holds this forcing, which the state machine may not have applied yet. */
+    public void forced(Lineage forcing) {
+        if (lineage().ancestry().stream().noneMatch(known -> known.id() == forcing.id())) {
+            stored = lineage().forced(forcing.id(), 0, forcing.index(), forcing.timeMillis());
+        }
+    }
+
+    /** Every forcing in the journal is known now. */
+    public void replayed(long lastIndex) {
+        replayedIndex = lastIndex;
+    }
+
+    public boolean isReplayed() {
+        return replayedIndex >= 0;
+    }
+
+    /** Where the journal ended when it was replayed. */
+    public long replayedIndex() {
+        return replayedIndex;
+    }
+
+    public Lineage lineage() {
+        Lineage current = applied.get();
+        Lineage known = stored;
+        boolean isApplied = known.id() == 0
+                ? current.id() != 0 || current.kind() != Lineage.Kind.UNKNOWN
+                : known.id() == current.id();
+        return isApplied ? current : known;
+    }
+
+    /** The id of its history; 0 = none yet. */
     public long own() {
-        long stored = own;
-        return stored != 0 ? stored : applied.getAsLong();
+        return lineage().id();
     }
 
-    /** A member without an id may be of any history: it is new, behind, or of an older release. */
-    public boolean isForeign(long history) {
-        return history != 0 && history != own() && own() != 0;
+    /** As in {@link Lineage#snapshot}. */
+    public long snapshot() {
+        return source != 0 ? source : lineage().snapshot();
     }
 
-    public void told(long peer, long history, long nowMillis) {
-        announcements.put(peer, new Announcement(history, nowMillis));
+    public void told(long peer, Lineage lineage, long nowMillis) {
+        announcements.put(peer, new Announcement(lineage, nowMillis));
     }
 
     /** Call once a second. */
@@ -48,16 +97,46 @@ public final class PeerHistories {
     }
 
     /** Empty if the peer is silent. */
-    public OptionalLong of(long peer) {
-        Announcement last = announcements.get(peer);
-        return last == null ? OptionalLong.empty() : OptionalLong.of(last.history());
+    public Optional<Lineage> announcedBy(long peer) {
+        return Optional.ofNullable(announcements.get(peer)).map(Announcement::lineage);
     }
 
-    /** The peers of other histories, with their ids. */
+    public boolean isAnnounced(Lineage lineage) {
+        return announcements.values().stream().anyMatch(last -> last.lineage().equals(lineage));
+    }
+
+    /** The id that a peer announces; empty if it is silent. */
+    public OptionalLong of(long peer) {
+        Announcement last = announcements.get(peer);
+        return last == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(last.lineage().id());
+    }
+
+    /** The peers that announce other ids, with those. */
     public SortedMap<Long, Long> foreign() {
         SortedMap<Long, Long> foreign = new TreeMap<>();
-        announcements.forEach((peer, last) -> foreign.put(peer, last.history()));
-        foreign.values().removeIf(history -> !isForeign(history));
+        long own = own();
+        announcements.forEach((peer, last) -> foreign.put(peer, last.lineage().id()));
+        foreign.values().removeIf(id -> id == 0 || own == 0 || id == own);
         return foreign;
+    }
+
+    /** @param histories those against which an operator has decided */
+    public void dismiss(Set<Long> histories) {
+        dismissed = histories;
+    }
+
+    public boolean isDismissed(long history) {
+        return dismissed.contains(history);
+    }
+
+    /** The leader of another history has addressed this lone founder. */
+    public void contest(long nowMillis) {
+        contestedUntilMillis = nowMillis + CURRENT_MILLIS;
+    }
+
+    public boolean isContested(long nowMillis) {
+        return nowMillis < contestedUntilMillis;
     }
 }

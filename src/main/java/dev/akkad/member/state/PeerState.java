@@ -26,7 +26,7 @@ public final class PeerState {
     private final LongSupplier fitIndex;
 
     private volatile BooleanSupplier holdsPayloads = () -> false;
-    private volatile long source;
+
     private volatile @Nullable PeerTransport transport;
     private volatile Executor codecThread = Runnable::run;
 
@@ -39,16 +39,6 @@ public final class PeerState {
     /** What this member announces for {@code --leader-priority}. */
     public Candidacy candidacy(long nowMillis) {
         return priorities.candidacy(fitIndex.getAsLong(), nowMillis);
-    }
-
-    /** Hash of the snapshot that the data directory was restored from, 0 = none. */
-    public long source() {
-        return source;
-    }
-
-    /** Call before the first actor starts. */
-    public void restoredFrom(long snapshotHash) {
-        source = snapshotHash;
     }
 
     /** Set before the first actor starts. */

@@ -29,19 +29,20 @@ final class AutopilotRules {
         if (others.isEmpty()) {
             return Optional.empty();
         }
-        List<String> because = new ArrayList<>(
-                List.of("%s has history %x.".formatted(seen.self().name(), seen.history())));
+        List<String> because = new ArrayList<>(List.of("%s has history %x."
+                .formatted(seen.self().name(), seen.lineage().id())));
         others.forEach((peer, history) -> because.add("%s has history %x.".formatted(seen.name(peer), history)));
         return Optional.of(new Finding(
                 Kind.OTHER_HISTORY,
                 "The data of "
                         + Words.list(others.keySet().stream().map(seen::name).toList())
-                        + " are of another founding or restore. The two sides ignore each other.",
+                        + " are of another founding, restore or forcing. The two sides ignore each other.",
                 0,
                 seen.members(member -> others.containsKey(member.id())),
                 because,
                 List.of(Advice.of("Decide which history is the right one, and stop the members of the other."
-                        + " Start them on their own data of the right history, or on empty directories."))));
+                        + " Start them on their own data of the right history, or remove them and add them again"
+                        + " with empty directories and --initial-cluster-state=existing."))));
     }
 
     private Optional<Finding> waiting() {

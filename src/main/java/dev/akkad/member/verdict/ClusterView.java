@@ -1,5 +1,6 @@
 package dev.akkad.member.verdict;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.LastBackup;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
@@ -17,8 +18,8 @@ import java.util.stream.Stream;
  *
  * @param peers every other member
  * @param elections the unplanned changes of leader in the last ten minutes
- * @param history the id of this member's; 0 = none yet
- * @param otherHistories the ids that differ from it, by the peer that announces them
+ * @param lineage this member's
+ * @param otherHistories the ids that differ from its id, by the peer that announces them
  */
 public record ClusterView(
         long now,
@@ -31,7 +32,7 @@ public record ClusterView(
         long compactRevision,
         LastBackup backup,
         boolean isAutopilotPaused,
-        long history,
+        Lineage lineage,
         SortedMap<Long, Long> otherHistories) {
     /** @param cause what held this member up before it; empty = nothing */
     public record Election(long at, long term, String cause) {}

@@ -1,6 +1,7 @@
 package dev.akkad.sim.cutover;
 
 import dev.akkad.cutover.Party;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.Response.AlarmMember;
 import dev.akkad.machine.request.Response.Standby;
 import dev.akkad.machine.request.StandbyState;
@@ -58,6 +59,11 @@ final class SimEtcd implements Party<RuntimeException> {
     @Override
     public Standby transition(Standby from, Mode to, long stateId, long peer) {
         throw new UnsupportedOperationException("etcd has no standby state");
+    }
+
+    @Override
+    public Lineage lineage() {
+        return Lineage.UNKNOWN;
     }
 
     @Override

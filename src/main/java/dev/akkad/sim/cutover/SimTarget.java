@@ -1,6 +1,7 @@
 package dev.akkad.sim.cutover;
 
 import dev.akkad.cutover.Party;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
@@ -49,6 +50,17 @@ final class SimTarget implements Party<RuntimeException> {
     @Override
     public Standby transition(Standby from, Mode to, long stateId, long peer) {
         return (Standby) submit(new StandbyRequest.Transition(from.state().id(), to, stateId, peer, 0));
+    }
+
+    @Override
+    public Lineage lineage() {
+        SimMember member = randomMember();
+        call(() -> member, new StandbyRequest.Status());
+        stage.await(
+                "the member is ready",
+                TIMEOUT,
+                () -> member.isUp() && member.node().whenReady().isDone());
+        return member.node().diagnosis().autopilot().lineage();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.akkad.sim.cutover;
 import dev.akkad.base.Bytes;
 import dev.akkad.cutover.CutOverProtocol;
 import dev.akkad.cutover.Refusal;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
@@ -83,6 +84,34 @@ public final class Takeovers {
         script.play(script::loseEtcdForAWhile);
     }
 
+    /** The promoted cluster gets no client. etcd goes on, or was never its source. */
+    public static void promoteAsDrill(Stage stage) {
+        Takeovers script = new Takeovers(stage);
+        boolean isSource = script.random.nextBoolean();
+        script.seed();
+        script.putAtEtcd("copied");
+        script.promote(isSource ? script.etcd.id() : ~script.etcd.id());
+        if (isSource) {
+            script.putAtEtcd("later");
+        }
+        try {
+            stage.expect(
+                    "a live cluster is not fenced",
+                    !succeeds(() -> script.protocol.fence(false)) && script.etcd.takesWrites());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void promote(long source) {
+        target.submit(new Request.SetHistory(Request.SetHistory.Step.FOLLOW, Lineage.UNKNOWN.inCluster(source)));
+        drain();
+        Request promotion =
+                new StandbyRequest.Transition(target.status().state().id(), Mode.SERVING, ++stateIds, 0, BUMP);
+        world.compactor().expect(target.submit(promotion).revision());
+        target.awaitMembers();
+    }
+
     private void play(Steps steps) {
         world.nemesis().resume();
         write();
@@ -122,12 +151,7 @@ public final class Takeovers {
     private void loseEtcdForAWhile() throws Refusal, InterruptedException {
         pause(PAUSE_MILLIS_MAX);
         isEtcdUp = false;
-        drain();
-        long revision = target.submit(
-                        new StandbyRequest.Transition(target.status().state().id(), Mode.SERVING, ++stateIds, 0, BUMP))
-                .revision();
-        world.compactor().expect(revision);
-        target.awaitMembers();
+        promote(etcd.id());
         int before = acknowledged.size();
         stage.await("the promoted cluster takes a write", () -> acknowledged.size() > before);
         isEtcdUp = true;

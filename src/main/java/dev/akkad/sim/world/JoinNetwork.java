@@ -40,7 +40,7 @@ public final class JoinNetwork {
     }
 
     /** @param address the host's id in the {@link Network} */
-    JoinTransport transport(long address, Host process) {
+    public JoinTransport transport(long address, Host process) {
         return (request, reply) -> new Call(address, process, request, reply).start();
     }
 

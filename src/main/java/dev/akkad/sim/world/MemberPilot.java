@@ -44,8 +44,7 @@ public final class MemberPilot extends PilotHost {
     }
 
     @Override
-    @Nullable
-    JoinHandler handler() {
+    public @Nullable JoinHandler handler() {
         return member.isUp() ? member.node().admissions() : super.handler();
     }
 

@@ -11,6 +11,7 @@ import dev.akkad.member.join.Pilot;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.SimClock;
 import dev.akkad.sim.report.Findings;
+import dev.akkad.store.directory.Supersession;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -87,13 +88,11 @@ public abstract class PilotHost implements Pilot.Host, JoinFiles {
     }
 
     /** What a pause stops; null if no process runs. */
-    @Nullable
-    Host host() {
+    public @Nullable Host host() {
         return running == null ? null : running.host();
     }
 
-    @Nullable
-    JoinHandler handler() {
+    public @Nullable JoinHandler handler() {
         return listening;
     }
 
@@ -119,7 +118,7 @@ public abstract class PilotHost implements Pilot.Host, JoinFiles {
     }
 
     /** Throws if no process runs. */
-    final Pilot pilot() {
+    public final Pilot pilot() {
         return Objects.requireNonNull(running).pilot();
     }
 
@@ -194,6 +193,21 @@ public abstract class PilotHost implements Pilot.Host, JoinFiles {
     public void mark(String reason, long history) {
         volume().markedHistory = OptionalLong.of(history);
         took(Step.MARKED);
+    }
+
+    @Override
+    public final Optional<Supersession> supersession() {
+        return volume().supersession;
+    }
+
+    @Override
+    public void supersede(Supersession supersession) {
+        volume().supersession = Optional.of(supersession);
+    }
+
+    @Override
+    public final String quotedPath() {
+        return label;
     }
 
     @Override

@@ -6,7 +6,6 @@ import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.machine.storage.MetaRecords;
 import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.node.MemberNode;
@@ -222,7 +221,7 @@ public final class SimMember {
     }
 
     public long storedHistory() {
-        return MetaRecords.storedHistory(key -> disk.stored(MachineStore.Bucket.META, key));
+        return disk.lineage().id();
     }
 
     /** Whether it runs on a snapshot that no third member has confirmed. */
@@ -328,7 +327,7 @@ public final class SimMember {
         HostedMember hosted = new HostedMember(
                 settings(), trouble::isLow, clock, new RequestIds(id, clock.wallMillis()), random.split());
         hosted.node().answers().bytesMax(Bounds.ANSWER_BYTES_MAX);
-        hosted.storedHistory(storedHistory());
+        hosted.stored(disk.lineage(), disk.storedIndex(), 0);
         hosted.bindDisk(trouble);
         DataDirectory directory = disk.open();
         Process started =
@@ -421,22 +420,12 @@ public final class SimMember {
                 keepBusy(openingNanos());
             }
         };
-        MemberPorts.ClusterView noGossip = new MemberPorts.ClusterView() {
-            @Override
-            public void leaderChanged(long leader, boolean selfLeads) {
-                // Gossip decides nothing, and is not simulated.
-            }
 
-            @Override
-            public void membersChanged(List<MemberInfo> members) {
-                // As above.
-            }
-        };
         return new MemberPorts(
                 new MemoryPorts(directory),
                 stores,
                 MemberPorts.Upkeep.NONE,
-                noGossip,
+                new NoGossip(),
                 (ending, reason) -> ended(started, ending, reason),
                 started.strikes().killer());
     }

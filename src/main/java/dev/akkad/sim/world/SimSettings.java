@@ -7,12 +7,13 @@ import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.sim.options.DataLoss;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.options.Setting;
+import dev.akkad.store.directory.Identity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /** The flags of a simulated member, from the options of its run. */
-final class SimSettings {
+public final class SimSettings {
     private static final int LEARNERS_MAX = 2;
 
     private SimSettings() {}
@@ -20,15 +21,30 @@ final class SimSettings {
     static MemberSettings of(World world, SimMember member, AutopilotSettings autopilot) {
         boolean founder = member.isFounder();
         Options options = world.options();
-        Duration compareEvery = Duration.ofMillis(options.of(Setting.COMPARE_MILLIS));
+
         List<MemberInfo> founding = founder ? world.founding() : List.of();
         boolean isForcedAlone = options.of(Setting.FORCED_ALONE) != 0 && founding.size() == 1 && member.starts() == 1;
         boolean isStrict = options.of(Setting.STRICT) != 0;
+        MemberSettings.Reconfiguration reconfiguration = world.hasAutopilot()
+                ? new MemberSettings.Reconfiguration(isStrict, 1, false, false, autopilot)
+                : new MemberSettings.Reconfiguration(
+                        isStrict,
+                        LEARNERS_MAX + options.count(Setting.REPLICAS),
+                        isForcedAlone,
+                        !founder && options.of(Setting.REPLICAS) > 0,
+                        autopilot);
+        return of(world, new Identity(SimMember.CLUSTER_ID, member.id(), member.name()), founding, reconfiguration);
+    }
+
+    public static MemberSettings of(
+            World world, Identity member, List<MemberInfo> founding, MemberSettings.Reconfiguration reconfiguration) {
+        Options options = world.options();
+        Duration compareEvery = Duration.ofMillis(options.of(Setting.COMPARE_MILLIS));
         return new MemberSettings(
                 member.name(),
                 Path.of("simulated"),
-                SimMember.CLUSTER_ID,
-                member.id(),
+                member.clusterId(),
+                member.memberId(),
                 founding,
                 List.of("http://" + member.name() + ":2379"),
                 new MemberSettings.Timing(
@@ -49,13 +65,6 @@ final class SimSettings {
                         0,
                         Duration.ofMillis(options.of(Setting.CHECKPOINT_MILLIS))),
                 AuthSettings.DEFAULT,
-                !world.hasAutopilot()
-                        ? new MemberSettings.Reconfiguration(
-                                isStrict,
-                                LEARNERS_MAX + options.count(Setting.REPLICAS),
-                                isForcedAlone,
-                                !founder && options.of(Setting.REPLICAS) > 0,
-                                autopilot)
-                        : new MemberSettings.Reconfiguration(isStrict, 1, false, false, autopilot));
+                reconfiguration);
     }
 }

@@ -1,6 +1,8 @@
 package dev.akkad.sim.world;
 
+import dev.akkad.store.directory.Supersession;
 import dev.akkad.store.memory.Disk;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A data directory under autopilot: the member's files, its identity, and what {@code RebuildFiles} keeps. */
@@ -14,7 +16,8 @@ public final class Volume {
 
     public boolean hasLog;
     OptionalLong markedHistory = OptionalLong.empty();
-    boolean hasFilesAside;
+    public Optional<Supersession> supersession = Optional.empty();
+    public boolean hasFilesAside;
     boolean hasNote;
     public long spareBytes = AMPLE_BYTES;
     /** Whether a fault has changed its contents. Only the checks know this. */
@@ -29,7 +32,7 @@ public final class Volume {
     }
 
     /** Leaves it without a member, and with {@code empty} for the next. */
-    void clear(Disk empty) {
+    public void clear(Disk empty) {
         disk = empty;
         memberId = 0;
         hasLog = false;

@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 public final class DataDirLayout {
     private static final String STORE = "tables-";
     private static final String RECEIVED = "received-";
-    private static final Pattern OURS = Pattern.compile("(wal-dir|identity)(\\.tmp)?|damaged|"
+    private static final Pattern OURS = Pattern.compile("(wal-dir|identity|superseded)(\\.tmp)?|damaged|"
             + "lock|journal|journal\\.mark|history|reserve|wal|snap|(tables|received|store|incoming)-\\d+(\\.part)?");
     /** Entries that an empty volume has, or that remain when an operator removes {@code member}. */
     private static final Pattern HARMLESS = Pattern.compile("lost\\+found|member\\.(etcd|damaged)|fixtures|\\..*");

@@ -4,8 +4,6 @@ import static dev.akkad.base.Checks.require;
 
 /** The cluster and member that own a data directory. */
 public record Identity(long clusterId, long memberId, String name) {
-    /** The {@code restored-from} value of a member that founded its cluster without a snapshot. */
-    public static final long NO_SNAPSHOT = 1;
 
     public Identity {
         require(name.chars().noneMatch(Character::isISOControl), "name: %s (expected: no control characters)", name);

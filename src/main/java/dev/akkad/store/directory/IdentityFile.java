@@ -17,14 +17,15 @@ import org.jspecify.annotations.Nullable;
  * adoption of a snapshot, and a migration.
  *
  * <p>Its lines are {@code format=2}, {@code cluster-id=…}, {@code member-id=…} (lower-case hex, as etcd prints ids),
- * {@code name=…}, {@code restored-from=…} (founding members only), {@code store=…} (not in format 1), and
- * {@code crc32c=…} over the lines before it.
+ * {@code name=…}, {@code restored-from=…} (founding members only), {@code store=…} (not in format 1), perhaps
+ * {@code fronts-serve=true}, and {@code crc32c=…} over the lines before it.
  *
  * @param source hash of the snapshot that the directory was restored from, 0 = not known
  * @param store index of the current store. It is named because the highest may be left of a newer state, over which a
  *     backup was copied
+ * @param frontsServe whether the member served its fronts under a release that had no {@code --front-serves}
  */
-public record IdentityFile(int format, Identity identity, long source, long store) {
+public record IdentityFile(int format, Identity identity, long source, long store, boolean frontsServe) {
     public static final int FORMAT = 2;
 
     /** Null if the directory is not founded. */
@@ -57,7 +58,8 @@ public record IdentityFile(int format, Identity identity, long source, long stor
                             Long.parseUnsignedLong(values.getOrDefault("member-id", ""), 16),
                             values.getOrDefault("name", "")),
                     Long.parseUnsignedLong(values.getOrDefault("restored-from", "0"), 16),
-                    Long.parseLong(values.getOrDefault("store", "0")));
+                    Long.parseLong(values.getOrDefault("store", "0")),
+                    values.containsKey("fronts-serve"));
         } catch (IllegalArgumentException e) {
             throw new DamagedException(file + " is damaged", e);
         }
@@ -73,18 +75,23 @@ public record IdentityFile(int format, Identity identity, long source, long stor
     }
 
     public IdentityFile withSource(long other) {
-        return new IdentityFile(format, identity, other, store);
+        return new IdentityFile(format, identity, other, store, frontsServe);
     }
 
     public IdentityFile withStore(long other) {
-        return new IdentityFile(FORMAT, identity, source, other);
+        return new IdentityFile(FORMAT, identity, source, other, frontsServe);
+    }
+
+    public IdentityFile withServingFronts() {
+        return new IdentityFile(format, identity, source, store, true);
     }
 
     /** Replaces the file atomically, and returns this. */
     public IdentityFile write(DataDirLayout layout) throws IOException {
         String lines = "format=" + format + "\ncluster-id=" + Long.toHexString(identity.clusterId()) + "\nmember-id="
                 + Long.toHexString(identity.memberId()) + "\nname=" + identity.name() + "\n"
-                + (source == 0 ? "" : "restored-from=" + Long.toHexString(source) + "\n") + "store=" + store + "\n";
+                + (source == 0 ? "" : "restored-from=" + Long.toHexString(source) + "\n") + "store=" + store + "\n"
+                + (frontsServe ? "fronts-serve=true\n" : "");
         Directories.replace(layout.identity(), (lines + "crc32c=" + checksum(lines) + "\n").getBytes(UTF_8));
         return this;
     }

@@ -7,14 +7,20 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * What a member with {@code --autopilot} keeps on disk while it is replaced.
+ * What a member keeps on disk while it is replaced.
  *
  * <pre>{@code
  * DIR/member/damaged   these files must not serve again; holds the reason, then the id of their history
- * DIR/.rejoin          a cluster has run, so none may be founded
+ * DIR/.rejoin          a cluster has run, so none may be founded; holds the supersession, if there was one
+ * DIR/member/superseded  a Supersession: these files serve again only if an operator keeps them
+ * DIR/.dismissed       the histories against which an operator has decided, an id on each line
  * DIR/.epoch           under the Helm chart, the recovery that these files belong to
  * DIR/member.damaged/  the marked files, once the member is removed; never deleted
  * }</pre>
@@ -22,6 +28,7 @@ import java.util.OptionalLong;
 public final class RebuildFiles {
     public static final String NOTE = ".rejoin";
     public static final String EPOCH = ".epoch";
+    public static final String DISMISSED = ".dismissed";
     public static final String ASIDE = "member.damaged";
 
     private static final String HISTORY = "history=";
@@ -29,10 +36,12 @@ public final class RebuildFiles {
     private final DataDirLayout layout;
     private final Path marker;
     private final Path note;
+    private final Path superseded;
 
     public RebuildFiles(Path directory) {
         this.layout = new DataDirLayout(directory);
         this.marker = layout.member().resolve("damaged");
+        this.superseded = layout.member().resolve("superseded");
         this.note = directory.resolve(NOTE);
     }
 
@@ -90,6 +99,10 @@ public final class RebuildFiles {
     /** A journal under {@code --wal-dir} stays there, linked from the files that are set aside. */
     public void setAside() throws IOException {
         DirectoryLock.take(layout.member()).close(); // throws if another process uses the files
+        Optional<Supersession> supersession = Supersession.read(superseded);
+        if (supersession.isPresent()) {
+            supersession.get().write(note); // the flags name nobody to ask
+        }
         Directories.rename(layout.member(), aside());
     }
 
@@ -115,5 +128,46 @@ public final class RebuildFiles {
 
     public void deleteNote() throws IOException {
         Files.deleteIfExists(note);
+    }
+
+    /** That of the member's files; or, until another member has begun its log here, that of the files aside. */
+    public Optional<Supersession> supersession() throws IOException {
+        if (Files.exists(superseded) || !hasNote()) {
+            return Supersession.read(superseded);
+        }
+        boolean hasLog = layout.isEtcds() || Files.exists(layout.identity()) && !layout.isJournalUnwritten();
+        return hasLog ? Optional.empty() : Supersession.read(note);
+    }
+
+    /** Whether the superseded files are still in their place. */
+    public boolean isSuperseded() {
+        return Files.exists(superseded);
+    }
+
+    public void supersede(Supersession supersession) throws IOException {
+        supersession.write(superseded);
+        Ownership.follow(layout.member(), superseded);
+    }
+
+    /** Lets the superseded files serve again, whatever that history's leader says. */
+    public void dismiss(long history) throws IOException {
+        Path file = layout.root().resolve(DISMISSED);
+        String ids = Stream.concat(dismissed().stream(), Stream.of(history))
+                .map(id -> Long.toHexString(id) + "\n")
+                .collect(Collectors.joining());
+        Directories.replace(file, ids.getBytes(StandardCharsets.UTF_8));
+        Ownership.follow(layout.member(), file);
+        Files.deleteIfExists(marker); // set just before the files are moved
+        Files.delete(superseded);
+        Directories.sync(layout.member());
+    }
+
+    public Set<Long> dismissed() throws IOException {
+        Path file = layout.root().resolve(DISMISSED);
+        return (Files.exists(file) ? Files.readString(file) : "")
+                .lines()
+                .filter(line -> line.matches("\\p{XDigit}{1,16}"))
+                .map(line -> Long.parseUnsignedLong(line, 16))
+                .collect(Collectors.toSet());
     }
 }

@@ -1,6 +1,8 @@
 package dev.akkad.store.memory;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.journal.JournalDamagedException;
@@ -83,6 +85,14 @@ public final class Disk {
 
     public synchronized @Nullable Bytes stored(MachineStore.Bucket bucket, Bytes key) {
         return store.bucket(bucket).get(key);
+    }
+
+    public synchronized Lineage lineage() {
+        return LineageRecords.stored(key -> stored(MachineStore.Bucket.META, key));
+    }
+
+    public synchronized long storedIndex() {
+        return store.index();
     }
 
     public synchronized @Nullable Row row(Revision revision) {

@@ -21,6 +21,7 @@ import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
 import dev.akkad.wire.pb.etcdserverpb.AlarmType;
@@ -302,7 +303,7 @@ final class BackupIT {
         Change.Builder change = repository.changes(Name.changes(1, 2)).get(0).toBuilder();
         change.getEventsBuilder(0).getKvBuilder().setValue(ByteString.copyFromUtf8("false"));
         repository.storage().delete(Name.changes(1, 2).toString());
-        repository.append(1, new Origin(0, 0), List.of(change.build()));
+        repository.append(1, new Origin(0, Lineage.UNKNOWN), List.of(change.build()));
 
         assertFails(
                 subject.akkadctl("backup", "run", subject.target(), "--once", "--verify-interval=1ms"),

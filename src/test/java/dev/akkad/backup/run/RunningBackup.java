@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -56,11 +57,12 @@ public final class RunningBackup implements AutoCloseable {
                 changesInterval,
                 fullInterval,
                 Duration.ofDays(1),
-                new Retention(Duration.ofDays(2), 30),
+                new Retention.Given(Optional.empty(), Optional.empty()),
                 true,
                 Duration.ofSeconds(3),
                 Duration.ofMinutes(15),
-                false);
+                false,
+                "");
         this.subject = subject;
         this.workspace = new TestWorkspace(subject.cluster().directory());
         this.client = subject.newClient();

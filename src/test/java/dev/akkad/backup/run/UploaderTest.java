@@ -9,6 +9,7 @@ import dev.akkad.backup.Repository;
 import dev.akkad.backup.TestWorkspace;
 import dev.akkad.backup.storage.DirectoryStorage;
 import dev.akkad.cli.daemon.Task;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.mvccpb.Event;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
@@ -27,8 +28,8 @@ final class UploaderTest {
 
     @Test
     void continuesAfterTheObjectsOfAnotherProgram() throws Exception {
-        repository().append(1, new Origin(0, 0), changes("a", 2, 3));
-        repository().append(1, new Origin(0, 0), changes("a", 4, 4));
+        repository().append(1, new Origin(0, Lineage.UNKNOWN), changes("a", 2, 3));
+        repository().append(1, new Origin(0, Lineage.UNKNOWN), changes("a", 4, 4));
 
         assertThat(upload(changes("a", 2, 6))).isEmpty();
 
@@ -38,7 +39,7 @@ final class UploaderTest {
 
     @Test
     void appendsNothingToAnotherHistory() throws Exception {
-        repository().append(1, new Origin(0, 0), changes("restored", 2, 9));
+        repository().append(1, new Origin(0, Lineage.UNKNOWN), changes("restored", 2, 9));
 
         assertThat(upload(changes("a", 2, 6))).first().asString().endsWith("a different revision 2");
 
@@ -53,7 +54,8 @@ final class UploaderTest {
         backlog.end(Backlog.End.STOPPED);
         new Uploader(
                         repository(),
-                        new Recorder.Recording(1, new Anchor(new Origin(0, 0), changes.get(0)), null, backlog),
+                        new Recorder.Recording(
+                                1, new Anchor(new Origin(0, Lineage.UNKNOWN), changes.get(0)), null, backlog),
                         new Task("upload", Duration.ZERO, 2, workspace),
                         () -> {})
                 .run();

@@ -185,7 +185,9 @@ final class HeapClient implements AutoCloseable {
         }
     }
 
-    /** On a busy machine a large delete can outlast its request. It must take effect all the same, and is not repeated. */
+    /**
+     * On a busy machine a large delete can outlast its request. It must take effect all the same, and is not repeated.
+     */
     private void deleteHoweverLong(ByteString end) {
         try {
             deleteBefore(end);

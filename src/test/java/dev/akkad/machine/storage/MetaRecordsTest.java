@@ -2,6 +2,7 @@ package dev.akkad.machine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.request.MemberChange;
@@ -30,12 +31,12 @@ final class MetaRecordsTest {
         Outcome hash = machine.hash();
         long stateHash = machine.stateHash().hash();
 
-        apply(new Request.SetHistory(-7));
-        apply(new Request.SetHistory(8));
+        apply(new Request.SetHistory(Request.SetHistory.Step.NAME, Lineage.of(-7, 0)));
+        apply(new Request.SetHistory(Request.SetHistory.Step.NAME, Lineage.of(8, 0)));
         apply(new Request.PauseAutopilot(true));
         machine.meta().setOrigin(9);
 
-        assertThat(reopened().history()).isEqualTo(-7);
+        assertThat(reopened().lineage().get().id()).isEqualTo(-7);
         assertThat(reopened().isAutopilotPaused()).isTrue();
         assertThat(reopened().origin()).isEqualTo(9);
         assertThat(machine.hash()).isEqualTo(hash);

@@ -2,6 +2,7 @@ package dev.akkad.member.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.join.JoinRequest.State;
@@ -194,7 +195,17 @@ final class JoinRulesTest implements JoinRules.Leader {
                         AutopilotSettings.GRACE,
                         Optional.empty(),
                         verifiesCertificates),
-                new JoinRules.Cluster(HISTORY, members, removed, replaced, corrupt, hasAuth, isPaused, 1, DATA_BYTES),
+                new JoinRules.Cluster(
+                        Lineage.of(HISTORY, 0),
+                        List.of(),
+                        members,
+                        removed,
+                        replaced,
+                        corrupt,
+                        hasAuth,
+                        isPaused,
+                        1,
+                        DATA_BYTES),
                 this);
     }
 

@@ -3,6 +3,7 @@ package dev.akkad.member.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.HeapBudget;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.LastBackup;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
@@ -84,7 +85,7 @@ final class VerdictsTest {
                 compactRevision,
                 backup,
                 isPaused,
-                0xa1,
+                Lineage.of(0xa1, 0),
                 otherHistories));
     }
 

@@ -31,6 +31,9 @@ final class StatusText {
             members(verdict);
             String judge = verdict.getJudge().isEmpty() ? "" : ", as seen by " + verdict.getJudge();
             text.append('\n');
+            if (!verdict.getLineage().isEmpty()) {
+                paragraph("", verdict.getLineage());
+            }
             paragraph(
                     "",
                     "Cluster " + verdict.getCluster() + ", term " + verdict.getTerm() + ", revision "

@@ -16,10 +16,10 @@ import java.util.List;
  * A quick check that the source continues the target's history, before anything is written: a wrong or a restored
  * source must not spoil a standby. The proof is the hash, which comes later.
  */
-final class Lineage {
+final class Continuation {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private Lineage() {}
+    private Continuation() {}
 
     /** @return the target's revision */
     static long check(Cluster sourceCluster, Cluster targetCluster)

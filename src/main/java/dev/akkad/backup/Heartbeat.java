@@ -1,0 +1,60 @@
+package dev.akkad.backup;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.IntToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An empty object by which a process shows that the target's owner is alive, and how far its changes reach.
+ *
+ * @param time when the process last saw the cluster
+ * @param revision the last that was stored
+ * @param isIdle whether the cluster had no later one
+ * @param running for how long after that time the process counts as running; 0 = it has ended
+ * @param expected within what time some process of the owner should be heard of again
+ */
+public record Heartbeat(
+        Instant time,
+        long process,
+        long generation,
+        long revision,
+        boolean isIdle,
+        Duration running,
+        Duration expected) {
+    private static final Pattern FORM =
+            Pattern.compile("heartbeat-N-N-N-N-(idle|busy)-N-N".replace("N", "(\\d{1,18})"));
+
+    static Optional<Heartbeat> parse(String name) {
+        Matcher parts = FORM.matcher(name);
+        IntToLongFunction number = group -> Long.parseLong(parts.group(group));
+        return parts.matches()
+                ? Optional.of(new Heartbeat(
+                        Instant.ofEpochMilli(number.applyAsLong(1)),
+                        number.applyAsLong(2),
+                        number.applyAsLong(3),
+                        number.applyAsLong(4),
+                        parts.group(5).equals("idle"),
+                        Duration.ofSeconds(number.applyAsLong(6)),
+                        Duration.ofSeconds(number.applyAsLong(7))))
+                : Optional.empty();
+    }
+
+    /** The object's name. */
+    @Override
+    public String toString() {
+        return String.format(
+                Locale.ROOT,
+                "heartbeat-%d-%d-%d-%d-%s-%d-%d",
+                time.toEpochMilli(),
+                process,
+                generation,
+                revision,
+                isIdle ? "idle" : "busy",
+                running.toSeconds(),
+                expected.toSeconds());
+    }
+}

@@ -1,0 +1,92 @@
+package dev.akkad.backup.run;
+
+import dev.akkad.backup.Heartbeat;
+import dev.akkad.backup.storage.Storage;
+import dev.akkad.client.Deadline;
+import dev.akkad.input.FileText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Writes this process's {@link Heartbeat}, without which an idle owner would look like a stopped one. Thread-safe. */
+final class Heartbeats {
+    private static final int UPLOADS_PER_BEAT = 4;
+    private static final int MISSED_BEATS = 3;
+    private static final long INTERVAL_SECONDS_MIN = 4;
+    private static final long INTERVAL_SECONDS_MAX = 60;
+
+    private final Run run;
+    private final long process = ThreadLocalRandom.current().nextLong(1L << 40);
+    private Optional<Heartbeat> last = Optional.empty();
+    private Deadline next = Deadline.after(Duration.ZERO);
+    private boolean hasEnded;
+
+    Heartbeats(Run run) {
+        this.run = run;
+    }
+
+    boolean isOwn(Heartbeat beat) {
+        return beat.process() == process;
+    }
+
+    private Duration interval() {
+        long seconds =
+                run.settings().changesInterval().multipliedBy(UPLOADS_PER_BEAT).toSeconds();
+        return Duration.ofSeconds(Math.max(INTERVAL_SECONDS_MIN, Math.min(seconds, INTERVAL_SECONDS_MAX)));
+    }
+
+    synchronized void beatIfDue(Recorder.Recording recording) throws IOException {
+        if (next.isOver() && !hasEnded) {
+            write(
+                    recording,
+                    interval().multipliedBy(MISSED_BEATS),
+                    run.settings().staleAfter());
+        }
+    }
+
+    /** A job will run again, whereas a service that was stopped is at most being restarted. */
+    synchronized void end(Recorder.Recording recording) {
+        hasEnded = true;
+        try {
+            write(
+                    recording,
+                    Duration.ZERO,
+                    run.settings().once()
+                            ? run.settings().staleAfter()
+                            : interval().multipliedBy(MISSED_BEATS));
+        } catch (IOException | UncheckedIOException e) {
+            run.workspace().log("warning: cannot record where the backup ends: " + FileText.of(e));
+        }
+    }
+
+    private void write(Recorder.Recording recording, Duration running, Duration expected) throws IOException {
+        Map.Entry<Long, Instant> seen = recording.backlog().lastSeen().orElse(null);
+        if (seen == null) {
+            return;
+        }
+        long stored = recording.backlog().stored();
+        Heartbeat beat = new Heartbeat(
+                run.clocks().later(seen.getValue()),
+                process,
+                recording.generation(),
+                stored,
+                seen.getKey() <= stored,
+                running,
+                Collections.max(List.of(running, expected)));
+        Storage storage = run.repository().storage();
+        storage.create(beat.toString(), out -> {});
+        Optional<Heartbeat> replaced = last.filter(
+                old -> old.generation() == beat.generation() && !old.toString().equals(beat.toString()));
+        last = Optional.of(beat);
+        next = Deadline.after(interval());
+        if (replaced.isPresent() && run.settings().deletes()) {
+            storage.delete(replaced.get().toString());
+        }
+    }
+}

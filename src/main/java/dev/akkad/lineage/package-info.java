@@ -1,0 +1,10 @@
+/**
+ * Where data came from. Start with {@link dev.akkad.lineage.Lineage}, the record, and then read {@link
+ * dev.akkad.lineage.Position#relationTo}, the one comparison. The architecture page has its table of cases.
+ *
+ * <p>Zero always means "not known", and never equals anything.
+ */
+@NullMarked
+package dev.akkad.lineage;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,58 @@
+package dev.akkad.member.consensus;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.request.Principal;
+import dev.akkad.machine.request.Request;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerHistories;
+import dev.akkad.raft.Entry;
+import dev.akkad.raft.ForceNewCluster;
+import dev.akkad.raft.RaftEvent;
+import dev.akkad.raft.RaftLog;
+import dev.akkad.wire.EntryCodec;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Writes and finds the entry with which {@code --force-new-cluster} begins a history. It shares a journal record with the removals, so no crash parts them.
+ */
+final class Forcings {
+    private static final int ENTRY_BYTES_MAX = 512;
+
+    private Forcings() {}
+
+    static List<RaftEvent> events(MemberEnvironment env, RaftLog log) {
+        Lineage forced = Lineage.UNKNOWN.forced(
+                env.newHistoryId(), 0, log.lastIndex(), env.clock().wallMillis());
+        Request request = new Request.SetHistory(Request.SetHistory.Step.FORCE, forced);
+        return ForceNewCluster.events(
+                log, env.settings().memberId(), EntryCodec.encode(env.nextId(), Principal.SELF, request));
+    }
+
+    /** Raft hears its peers long before a large store is open and has applied these entries. */
+    static void announce(RaftLog log, PeerHistories histories) {
+        boolean mayFollowRemoval = true;
+        for (long index = Math.max(log.baseIndex(), histories.storedIndex()) + 1;
+                index <= log.committedIndex();
+                index++) {
+            Entry entry = log.entry(index);
+            if (mayFollowRemoval && entry.kind() == Entry.Kind.COMMAND) {
+                forcingIn(entry.data()).ifPresent(histories::forced);
+            }
+            mayFollowRemoval = entry.kind() == Entry.Kind.CONFIG;
+        }
+        histories.replayed(log.lastIndex());
+    }
+
+    /** The state machine reports an entry that cannot be read. */
+    private static Optional<Lineage> forcingIn(Bytes command) {
+        boolean isCandidate =
+                !command.isEmpty() && command.length() <= ENTRY_BYTES_MAX && EntryCodec.isReadable(command, false);
+        return isCandidate
+                        && EntryCodec.decode(command).request() instanceof Request.SetHistory set
+                        && set.step() == Request.SetHistory.Step.FORCE
+                ? Optional.of(set.lineage())
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,14 @@
+package dev.akkad.sim.world;
+
+import dev.akkad.member.MemberInfo;
+import dev.akkad.member.state.MemberPorts;
+import java.util.List;
+
+/** Gossip decides nothing, and is not simulated. */
+public final class NoGossip implements MemberPorts.ClusterView {
+    @Override
+    public void leaderChanged(long leader, boolean selfLeads) {}
+
+    @Override
+    public void membersChanged(List<MemberInfo> members) {}
+}
