@@ -83,9 +83,11 @@ backup:
     caSecret: ""
   # The age recipients (age1...) to whom the backup is encrypted.
   encryptTo: []
-  # A secret whose key `identity` is the private key of one of them. Only the members' init containers get it.
+  # A secret whose key `identity` is the private key of one of them. Only init containers and the verification get it.
   # Without it, a cluster that has lost all its volumes waits for the key.
   identitySecret: ""
+  # When a CronJob proves that the newest revision can be restored, such as @daily. Empty = never.
+  verifySchedule: ""
   # Flags of `akkadctl backup run`, each as --name=value. A restore also gets those that begin with --s3-.
   extraArgs: []
   javaOptions: -Xmx1g

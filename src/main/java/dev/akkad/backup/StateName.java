@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Names one restored state, as GENERATION-SNAPSHOT-TIME-REVISION-BUMP. A revision alone does not, because users, leases and compactions change without one, and come from the snapshot.
+ * Names one restored state, as GENERATION-SNAPSHOT-TIME-REVISION-BUMP. A revision alone does not, because users, leases
+ * and compactions change without one, and come from the snapshot.
  */
 public record StateName(Points.Point point, long bump) {
     private static final Pattern FORM = Pattern.compile("N-N-N-N-N".replace("N", "(\\d{1,18})"));

@@ -27,10 +27,12 @@ import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
 
 /**
- * A target's owner, retention and recipients. A change creates the next version, so only one of two concurrent changes succeeds.
+ * A target's owner, retention and recipients. A change creates the next version, so only one of two concurrent changes
+ * succeeds.
  *
  * @param version 0 = the target has no record
- * @param damage why that version cannot be read. It is then empty, and the objects themselves decide, as in a target of an older release
+ * @param damage why that version cannot be read. It is then empty, and the objects themselves decide, as in a target of
+ *     an older release
  */
 public record TargetRecord(long version, Target content, Optional<String> damage) {
     private static final Pattern FORM = Pattern.compile("target-(\\d{6,18})");

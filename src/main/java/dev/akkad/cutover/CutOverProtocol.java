@@ -276,15 +276,14 @@ public final class CutOverProtocol<X extends Exception> {
         if (promotion == null) {
             return "";
         }
+        boolean isStranger = relation(seen, promotion) == Relation.UNRELATED;
         long atSource = seen.source().status().revision() - promotion.revision();
         return ". The target had copied revision %d; writes since then: %d at the target, %s at the source%s"
                 .formatted(
                         promotion.revision(),
                         seen.target().revision() - promotion.revision() - promotion.bump(),
-                        atSource < 0 ? "an unknown number" : Long.toString(atSource),
-                        relation(seen, promotion) == Relation.UNRELATED
-                                ? ". It has no record of following this source"
-                                : "");
+                        isStranger || atSource < 0 ? "an unknown number" : Long.toString(atSource),
+                        isStranger ? ". It has no record of following this source" : "");
     }
 
     /**

@@ -3,7 +3,8 @@ package dev.akkad.lineage;
 import java.util.OptionalLong;
 
 /**
- * A piece of data: a cluster, a directory, or a state in a backup. A caller that asks only whether two are of one history gives both the same revision.
+ * A piece of data: a cluster, a directory, or a state in a backup. A caller that asks only whether two are of one
+ * history gives both the same revision.
  *
  * @param clusterId 0 = not known
  */

@@ -48,8 +48,8 @@ final class FrontMode implements Supplier<@Nullable Mode> {
             directory.letFrontsServe();
         }
         if (directory.frontsServe()) {
-            LOG.warn(
-                    "the fronts serve, as they did under an older release; add --front-serves, which a replaced member needs");
+            LOG.warn("the fronts serve, as they did under an older release; add"
+                    + " --front-serves, which a replaced member needs");
         }
         return directory.frontsServe();
     }

@@ -387,7 +387,11 @@ public enum Scenario {
     /** The cluster is restored host by host, while old members run. */
     RESTORES(
             Script.RESTORES.setting() + OperatorActs.SETTINGS,
-            EnumSet.of(Defect.UNKNOWN_SNAPSHOT_TRUSTED, Defect.OTHER_SNAPSHOT_TRUSTED, Defect.EARLIER_RESTORE_TRUSTED)),
+            EnumSet.of(
+                    Defect.RESTORED_ADDRESSES_ALL,
+                    Defect.UNKNOWN_SNAPSHOT_TRUSTED,
+                    Defect.OTHER_SNAPSHOT_TRUSTED,
+                    Defect.EARLIER_RESTORE_TRUSTED)),
     /** A member is forced and the others return; a standby is promoted while a follower is away. */
     FORCINGS(
             Script.FORCINGS.setting() + OperatorActs.SETTINGS,

@@ -123,6 +123,20 @@ final class WaysOutIT {
 
     @ParameterizedTest
     @EnumSource(names = {"ETCD", "AKKAD"})
+    void sourceThatWentOnAfterADrillIsFencedOnlyByForce(Program from) {
+        Move move = new Move(from, AKKAD, 1).seeded();
+        move.awaitEqual(move.follow());
+        move.target.akkadctl("standby", "promote", "--force").ok();
+        move.source.put("live", "write");
+
+        assertFails(move.run("--fence"), "writes since then: 0 at the target, 1 at the source");
+        assertThat(takesWrites(move.source)).isTrue();
+        move.run("--fence", "--force").ok();
+        assertThat(takesWrites(move.source)).isFalse();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ETCD", "AKKAD"})
     void sourceWhoseTargetIsLostUnderTheFenceServesAgain(Program from) {
         Move move = new Move(from, AKKAD, 1).seeded();
         move.killAt(

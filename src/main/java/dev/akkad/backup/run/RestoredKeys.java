@@ -21,7 +21,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Tells by content whether a cluster was restored from a backup's past, for etcd and for snapshot files, which name no parent. Even after a compaction each key has its last put, with its revisions. One that equals a stored change is the evidence, and that needs no private key.
+ * Tells by content whether a cluster was restored from a backup's past, for etcd and for snapshot files, which name no
+ * parent. Even after a compaction each key has its last put, with its revisions. One that equals a stored change is the
+ * evidence, and that needs no private key.
  */
 record RestoredKeys(Repository repository, Catalog catalog, Source source) {
     private static final int PAGE_KEYS = 5_000;

@@ -25,7 +25,8 @@ final class Tenure {
     }
 
     /**
-     * Records the owner and this process's flags. Call when every check has passed, and before anything else is written. Returns false if the record has changed since those checks.
+     * Records the owner and this process's flags. Call when every check has passed, and before anything else is
+     * written. Returns false if the record has changed since those checks.
      */
     synchronized boolean claim(TargetRecord found, Catalog catalog, Origin owner, long generation) throws IOException {
         Retention retention = found.retention(

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends and judges each {@link Summons}. The flags of a cluster's first member may name only itself, so without its data it founds that cluster again, and asks nobody. Thread-safe.
+ * Sends and judges each {@link Summons}. The flags of a cluster's first member may name only itself, so without its
+ * data it founds that cluster again, and asks nobody. Thread-safe.
  */
 public final class Summonses {
     /** What a lone founder has taken by then is set aside without asking an operator. */
@@ -67,7 +68,8 @@ public final class Summonses {
     }
 
     /**
-     * The id of the member whose flags name only itself, since the cluster id derives from it alone; with its peer URLs, or those of its successor.
+     * The id of the member whose flags name only itself, since the cluster id derives from it alone; with its peer
+     * URLs, or those of its successor.
      */
     Optional<Map.Entry<Long, List<String>>> founder(Machine machine) {
         return Stream.concat(

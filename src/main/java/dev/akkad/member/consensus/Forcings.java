@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes and finds the entry with which {@code --force-new-cluster} begins a history. It shares a journal record with the removals, so no crash parts them.
+ * Writes and finds the entry with which {@code --force-new-cluster} begins a history. It shares a journal record with
+ * the removals, so no crash parts them.
  */
 final class Forcings {
     private static final int ENTRY_BYTES_MAX = 512;

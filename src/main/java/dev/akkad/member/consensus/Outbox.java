@@ -8,6 +8,7 @@ import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerHistories;
 import dev.akkad.member.state.PeerSizes;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.raft.Entry;
@@ -21,7 +22,6 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +52,7 @@ final class Outbox {
     private final PeerSizes sizes;
     private final Drops drops;
     private final Clock clock;
-    private final LongSupplier history;
+    private final PeerHistories histories;
     private final SortedMap<Long, Peer> peers = new TreeMap<>();
     private long undeliverable;
 
@@ -82,17 +82,16 @@ final class Outbox {
         }
     }
 
-    Outbox(PeerTransport transport, PeerSizes sizes, Drops drops, Clock clock, LongSupplier history) {
+    Outbox(PeerTransport transport, PeerSizes sizes, Drops drops, Clock clock, PeerHistories histories) {
         this.transport = transport;
         this.sizes = sizes;
         this.drops = drops;
         this.clock = clock;
-        this.history = history;
+        this.histories = histories;
     }
 
     static Outbox of(MemberEnvironment env, PeerState peers) {
-        return new Outbox(
-                peers.transport(), peers.sizes, env.meters().peers().drops, env.clock(), peers.histories::own);
+        return new Outbox(peers.transport(), peers.sizes, env.meters().peers().drops, env.clock(), peers.histories);
     }
 
     /** Notes a received message: forwarded proposals and reads show that the peer has waiting clients. */
@@ -176,10 +175,10 @@ final class Outbox {
     }
 
     private void send(long to, PeerTransport.Lane lane, List<Message> messages) {
-        if (messages.isEmpty()) {
+        if (messages.isEmpty() || !histories.mayAddress(to)) {
             return;
         }
-        CompositeBytes payload = PeerCodec.encodeBatch(new PeerMessage.RaftBatch(messages, history.getAsLong()));
+        CompositeBytes payload = PeerCodec.encodeBatch(new PeerMessage.RaftBatch(messages, histories.own()));
         if (sizes.mayTake(to, payload.length())) {
             transport.send(to, lane, payload);
             return;

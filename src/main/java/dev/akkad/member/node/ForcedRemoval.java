@@ -45,8 +45,10 @@ final class ForcedRemoval {
         } else if (now >= ledUntilMillis) {
             refuse.accept(
                     ("member %x has removed this member with --force-new-cluster, after revision %d. This member has"
-                                    + " revision %d and %d later log entries, so it may have writes that the new cluster lacks."
-                                    + " Its files are unchanged. If they are the right ones, stop the forced cluster and start"
+                                    + " revision %d and %d later log entries, so it may"
+                                    + " have writes that the new cluster lacks."
+                                    + " Its files are unchanged. If they are the right"
+                                    + " ones, stop the forced cluster and start"
                                     + " this member again; if not, move them aside and add it as a new member")
                             .formatted(from, forcing.revision(), machine.revision(), unapplied));
         }

@@ -51,7 +51,7 @@ final class HistoryGuard {
     private final PeerHistories histories;
     private final ActorRef<GuardianCommand> guardian;
 
-    /** For a member that is still as it was restored: by history, whether an earlier disk of it has served there. */
+    /** For a member that started as it was restored: by history, whether an earlier disk of it has served there. */
     private final Map<Long, Boolean> hasServedIn = new ConcurrentHashMap<>();
 
     HistoryGuard(MemberContext member, ActorRef<GuardianCommand> guardian) {
@@ -67,8 +67,13 @@ final class HistoryGuard {
     boolean admitsPing(long from, PeerMessage.RoundTrip trip) {
         Lineage theirs = Lineage.of(trip.history(), trip.source());
         boolean isNews = !histories.announcedBy(from).equals(Optional.of(theirs));
+        noteFirstId(from, theirs.id());
         histories.told(from, theirs, env.clock().monotonicMillis());
         Verdict verdict = judge(theirs);
+        histories.admit(from, verdict == Verdict.ADMITTED);
+        if (verdict == Verdict.UNCONFIRMED && !trip.echo()) {
+            peerState.send(from, new PeerMessage.AmIKnown());
+        }
         if (verdict == Verdict.ADMITTED || verdict == Verdict.UNCONFIRMED) {
             return true;
         }
@@ -93,12 +98,21 @@ final class HistoryGuard {
         Lineage theirs = announced.orElse(Lineage.UNKNOWN);
         long named = historyIn(message);
         if (named != 0 && named != theirs.id()) {
+            noteFirstId(from, named);
             theirs = Lineage.of(named, theirs.id() == 0 ? theirs.snapshot() : 0);
         }
         Verdict verdict = judge(theirs);
+        histories.admit(from, verdict == Verdict.ADMITTED && announced.isPresent());
         if (message instanceof PeerMessage.YouAreKnown known && verdict == Verdict.UNCONFIRMED) {
-            hasServedIn.put(theirs.id(), known.started());
+            Machine machine = machineState.opened();
+            hasServedIn.putIfAbsent(
+                    theirs.id(),
+                    known.started()
+                            && (machine == null
+                                    || !machine.isPublished(env.settings().memberId())));
             return false;
+        } else if (message instanceof PeerMessage.YouAreRemoved) {
+            return believesRemoval(from, verdict, announced);
         } else if (message instanceof PeerMessage.AmIKnown || message instanceof PeerMessage.YouAreKnown) {
             return verdict != Verdict.OTHER_HISTORY || drop(from, verdict); // a wiped founder must learn what it is
         } else if (announced.isEmpty() && own().isFromSnapshot() && (named == 0 || histories.own() == 0)) {
@@ -111,6 +125,24 @@ final class HistoryGuard {
                 && isLoneFounder()
                 && !histories.isDismissed(theirs.id())) {
             histories.contest(env.clock().monotonicMillis());
+        }
+        return verdict == Verdict.ADMITTED || drop(from, verdict);
+    }
+
+    /** A peer that was restored alike and had no id a moment ago has it from this restore. */
+    private void noteFirstId(long peer, long id) {
+        if (id != 0 && histories.own() == 0 && histories.announcedBy(peer).equals(Optional.of(own()))) {
+            hasServedIn.putIfAbsent(id, false);
+        }
+    }
+
+    /** A ping precedes that message, except from a release without ids. */
+    private boolean believesRemoval(long from, Verdict verdict, Optional<Lineage> announced) {
+        if (announced.isEmpty()) {
+            return histories.own() == 0 && histories.lineage().kind() != Lineage.Kind.RESTORED;
+        }
+        if (verdict == Verdict.UNCONFIRMED) {
+            hasServedIn.putIfAbsent(announced.get().id(), true);
         }
         return verdict == Verdict.ADMITTED || drop(from, verdict);
     }
@@ -155,8 +187,7 @@ final class HistoryGuard {
         if (hasServed != null) {
             return hasServed ? Verdict.OTHER_HISTORY : Verdict.ADMITTED;
         }
-        boolean isAsRestored = Math.max(histories.replayedIndex(), machineState.appliedIndex()) <= RestoreArea.INDEX;
-        return isAsRestored ? Verdict.UNCONFIRMED : Verdict.ADMITTED;
+        return histories.replayedIndex() <= RestoreArea.INDEX ? Verdict.UNCONFIRMED : Verdict.ADMITTED;
     }
 
     private boolean isLoneFounder() {
@@ -185,8 +216,10 @@ final class HistoryGuard {
         if (verdict == Verdict.OTHER_SNAPSHOT) {
             return OTHER_SNAPSHOT;
         } else if (histories.own() == 0) {
-            return ("this member has served in history %x before, which the majority still runs, and was restored since."
-                            + " Its files are unchanged. Stop the other members and restore them too, or replace this member"
+            return ("this member has served in history %x before, which the"
+                            + " majority still runs, and was restored since."
+                            + " Its files are unchanged. Stop the other members and"
+                            + " restore them too, or replace this member"
                             + " with an empty one")
                     .formatted(theirs.id());
         }

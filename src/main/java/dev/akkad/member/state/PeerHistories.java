@@ -18,6 +18,7 @@ public final class PeerHistories {
     private record Announcement(Lineage lineage, long atMillis) {}
 
     private final Map<Long, Announcement> announcements = new ConcurrentHashMap<>();
+    private final Set<Long> admitted = ConcurrentHashMap.newKeySet();
     private volatile Supplier<Lineage> applied = () -> Lineage.UNKNOWN;
     private volatile Lineage stored = Lineage.UNKNOWN;
     private volatile long storedIndex;
@@ -120,6 +121,21 @@ public final class PeerHistories {
         announcements.forEach((peer, last) -> foreign.put(peer, last.lineage().id()));
         foreign.values().removeIf(id -> id == 0 || own == 0 || id == own);
         return foreign;
+    }
+
+    /** The guard's last verdict on a peer. */
+    public void admit(long peer, boolean isAdmitted) {
+        if (isAdmitted && own() == 0) {
+            admitted.add(peer);
+        } else {
+            admitted.remove(peer);
+        }
+    }
+
+    /** Until a restored member has its id, an old member cannot tell its messages from those of its own history. */
+    public boolean mayAddress(long peer) {
+        Lineage own = lineage();
+        return own.id() != 0 || own.kind() != Lineage.Kind.RESTORED || admitted.contains(peer);
     }
 
     /** @param histories those against which an operator has decided */

@@ -14,7 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The record of a lone founder that has stopped for an older history. Its text is stored data: a line {@code history=HEX}, a line {@code rejoins=BOOLEAN}, and for each peer a line {@code peer=URL,URL NAME}.
+ * The record of a lone founder that has stopped for an older history. Its text is stored data: a line
+ * {@code history=HEX}, a line {@code rejoins=BOOLEAN}, and for each peer a line {@code peer=URL,URL NAME}.
  *
  * @param history the id of the older one
  * @param rejoins false until an operator has chosen

@@ -82,6 +82,7 @@ final class ChartIT {
             audit.enabled=true,audit.level=all | --audit-level=all
             limits[0].client=batch,limits[0].calls-per-second=2000000 | "calls-per-second":2000000
             backup.enabled=true,backup.target=s3://b/p,backup.encryptTo={age1a,age1b} | --encrypt-to=age1a,age1b
+            backup.enabled=true,backup.target=s3://b/p,backup.verifySchedule=@daily,backup.identitySecret=k | --newest
             monitoring.podMonitor.enabled=true,monitoring.labels.release=prometheus | kind: PodMonitor
             monitoring.rules.enabled=true,backup.enabled=true,backup.target=s3://b/p | backup", namespace="store"
             monitoring.dashboard.enabled=true | grafana_dashboard

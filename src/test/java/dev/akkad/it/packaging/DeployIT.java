@@ -257,7 +257,7 @@ final class DeployIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"akkad.service", "akkad-backup.service"})
+    @ValueSource(strings = {"akkad.service", "akkad-backup.service", "akkad-backup-verify.service"})
     void theUnitIsValidAndHasLowExposure(String name) throws Exception {
         install();
         Path unit = root.resolve(name);

@@ -10,6 +10,7 @@ import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.state.PeerHistories;
 import dev.akkad.member.state.PeerSizes;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Message;
@@ -27,7 +28,7 @@ final class OutboxTest {
     private final ManualClock clock = new ManualClock();
     private final PeerSizes sizes = new PeerSizes();
     private final Drops drops = new Drops();
-    private final Outbox outbox = new Outbox(new Wire(), sizes, drops, clock, () -> 0);
+    private final Outbox outbox = new Outbox(new Wire(), sizes, drops, clock, new PeerHistories());
 
     @Test
     void messagesOfOneTurnLeaveAsOnePayloadForEachLane() {
