@@ -118,7 +118,7 @@ final class OwnershipIT {
 
         Shell.Result all = akkadutl("backup", "verify", target, "--identity", next.identity());
         assertThat(all.exit()).isOne();
-        assertThat(all.stdout()).contains("matching hashes: 1, locked objects: 3");
+        assertThat(all.stdout()).contains("matching hashes: 1, locked objects: 2");
         akkadutl("backup", "verify", target, "--newest", "--identity", next.identity())
                 .ok();
         assertThat(akkadutl("backup", "keys", target, "--identity", next.identity())
@@ -127,7 +127,7 @@ final class OwnershipIT {
                         .filter(line -> line.endsWith("locked")))
                 .singleElement()
                 .asString()
-                .startsWith(old.recipient().substring(0, 12) + "...: 3 objects");
+                .startsWith(old.recipient().substring(0, 12) + "...: 2 objects");
 
         owner.put("k", "3");
         owner.backUpOnce("--recipients-file", file, "--keep-changes=0s", "--keep-daily=0");

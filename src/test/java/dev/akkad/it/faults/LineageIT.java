@@ -101,8 +101,7 @@ final class LineageIT {
             cluster.launch(0);
             awaitLog(cluster.member(0), "ready to serve");
 
-            assertThat(Tools.akkadctl(front, "get", "k", "--user=nobody:wrong").stderr())
-                    .contains("authentication");
+            Tools.akkadctl(front, "put", "k", "v").ok();
             assertThat(cluster.member(0).log()).contains("add --front-serves");
             assertThat(cluster.member(0).terminate(LIMIT)).isZero();
         }

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Tier;
+import dev.akkad.backup.Catalog;
+import dev.akkad.backup.Heartbeat;
 import dev.akkad.backup.Tools;
+import dev.akkad.backup.storage.DirectoryStorage;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
 import dev.akkad.server.ActorMember;
@@ -15,6 +18,10 @@ import dev.akkad.server.flags.ExitCode;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Released;
 import dev.akkad.store.SnapshotFile;
+import dev.akkad.store.directory.DataDirLayout;
+import dev.akkad.store.directory.IdentityFile;
+import dev.akkad.store.directory.RebuildFiles;
+import dev.akkad.store.directory.Supersession;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +67,7 @@ final class ReleasedDataTest {
 
     /** The hashes are those that the cluster gave while it was backed up. */
     @ParameterizedTest
-    @ValueSource(strings = {"format-1", "format-1-indexed", "c37a5dea", "encrypted", "12081054"})
+    @ValueSource(strings = {"format-1", "format-1-indexed", "c37a5dea", "encrypted", "12081054", "owned"})
     void aReleasedBackupRestoresEveryRevision(String name) throws IOException {
         Path sample = BACKUPS.resolve(name);
         Path backup = sample.resolve("backup");
@@ -96,6 +103,31 @@ final class ReleasedDataTest {
                                     ttls.add(Lease.decode(Bytes.wrap(value)).ttlSeconds()));
             assertThat(ttls).containsExactly(3600L);
         }
+    }
+
+    @Test
+    void releasedRecordsOfADirectoryKeepTheirMeaning() throws IOException {
+        Path data = new Released("lineage", "forced").unpackTo(root.resolve("data"));
+
+        assertThat(Tools.akkadutl("lineage", "show", data).stdout())
+                .startsWith(Files.readString(Path.of("src/test/resources/released/lineage/lineage.txt")));
+        assertThat(new RebuildFiles(data).supersession())
+                .contains(new Supersession(0xa1b2, false, Map.of("a2", List.of("https://a2:2380", "https://b2:2380"))));
+        assertThat(new RebuildFiles(data).dismissed()).containsExactly(0xc3d4L);
+        assertThat(IdentityFile.read(new DataDirLayout(data)).frontsServe()).isTrue();
+    }
+
+    @Test
+    void releasedRecordsOfATargetKeepTheirMeaning() throws IOException {
+        Path backup = BACKUPS.resolve("owned/backup");
+
+        assertThat(backup.resolveSibling("lineage.txt"))
+                .hasContent(Tools.akkadutl("lineage", "show", backup).ok());
+        assertThat(backup.resolveSibling("keys.txt"))
+                .hasContent(Tools.akkadutl("backup", "keys", backup).ok());
+        assertThat(new Catalog(new DirectoryStorage(backup).list()).heartbeats(1))
+                .extracting(Heartbeat::revision)
+                .containsExactly(2L, 3L);
     }
 
     /** A plain backup must ignore the key that it is given. */
