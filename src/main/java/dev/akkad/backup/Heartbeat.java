@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * @param revision the last that was stored
  * @param isIdle whether the cluster had no later one
  * @param running for how long after that time the process counts as running; 0 = it has ended
- * @param expected within what time some process of the owner should be heard of again
+ * @param next within what time it should be heard of again, or the next run of a regular job
+ * @param expected the longest silence that is no reason to worry
  */
 public record Heartbeat(
         Instant time,
@@ -24,9 +25,10 @@ public record Heartbeat(
         long revision,
         boolean isIdle,
         Duration running,
+        Duration next,
         Duration expected) {
     private static final Pattern FORM =
-            Pattern.compile("heartbeat-N-N-N-N-(idle|busy)-N-N".replace("N", "(\\d{1,18})"));
+            Pattern.compile("heartbeat-N-N-N-N-(idle|busy)-N-N-N".replace("N", "(\\d{1,18})"));
 
     static Optional<Heartbeat> parse(String name) {
         Matcher parts = FORM.matcher(name);
@@ -39,7 +41,8 @@ public record Heartbeat(
                         number.applyAsLong(4),
                         parts.group(5).equals("idle"),
                         Duration.ofSeconds(number.applyAsLong(6)),
-                        Duration.ofSeconds(number.applyAsLong(7))))
+                        Duration.ofSeconds(number.applyAsLong(7)),
+                        Duration.ofSeconds(number.applyAsLong(8))))
                 : Optional.empty();
     }
 
@@ -48,13 +51,14 @@ public record Heartbeat(
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "heartbeat-%d-%d-%d-%d-%s-%d-%d",
+                "heartbeat-%d-%d-%d-%d-%s-%d-%d-%d",
                 time.toEpochMilli(),
                 process,
                 generation,
                 revision,
                 isIdle ? "idle" : "busy",
                 running.toSeconds(),
+                next.toSeconds(),
                 expected.toSeconds());
     }
 }

@@ -34,7 +34,7 @@ public record Retention(Duration changes, int days) {
     /** A leap of the revision by this much is a restore: etcd's manual and akkad's default both add a billion. */
     private static final long BUMP_MIN = 500_000_000;
 
-    public static final Retention DEFAULT = new Retention(Duration.ofHours(48), 30);
+    public static final Retention DEFAULT = new Retention(Duration.ofDays(2), 30);
 
     /** As far as flags name it. */
     public record Given(Optional<Duration> changes, Optional<Integer> days) {
@@ -66,11 +66,17 @@ public record Retention(Duration changes, int days) {
                                 && !catalog.isPruned(name))
                         .findFirst()
                         .map(oldest -> Objects.requireNonNullElse(snapshots.floor(oldest), snapshots.first()))
-                        .map(base -> Duration.between(base.time(), now))
+                        .map(base -> ageOf(base, snapshots.last(), now))
                         .orElse(Duration.ZERO);
         // Today's first snapshot must not push the oldest day out.
         int today = day(snapshots.last()).equals(LocalDate.ofInstant(now, ZoneOffset.UTC)) ? 0 : 1;
         return new Retention(Duration.ofHours(age.toHours() + 1), days + today).atLeast(DEFAULT);
+    }
+
+    /** A pause after the last snapshot counts as at most one part, as in {@link #horizon}. */
+    private static Duration ageOf(Name base, Name last, Instant now) {
+        Duration span = Duration.between(base.time(), last.time());
+        return Collections.min(List.of(Duration.between(base.time(), now), span.plus(span.dividedBy(PARTS - 1))));
     }
 
     private static LocalDate day(Name snapshot) {

@@ -133,6 +133,12 @@ public record TargetRecord(long version, Target content, Optional<String> damage
                 : content.getRecipients(content.getRecipientsCount() - 1).getId();
     }
 
+    /** Whether the current recipients came from both flags. */
+    public boolean hasTwoSources() {
+        return recipients() != 0
+                && content.getRecipients(content.getRecipientsCount() - 1).getHasTwoSources();
+    }
+
     /** Of a current or former set; empty if it was never recorded. */
     public List<String> abbreviationsOf(long recipients) {
         return content.getRecipientsList().stream()
@@ -141,7 +147,7 @@ public record TargetRecord(long version, Target content, Optional<String> damage
                 .toList();
     }
 
-    public TargetRecord withRecipients(Recipients current) {
+    public TargetRecord withRecipients(Recipients current, boolean hasTwoSources) {
         if (current.isEmpty()) {
             return this;
         }
@@ -151,8 +157,10 @@ public record TargetRecord(long version, Target content, Optional<String> damage
         return with(content.toBuilder()
                 .clearRecipients()
                 .addAllRecipients(former.subList(Math.max(0, former.size() - RECIPIENT_SETS_MAX), former.size()))
-                .addRecipients(
-                        RecipientSet.newBuilder().setId(current.id()).addAllAbbreviations(current.abbreviations())));
+                .addRecipients(RecipientSet.newBuilder()
+                        .setId(current.id())
+                        .setHasTwoSources(hasTwoSources)
+                        .addAllAbbreviations(current.abbreviations())));
     }
 
     private TargetRecord with(Target.Builder changed) {

@@ -3,10 +3,12 @@ package dev.akkad.lineage;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.ProtoReader;
 import dev.akkad.base.ProtoWriter;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Calendar;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,7 +143,7 @@ public record Lineage(
     public String sentence() {
         String subject = id == 0 ? "The history has no id, and" : "History " + Long.toHexString(id);
         String source = parent == null ? "" : parent.asSource();
-        String time = timeMillis == 0 ? "" : " at " + Instant.ofEpochSecond(timeMillis / 1000);
+        String time = timeMillis == 0 ? "" : " at " + utc(timeMillis);
         return subject
                 + switch (kind) {
                     case UNKNOWN -> " has no record of its origin.";
@@ -152,6 +154,15 @@ public record Lineage(
                     case FORCED -> " was forced" + time + " from revision " + revision + source + ".";
                     case PROMOTED -> " was promoted after it had copied revision " + revision + source + ".";
                 };
+    }
+
+    private static String utc(long millis) {
+        Calendar time = new Calendar.Builder()
+                .setCalendarType("iso8601")
+                .setTimeZone(TimeZone.getTimeZone("UTC"))
+                .setInstant(millis)
+                .build();
+        return String.format(Locale.ROOT, "%1$tFT%1$tTZ", time);
     }
 
     private String asSource() {

@@ -1,12 +1,14 @@
 package dev.akkad.server;
 
 import dev.akkad.base.Shell;
+import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.member.join.JoinFiles;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.directory.Identity;
 import dev.akkad.store.directory.RebuildFiles;
 import dev.akkad.store.directory.Supersession;
+import dev.akkad.store.state.TableStore;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -108,6 +110,19 @@ final class PilotFiles implements JoinFiles {
     @Override
     public void supersede(Supersession supersession) throws IOException {
         files.supersede(supersession);
+    }
+
+    @Override
+    public void checkSupersession() throws IOException {
+        if (files.isSuperseded()) {
+            try (DataDir directory = open();
+                    TableStore store = directory.openStore()) {
+                long own = LineageRecords.stored(store).id();
+                if (files.supersession().filter(found -> found.history() == own).isPresent()) {
+                    files.reinstate();
+                }
+            }
+        }
     }
 
     @Override

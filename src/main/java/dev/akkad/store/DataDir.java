@@ -255,6 +255,7 @@ public final class DataDir implements Closeable {
             }
             return;
         }
+        var unused = new RebuildFiles(layout.root()).forgetDismissals(); // they were for other files
         Directories.syncName(layout.root());
         Directories.syncName(layout.member());
         // Write the identity last: if it exists, so does the rest; if not, the next start begins again.

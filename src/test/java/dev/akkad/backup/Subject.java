@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import dev.akkad.Judges;
+import dev.akkad.backup.storage.DirectoryStorage;
+import dev.akkad.backup.storage.Storage;
 import dev.akkad.cli.print.Prefixes;
 import dev.akkad.client.Address;
 import dev.akkad.client.Client;
@@ -31,6 +33,8 @@ import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,6 +83,19 @@ public final class Subject implements AutoCloseable {
                 .toArray());
         result.ok();
         return result.stderr();
+    }
+
+    /** The flag with which another cluster displaces the target's owner. */
+    public String takeOverFlag() {
+        try (Storage storage = new DirectoryStorage(target())) {
+            return "--take-over-from="
+                    + TargetRecord.read(storage, new Catalog(storage.list()))
+                            .owner()
+                            .orElseThrow()
+                            .id();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the snapshot file. */

@@ -2,6 +2,7 @@ package dev.akkad.backup.run;
 
 import dev.akkad.backup.Catalog;
 import dev.akkad.backup.Comparison;
+import dev.akkad.backup.Heartbeat;
 import dev.akkad.backup.Name;
 import dev.akkad.backup.Name.Kind;
 import dev.akkad.backup.Origin;
@@ -156,12 +157,20 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
         run.workspace().log("generation " + generation + " continues after revision " + last.getRevision());
         Change change = Change.newBuilder()
                 .setRevision(last.getRevision())
-                .setTime(last.getTime())
+                .setTime(currentUntil(last, catalog.heartbeats(generation)))
                 .addAllEvents(events.get())
                 .build();
         Instant began = start(generation).map(Continuity::timeOf).orElse(Instant.EPOCH);
         return Optional.of(
                 new Tail(generation, began, found.cluster(), change, source.batchedFeed(last.getRevision() + 1)));
+    }
+
+    /** The next change is known to be later than this. */
+    private static long currentUntil(Header last, List<Heartbeat> beats) {
+        return beats.stream()
+                .filter(beat -> beat.isIdle() && beat.revision() == last.getRevision())
+                .mapToLong(beat -> beat.time().toEpochMilli())
+                .reduce(last.getTime(), Math::max);
     }
 
     private Comparison end(Catalog catalog, long generation) throws IOException {

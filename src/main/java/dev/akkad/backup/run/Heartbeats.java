@@ -21,11 +21,15 @@ final class Heartbeats {
     private static final long INTERVAL_SECONDS_MIN = 4;
     private static final long INTERVAL_SECONDS_MAX = 60;
 
+    /** Runs that are closer together are an operator's, not a schedule's. */
+    private static final Duration CADENCE_MIN = Duration.ofMinutes(2);
+
     private final Run run;
     private final long process = ThreadLocalRandom.current().nextLong(1L << 40);
     private Optional<Heartbeat> last = Optional.empty();
     private Deadline next = Deadline.after(Duration.ZERO);
     private boolean hasEnded;
+    private Duration cadence = Duration.ZERO;
 
     Heartbeats(Run run) {
         this.run = run;
@@ -33,6 +37,18 @@ final class Heartbeats {
 
     boolean isOwn(Heartbeat beat) {
         return beat.process() == process;
+    }
+
+    /** Learns from its previous run how often a job runs. */
+    synchronized void follow(List<Heartbeat> earlier) {
+        if (run.settings().once() && last.isEmpty() && !earlier.isEmpty()) {
+            Duration since = Duration.between(
+                    earlier.get(earlier.size() - 1).time(), run.clocks().now());
+            cadence = since.compareTo(CADENCE_MIN) < 0
+                    ? Duration.ZERO
+                    : Collections.min(List.of(
+                            since.plus(since.dividedBy(2)), run.settings().staleAfter()));
+        }
     }
 
     private Duration interval() {
@@ -78,6 +94,7 @@ final class Heartbeats {
                 stored,
                 seen.getKey() <= stored,
                 running,
+                Collections.max(List.of(running, cadence)),
                 Collections.max(List.of(running, expected)));
         Storage storage = run.repository().storage();
         storage.create(beat.toString(), out -> {});

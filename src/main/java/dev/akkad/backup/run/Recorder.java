@@ -99,7 +99,7 @@ final class Recorder {
 
     void requireOwnTarget() throws Failure {
         if (isTargetShared) {
-            throw sharedTarget();
+            throw sharedTarget().withHint("akkadctl: this run has stored its cluster, in a new generation");
         }
     }
 

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * Tells by content whether a cluster was restored from a backup's past, for etcd and for snapshot files, which name no
- * parent. Even after a compaction each key has its last put, with its revisions. One that equals a stored change is the
- * evidence, and that needs no private key.
+ * parent. Even after a compaction each key has its last put, with its revisions. Most of those that can be compared
+ * must equal the stored changes, which needs no private key.
  */
 record RestoredKeys(Repository repository, Catalog catalog, Source source) {
     private static final int PAGE_KEYS = 5_000;
@@ -35,10 +35,12 @@ record RestoredKeys(Repository repository, Catalog catalog, Source source) {
         NavigableMap<Long, ByteString> keys = keysByRevision();
         long newest = catalog.newestGeneration();
         for (long generation = newest; generation > Math.max(0, newest - GENERATIONS_MAX); generation--) {
+            int balance = 0;
             for (Name name : candidates(generation, keys)) {
-                if (hasPutOf(name, keys)) {
-                    return true;
-                }
+                balance += evidenceOf(name, keys);
+            }
+            if (balance > 0) {
+                return true;
             }
         }
         return false;
@@ -54,12 +56,17 @@ record RestoredKeys(Repository repository, Catalog catalog, Source source) {
                 .setLimit(PAGE_KEYS);
         for (int pages = 0; pages < PAGES_MAX; pages++) {
             RangeResponse page = source.read(request);
-            page.getKvsList().forEach(kv -> keys.put(kv.getModRevision(), kv.getKey()));
+            page.getKvsList()
+                    .forEach(kv -> keys.merge(
+                            kv.getModRevision(),
+                            kv.getKey(),
+                            (one, other) -> one.equals(other) ? one : ByteString.EMPTY));
             if (!page.getMore()) {
                 break;
             }
             request.setKey(page.getKvs(page.getKvsCount() - 1).getKey());
         }
+        keys.values().removeIf(ByteString::isEmpty); // the order of a transaction's puts is not known
         return keys;
     }
 
@@ -78,21 +85,25 @@ record RestoredKeys(Repository repository, Catalog catalog, Source source) {
                 .toList();
     }
 
-    private boolean hasPutOf(Name name, NavigableMap<Long, ByteString> keys)
+    /** 1 for an equal put, -1 for another, and 0 if nothing can be compared. */
+    private int evidenceOf(Name name, NavigableMap<Long, ByteString> keys)
             throws IOException, RpcException, InterruptedException {
         Comparison stored;
         try {
             stored = repository.comparison(name);
         } catch (DamagedException e) {
-            return false; // a verification reports it
+            return 0; // a verification reports it
         }
         Map.Entry<Long, ByteString> key = keys.floorEntry(stored.header().getRevision());
         if (key == null || !stored.hasEvents() || stored.skipTo(key.getKey()) != key.getKey()) {
-            return false;
+            return 0;
         }
         List<Event> put = source.read(RangeRequest.newBuilder().setKey(key.getValue())).getKvsList().stream()
                 .map(kv -> Event.newBuilder().setKv(kv).build())
                 .toList();
-        return stored.accepts(put) && (stored.isDone() || stored.header().getRecipients() == 0);
+        if (!stored.accepts(put)) {
+            return -1;
+        }
+        return stored.isDone() || stored.header().getRecipients() == 0 ? 1 : 0;
     }
 }

@@ -22,6 +22,7 @@ record Settings(
         Duration callTimeout,
         Duration staleAfter,
         boolean once,
+        boolean hasTwoRecipientFlags,
         String takesOverFrom) {
     /** Suits a daily job. */
     private static final Duration STALE_AFTER_ONCE = Duration.ofHours(25);
@@ -39,6 +40,7 @@ record Settings(
                 positive(flags, "command-timeout"),
                 staleAfter(flags),
                 flags.isSet("once"),
+                flags.isGiven("encrypt-to") && flags.isGiven("recipients-file"),
                 flags.text("take-over-from"));
     }
 

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,29 +65,54 @@ final class Succession {
                 || owner.id().equalsIgnoreCase(run.settings().takesOverFrom())) {
             return true;
         }
-        if (relation == Relation.UNRELATED && awaited == null && !isRestored(cluster, former, catalog)) {
+        boolean wasOwner = former.stream().anyMatch(cluster::hasIdsOf);
+        // A successor from a snapshot file names no parent. One that was founded empty is an operator's choice.
+        boolean returns = wasOwner && owner.lineage().snapshot() != Lineage.NO_SNAPSHOT;
+        if (relation == Relation.UNRELATED && awaited == null && !returns && !isRestored(cluster, former, catalog)) {
             throw refusal(owner, "cluster " + cluster + " is not known to be restored from it");
         }
         // An owner that outlived the restore has been cloned, and a short silence is more likely an outage.
-        boolean wasOwner = former.stream().anyMatch(cluster::hasIdsOf);
+
         long born = cluster.lineage().kind() == Lineage.Kind.PROMOTED
                 ? 0
                 : cluster.lineage().timeMillis();
+        Function<Heartbeat, Duration> silence =
+                beat -> born != 0 && beat.time().toEpochMilli() > born ? beat.expected() : beat.next();
+        // A job's last run may have been for this very cluster.
+        boolean mayBeOwner = wasOwner || relation == Relation.UNKNOWN;
         return hasStopped(
-                lastSign(catalog, wasOwner || born == 0 ? Instant.MAX : Instant.ofEpochMilli(born), written),
+                lastSign(catalog, mayBeOwner ? Heartbeat::running : silence, written),
                 () -> refusal(owner, "that cluster is still being backed up"));
     }
 
     /** A process that has exited for its outdated recipients is restarted with them, and must not bring them back. */
     boolean permitsRecipients(TargetRecord record, Catalog catalog) throws Failure, InterruptedException {
         run.tenure().requireOwnRecipients(record);
+        if (record.hasTwoSources()
+                && !run.settings().hasTwoRecipientFlags()
+                && !run.repository()
+                        .recipients()
+                        .abbreviations()
+                        .containsAll(record.abbreviationsOf(record.recipients()))) {
+            throw new Failure(
+                            Failure.ERROR,
+                            "this run would drop a recipient of "
+                                    + run.repository().storage())
+                    .withHint(
+                            "akkadctl: pass both --encrypt-to and --recipients-file; they may name the same recipient");
+        }
         long own = run.repository().recipients().id();
         boolean isFormer =
                 own != record.recipients() && !record.abbreviationsOf(own).isEmpty();
         return !isFormer
                 || hasStopped(
-                        lastSign(catalog, Instant.MAX, Instant.EPOCH),
+                        lastSign(catalog, Succession::untilRestart, Instant.EPOCH),
                         () -> run.tenure().outdatedRecipients(record));
+    }
+
+    /** A service that was stopped is expected again soon. */
+    private static Duration untilRestart(Heartbeat beat) {
+        return beat.expected().compareTo(WAIT_MAX) < 0 ? beat.expected() : beat.running();
     }
 
     private boolean isRestored(Origin cluster, List<Origin> former, Catalog catalog)
@@ -96,13 +122,13 @@ final class Succession {
                         && new RestoredKeys(run.repository(), catalog, source).exist();
     }
 
-    private Sign lastSign(Catalog catalog, Instant born, Instant written) {
+    private Sign lastSign(Catalog catalog, Function<Heartbeat, Duration> silence, Instant written) {
         List<Heartbeat> beats = catalog.heartbeats(catalog.newestGeneration());
         Map<Long, Heartbeat> byProcess = new HashMap<>();
         beats.forEach(beat -> byProcess.put(beat.process(), beat));
         return byProcess.values().stream()
                 .filter(beat -> !run.heartbeats().isOwn(beat))
-                .map(beat -> new Sign(beat.time(), beat.time().isAfter(born) ? beat.expected() : beat.running()))
+                .map(beat -> new Sign(beat.time(), silence.apply(beat)))
                 .max(Comparator.comparing(Sign::end))
                 .orElse(new Sign(
                         written,

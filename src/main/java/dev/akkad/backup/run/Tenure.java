@@ -29,10 +29,11 @@ final class Tenure {
      * written. Returns false if the record has changed since those checks.
      */
     synchronized boolean claim(TargetRecord found, Catalog catalog, Origin owner, long generation) throws IOException {
+        run.heartbeats().follow(catalog.heartbeats());
         Retention retention = found.retention(
                 run.settings().retention(), catalog, run.clocks().now());
         TargetRecord wanted = found.withOwner(owner, generation)
-                .withRecipients(run.repository().recipients());
+                .withRecipients(run.repository().recipients(), run.settings().hasTwoRecipientFlags());
         Optional<TargetRecord> stored;
         try {
             stored = found.replace(

@@ -1,6 +1,7 @@
 package dev.akkad.cli.utl;
 
 import dev.akkad.backup.Catalog;
+import dev.akkad.backup.Heartbeat;
 import dev.akkad.backup.KeyUse;
 import dev.akkad.backup.Name;
 import dev.akkad.backup.Points;
@@ -19,6 +20,7 @@ import dev.akkad.cli.parser.Command;
 import dev.akkad.cli.parser.Failure;
 import dev.akkad.cli.parser.Flag;
 import dev.akkad.cli.session.BackupFlags;
+import dev.akkad.input.FileText;
 import dev.akkad.input.TypedPaths;
 import java.io.IOException;
 import java.time.Instant;
@@ -145,6 +147,9 @@ final class BackupCommands {
             TargetRecord.read(replay.repository().storage(), catalog)
                     .damage()
                     .ifPresent(damage -> replay.workspace().log("warning: " + damage));
+            if (job.flags().isSet("newest")) {
+                describeNewest(replay);
+            }
             return Verification.from(
                     job.flags().isSet("newest")
                             ? catalog.all(Name.Kind.SNAPSHOT).last()
@@ -157,6 +162,20 @@ final class BackupCommands {
                 .findFirst()
                 .ifPresent(first -> errors.add(first + "; akkadutl backup keys lists what is locked"));
         requireIntact(job, errors, result.archived());
+    }
+
+    private static void describeNewest(Replay replay) {
+        List<Heartbeat> beats = replay.catalog().heartbeats();
+        if (!beats.isEmpty()) {
+            replay.workspace()
+                    .log("the backup last saw its cluster at "
+                            + beats.get(beats.size() - 1).time());
+        }
+        try {
+            var unused = new Points(replay.repository(), replay.catalog(), 0).newest();
+        } catch (IOException e) {
+            replay.workspace().log("warning: a restore would stop: " + FileText.of(e));
+        }
     }
 
     private static void keys(Job job) throws Failure, IOException {

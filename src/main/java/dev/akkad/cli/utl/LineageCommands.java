@@ -109,6 +109,13 @@ final class LineageCommands {
         Path directory = job.onlyFile("lineage " + job.line().command().name());
         SnapshotFiles.requireDataDir(directory);
         RebuildFiles files = new RebuildFiles(directory);
+        if (rejoins && !files.isSuperseded() && files.forgetDismissals()) {
+            job.io()
+                    .out()
+                    .println("The earlier lineage keep is withdrawn. Restart the member,"
+                            + " and repeat this command if its log asks.");
+            return;
+        }
         Supersession found = files.supersession()
                 .filter(any -> files.isSuperseded())
                 .orElseThrow(() -> new Failure(

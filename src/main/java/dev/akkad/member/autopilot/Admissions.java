@@ -176,7 +176,7 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
         CheckpointStore store = context.machineState().store();
         return new JoinRules.Cluster(
                 machine.lineage(),
-                summonses.founder(machine).map(Map.Entry::getValue).orElse(List.of()),
+                summonses.founder(machine),
                 machine.members(),
                 machine.removedMembers(),
                 machine.meta().replaced(),

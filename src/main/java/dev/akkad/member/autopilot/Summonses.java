@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -36,7 +36,7 @@ public final class Summonses {
     private final MemberSettings settings;
     private final PeerHistories histories;
     private final long startedMillis;
-    private final AtomicBoolean isSending = new AtomicBoolean();
+    private final Set<Long> dialled = ConcurrentHashMap.newKeySet();
     private final AtomicReference<@Nullable Consumer<Supersession>> host = new AtomicReference<>();
     private volatile JoinTransport transport = (request, reply) -> reply.accept(Optional.empty());
 
@@ -67,16 +67,12 @@ public final class Summonses {
                 && machine.removedMembers().isEmpty();
     }
 
-    /**
-     * The id of the member whose flags name only itself, since the cluster id derives from it alone; with its peer
-     * URLs, or those of its successor.
-     */
-    Optional<Map.Entry<Long, List<String>>> founder(Machine machine) {
-        return Stream.concat(
-                        machine.members().stream().map(member -> Map.entry(member.id(), member.peerUrls())),
-                        machine.meta().replaced().entrySet().stream())
-                .filter(place -> MemberIds.cluster(List.of(place.getKey())) == settings.clusterId())
-                .findFirst();
+    /** The member, present or removed, from whose id alone the cluster id derives; 0 = there were several founders. */
+    long founder(Machine machine) {
+        return Stream.concat(machine.members().stream().map(MemberRecord::id), machine.removedMembers().stream())
+                .filter(id -> MemberIds.cluster(List.of(id)) == settings.clusterId())
+                .findFirst()
+                .orElse(0L);
     }
 
     /** Call once a second. */
@@ -88,11 +84,13 @@ public final class Summonses {
         for (MemberRecord member : machine.members()) {
             OptionalLong announced = histories.of(member.id());
             if (member.id() != context.self() && announced.orElse(0) != histories.own()) {
-                // The links do not reach a founder in the place of its successor, so that one seems silent.
-                founder(machine)
-                        .filter(place -> place.getValue().equals(member.peerUrls())
-                                && (announced.isPresent() || place.getKey() != member.id()))
-                        .ifPresent(place -> summon(place.getKey(), member, machine));
+                long founder = founder(machine);
+                // The links do not reach a removed founder at its successor's URL, so the successor seems silent.
+                if (announced.isPresent()
+                        ? founder == member.id()
+                        : machine.removedMembers().contains(founder)) {
+                    summon(founder, member, machine);
+                }
             }
         }
     }
@@ -105,10 +103,10 @@ public final class Summonses {
         Lineage own = machine.lineage();
         Summons summons = new Summons(
                 founder, own.id(), own.timeMillis(), context.env().clock().wallMillis() - own.timeMillis(), peers);
-        if (isSending.compareAndSet(false, true)) {
+        if (dialled.add(place.id())) {
             transport.ask(
                     JoinRequest.summoning(settings.name(), settings.autopilot(), place.peerUrls(), summons),
-                    answer -> isSending.set(false));
+                    answer -> dialled.remove(place.id()));
         }
     }
 

@@ -37,6 +37,9 @@ public interface JoinFiles {
 
     void supersede(Supersession supersession) throws IOException;
 
+    /** Takes the record back if the files are of that very history, as when their volume was mounted meanwhile. */
+    void checkSupersession() throws IOException;
+
     /** The data directory, for a command that an operator can paste. */
     String quotedPath();
 

@@ -28,14 +28,14 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
     private static final Duration SILENCE = Duration.ofSeconds(2);
 
     /**
-     * @param founderUrls of the member that founded it alone, or of that one's successor; empty = there is none
+     * @param loneFounder the member that founded it alone; 0 = there were several
      * @param replaced as in {@code MetaRecords}
      * @param corrupt the ids with a CORRUPT alarm; 0 = no majority agrees
      * @param dataBytes the size of a copy
      */
     public record Cluster(
             Lineage lineage,
-            List<String> founderUrls,
+            long loneFounder,
             List<MemberRecord> members,
             Set<Long> removed,
             Map<Long, List<String>> replaced,
@@ -163,8 +163,10 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
         boolean isKnown = old != null && (isOpen || hasSameUrls(old, request))
                 || request.peerUrls().equals(settings.founders().get(request.name()))
                 || cluster.replaced().containsValue(request.peerUrls());
-        boolean isSummoned =
-                request.disk().state() == State.SUPERSEDED && request.peerUrls().equals(cluster.founderUrls());
+        boolean isSummoned = request.disk().state() == State.SUPERSEDED
+                && cluster.loneFounder() != 0
+                && (old != null && hasSameUrls(old, request) && request.lostId() == cluster.loneFounder()
+                        || cluster.replaced().containsValue(request.peerUrls()));
         if (!settings.enabled() && !isSummoned) {
             return Optional.of("it runs without --autopilot; use akkadctl member replace, or member add");
         } else if (request.fromOlderRelease()) {

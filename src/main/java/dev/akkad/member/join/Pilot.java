@@ -93,6 +93,11 @@ public final class Pilot {
     }
 
     public void start() throws IOException {
+        files.checkSupersession();
+        resume();
+    }
+
+    private void resume() throws IOException {
         Optional<Supersession> supersession = files.supersession();
         if (supersession.isPresent()) {
             giveWay(supersession.get());
@@ -148,7 +153,7 @@ public final class Pilot {
                                         supersession.history(),
                                         String.join(", ", supersession.peers().keySet()),
                                         files.quotedPath()));
-        host.later(ROUND, this::start);
+        host.later(ROUND, this::resume);
     }
 
     /** The member serves clients. */

@@ -12,6 +12,9 @@ final class ForcedRemoval {
     /** Far longer than an election. */
     private static final long LEADERLESS_MILLIS = 60_000;
 
+    /** Enough for members that have just started to elect a leader. */
+    private static final int FIRST_ELECTIONS = 10;
+
     private final MemberContext member;
     private long ledUntilMillis = Long.MIN_VALUE;
 
@@ -42,6 +45,10 @@ final class ForcedRemoval {
             leave.run();
         } else if (member.raftState().view().leader() != 0) {
             ledUntilMillis = now + LEADERLESS_MILLIS;
+        } else if (ledUntilMillis == Long.MIN_VALUE) {
+            ledUntilMillis = now
+                    + FIRST_ELECTIONS
+                            * member.env().settings().timing().electionTimeout().toMillis();
         } else if (now >= ledUntilMillis) {
             refuse.accept(
                     ("member %x has removed this member with --force-new-cluster, after revision %d. This member has"

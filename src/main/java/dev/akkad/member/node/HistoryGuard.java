@@ -124,7 +124,7 @@ final class HistoryGuard {
                 && isHeartbeat(message)
                 && isLoneFounder()
                 && !histories.isDismissed(theirs.id())) {
-            histories.contest(env.clock().monotonicMillis());
+            contest(theirs.id());
         }
         return verdict == Verdict.ADMITTED || drop(from, verdict);
     }
@@ -145,6 +145,18 @@ final class HistoryGuard {
             hasServedIn.putIfAbsent(announced.get().id(), true);
         }
         return verdict == Verdict.ADMITTED || drop(from, verdict);
+    }
+
+    private void contest(long history) {
+        long now = env.clock().monotonicMillis();
+        if (!histories.isContested(now)) {
+            LOG.error(
+                    "this member founded a cluster alone, but the leader of history"
+                            + " {} lists it, so it does not begin to serve."
+                            + " If this lasts, replace it in that cluster, or stop that cluster's members",
+                    Long.toHexString(history));
+        }
+        histories.contest(now);
     }
 
     private static long historyIn(PeerMessage message) {

@@ -64,7 +64,9 @@ final class AutopilotRules {
                 Kind.FILES_ASIDE,
                 "Autopilot has rebuilt a member, and cannot rebuild it again while its old files are there.",
                 member -> "The data directory of " + member.name() + " holds member.damaged.",
-                Advice.of("Read the reason in member.damaged/damaged, and check the disk. Then delete member.damaged,"
+                Advice.of("Read the reason in member.damaged/damaged, and check the disk. If the member had founded"
+                        + " a cluster of its own, only these files have the writes that it took."
+                        + " Then delete member.damaged,"
                         + " or move it elsewhere."));
     }
 

@@ -255,8 +255,9 @@ public final class OperatorActs {
         if (servesOn) {
             removed.forEach(sites::check);
         } else {
-            stage.expect(
-                    "a removed member without a leader exits", !removed.get(0).isUp());
+            stage.await(
+                    "a removed member without a leader exits",
+                    () -> !removed.get(0).isUp());
         }
         removed.forEach(site -> shelf.put(site, site.wipe(sites.rightful)));
         survivor.crash(); // to start without the flag

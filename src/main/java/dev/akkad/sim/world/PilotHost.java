@@ -206,6 +206,11 @@ public abstract class PilotHost implements Pilot.Host, JoinFiles {
     }
 
     @Override
+    public final void checkSupersession() {
+        // A simulated volume is never exchanged under a running process.
+    }
+
+    @Override
     public final String quotedPath() {
         return label;
     }

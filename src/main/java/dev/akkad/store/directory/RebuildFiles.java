@@ -157,6 +157,16 @@ public final class RebuildFiles {
                 .collect(Collectors.joining());
         Directories.replace(file, ids.getBytes(StandardCharsets.UTF_8));
         Ownership.follow(layout.member(), file);
+        reinstate();
+    }
+
+    /** Returns whether there were any. */
+    public boolean forgetDismissals() throws IOException {
+        return Files.deleteIfExists(layout.root().resolve(DISMISSED));
+    }
+
+    /** Ends the supersession. */
+    public void reinstate() throws IOException {
         Files.deleteIfExists(marker); // set just before the files are moved
         Files.delete(superseded);
         Directories.sync(layout.member());

@@ -109,6 +109,7 @@ final class BackupFaultsIT {
                     released.join();
                 }
             });
+            subject.put("k", "");
             Eventually.holds("a snapshot hangs", Subject.LIMIT, hanging::isDone);
             subject.putMany("long key ".repeat(100), 4000);
             subject.deletePrefix("long"); // one revision in several fragments
@@ -149,7 +150,10 @@ final class BackupFaultsIT {
             Files.createSymbolicLink(subject.target(), volume.inside());
             String value = new BigInteger(400_000, new Random(1)).toString(32);
             subject.put("k", value);
-            IntStream.range(0, 10).forEach(i -> subject.backUpOnce("--full-interval=1ms", "--verify-interval=1ms"));
+            for (int i = 0; i < 10; i++) {
+                subject.put("count", "");
+                subject.backUpOnce("--full-interval=1ms", "--verify-interval=1ms");
+            }
             volume.leave(8192);
             subject.put("k", value);
 
@@ -160,7 +164,7 @@ final class BackupFaultsIT {
                 Eventually.holds(
                         "a snapshot fits",
                         Subject.LIMIT,
-                        () -> run.output().contains("stored a snapshot of revision 3"));
+                        () -> run.output().contains("stored a snapshot of revision 13"));
             }
 
             subject.assertRestorable();
@@ -209,13 +213,13 @@ final class BackupFaultsIT {
     }
 
     @Test
-    void twoClustersDoNotShareATargetInSilence() {
+    void anOwnerThatIsDisplacedOnPurposeExits() {
         try (Subject subject = new Subject(TestCluster.of(1));
                 RunningBackup backup = new RunningBackup(subject)) {
             backup.awaitCaughtUp();
 
-            Shell.Result other =
-                    Tools.akkadctl(TestCluster.of(1).endpoints(), "backup", "run", subject.target(), "--once");
+            Shell.Result other = Tools.akkadctl(
+                    TestCluster.of(1).endpoints(), "backup", "run", subject.target(), "--once", subject.takeOverFlag());
 
             assertThat(other.stderr()).contains("generation 2 begins", "the cluster id was");
             backup.awaitLog("Error: another cluster is backed up to");
@@ -224,10 +228,13 @@ final class BackupFaultsIT {
 
     @Test
     void twoClustersThatTakeTurnsAreBackedUpButFail() {
-        try (Subject subject = new Subject(TestCluster.of(1))) {
-            String other = TestCluster.of(1).endpoints();
+        try (Subject subject = new Subject(TestCluster.of(1));
+                Subject clone = new Subject(TestCluster.of(1))) {
+            String other = clone.cluster().endpoints();
+            subject.put("shared", "");
             subject.backUpOnce();
-            Tools.akkadctl(other, "backup", "run", subject.target(), "--once").ok(); // like a restored cluster
+            clone.restartFrom(subject.restore());
+            Tools.akkadctl(other, "backup", "run", subject.target(), "--once").ok();
             subject.put("k", "");
 
             for (String endpoints : List.of(

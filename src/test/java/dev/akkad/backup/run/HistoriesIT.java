@@ -53,7 +53,7 @@ final class HistoriesIT {
         subject.putMany("k", 5);
         subject.backUpOnce();
         subject.wipe();
-        subject.backUpOnce();
+        subject.backUpOnce(subject.takeOverFlag());
 
         Shell.Result asked = restore();
 

@@ -7,6 +7,7 @@ import dev.akkad.AlsoOnEtcd;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.backup.Catalog;
+import dev.akkad.backup.Heartbeat;
 import dev.akkad.backup.Key;
 import dev.akkad.backup.Name;
 import dev.akkad.backup.RunningCommand;
@@ -82,6 +83,22 @@ final class OwnershipIT {
         }
     }
 
+    @Test
+    void aCloneDoesNotTakeOverBetweenTwoRunsOfAJob() throws IOException {
+        owner.put("k", "v");
+        Instant lastRun = Instant.now().minus(Duration.ofHours(1));
+        new DirectoryStorage(target)
+                .create(
+                        new Heartbeat(lastRun, 1, 1, 1, true, Duration.ZERO, Duration.ZERO, Duration.ZERO).toString(),
+                        out -> {});
+        owner.backUpOnce();
+        try (Subject clone = new Subject(TestCluster.of(1))) {
+            clone.restartFrom(owner.restore());
+
+            assertThat(once(clone, "--keep-daily=1").stderr()).contains("is still being backed up");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aFlagThatIsLeftOutDeletesNothing(boolean hasRecord) throws IOException {
@@ -130,7 +147,8 @@ final class OwnershipIT {
                 .startsWith(old.recipient().substring(0, 12) + "...: 2 objects");
 
         owner.put("k", "3");
-        owner.backUpOnce("--recipients-file", file, "--keep-changes=0s", "--keep-daily=0");
+        assertThat(once(owner, "--recipients-file=" + file).stderr()).contains("would drop a recipient");
+        owner.backUpOnce(next.encryptTo(), "--recipients-file", file, "--keep-changes=0s", "--keep-daily=0");
         assertThat(akkadutl("backup", "keys", target, "--identity", next.identity())
                         .lines())
                 .hasSize(1);

@@ -62,6 +62,7 @@ public final class RunningBackup implements AutoCloseable {
                 Duration.ofSeconds(3),
                 Duration.ofMinutes(15),
                 false,
+                false,
                 "");
         this.subject = subject;
         this.workspace = new TestWorkspace(subject.cluster().directory());

@@ -15,9 +15,12 @@ import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.server.flags.ExitCode;
 import dev.akkad.store.Released;
+import dev.akkad.store.directory.RebuildFiles;
+import dev.akkad.store.directory.Supersession;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +34,7 @@ final class LineageIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     @Test
-    void aWipedFirstMemberRejoinsByItselfOrAsAnOperatorChooses() {
+    void aWipedFirstMemberRejoinsByItselfOrAsAnOperatorChooses() throws IOException {
         TestCluster cluster = TestCluster.of(1, "--autopilot-grace-period=1s");
         ClusterMember first = cluster.member(0);
         String alone = cluster.initialCluster();
@@ -58,6 +61,15 @@ final class LineageIT {
         akkadutl("lineage", "keep", first.dataDirectory()).ok();
         first.awaitReady();
         assertThat(value(cluster, 0)).isEqualTo("empty");
+        assertThat(value(cluster, 1)).isEqualTo("real");
+
+        // As if this volume had been mounted just before the summons was recorded.
+        ClusterMember second = cluster.member(1);
+        String status = cluster.etcdctl(1).akkadctl().run("autopilot", "status").ok();
+        second.terminate(LIMIT);
+        new RebuildFiles(second.dataDirectory())
+                .supersede(new Supersession(Long.parseUnsignedLong(status.replaceAll(".* ", ""), 16), true, Map.of()));
+        cluster.start(1);
         assertThat(value(cluster, 1)).isEqualTo("real");
     }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.akkad.Damage;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.CompositeBytes;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.AuthChange;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
@@ -99,6 +100,7 @@ class PeerCodecTest {
                 FOURTH_REPORT + "61760df50e0f10" + "0102030405060708090a0b0c0d0e0f10" + "f5f5116177" + "011213141516f5"
                         + "ffffff");
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");
+        GOLDEN.put(new PeerMessage.RemovedByForce(Lineage.FOUNDED.encode()), "9f66666f726365649f4410011801ffff");
         GOLDEN.put(
                 new PeerMessage.RoundTrip(7, false, 2, 5, 6, 8, true, true, Candidacy.NONE, 0),
                 "9f69726f756e64547269709f07f402050608f5f5ffff");

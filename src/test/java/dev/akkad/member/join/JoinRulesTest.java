@@ -197,7 +197,7 @@ final class JoinRulesTest implements JoinRules.Leader {
                         verifiesCertificates),
                 new JoinRules.Cluster(
                         Lineage.of(HISTORY, 0),
-                        List.of(),
+                        0,
                         members,
                         removed,
                         replaced,

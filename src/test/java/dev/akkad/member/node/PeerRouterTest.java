@@ -37,6 +37,11 @@ final class PeerRouterTest {
         member.peerState().codecThread(codecTasks::add);
     }
 
+    @BeforeEach
+    void replayTheJournal() {
+        member.peerState().histories.replayed(0);
+    }
+
     @Test
     void aFrequentMessageIsSentWhileARareOneWaits() {
         member.peerState().send(2, RARE);
