@@ -207,6 +207,10 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         node.connect(raft, readers);
         node.admissions().connect(checks);
         node.membership().connect(forwarder, raft);
+        connectPeers(context, node);
+    }
+
+    private void connectPeers(ActorContext<GuardianCommand> context, MemberNode node) {
         PreferredLeader preferred = new PreferredLeader(member.forAutopilot(node));
         ActorRef<PeerProbe.Command> probe = supervision.spawn(
                 context,
