@@ -27,11 +27,11 @@ is_lazy_in_akkadctl() {
       --lease | --limit | --linger | --listen-metrics-url | --load | --match | --max-create-rev | \
       --max-lag | --max-mod-rev | --max-recv-bytes | --max-request-bytes | --max-txn-ops | \
       --min-create-rev | --min-mod-rev | --name | --namespace | --new-user-password | \
-      --only-rev | --order | --password | --password-file | --peer-urls | --rev | --s3-addressing | \
-      --s3-cacert | --s3-endpoint | --s3-kms-key-id | --s3-region | --s3-sse | --separator | \
-      --sort-by | --stale-after | --state-file | --timeout | --to-rev | --to-time | --ttl | \
-      --until-rev | --user | --verify-interval | --wal-dir | --work-dir | --write-out | \
-      -d | -w)
+      --only-rev | --order | --password | --password-file | --peer-urls | --recipients-file | \
+      --rev | --s3-addressing | --s3-cacert | --s3-endpoint | --s3-kms-key-id | --s3-region | \
+      --s3-sse | --separator | --sort-by | --stale-after | --state-file | --take-over-from | \
+      --timeout | --to-rev | --to-time | --ttl | --until-rev | --user | --verify-interval | \
+      --wal-dir | --work-dir | --write-out | -d | -w)
         shift 2 || return 1 ;;
       --) return 1 ;;
       -*) shift ;;
@@ -70,9 +70,9 @@ is_lazy_in_backup() {
       --command-timeout | --dial-timeout | --discovery-srv | --discovery-srv-name | --encrypt-to | \
       --endpoints | --full-interval | --keep-changes | --keep-daily | --keepalive-time | \
       --keepalive-timeout | --key | --listen-metrics-url | --max-recv-bytes | --max-request-bytes | \
-      --password | --password-file | --s3-addressing | --s3-cacert | --s3-endpoint | \
-      --s3-kms-key-id | --s3-region | --s3-sse | --stale-after | --user | --verify-interval | \
-      --work-dir | --write-out | -d | -w)
+      --password | --password-file | --recipients-file | --s3-addressing | --s3-cacert | \
+      --s3-endpoint | --s3-kms-key-id | --s3-region | --s3-sse | --stale-after | --take-over-from | \
+      --user | --verify-interval | --work-dir | --write-out | -d | -w)
         shift 2 || return 1 ;;
       --) return 1 ;;
       -*) shift ;;
