@@ -20,6 +20,7 @@ import dev.akkad.store.RestoreArea;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,9 @@ final class HistoryGuard {
     /** For a member that started as it was restored: by history, whether an earlier disk of it has served there. */
     private final Map<Long, Boolean> hasServedIn = new ConcurrentHashMap<>();
 
+    /** The peers whose last ping was the one that precedes {@code YouAreRemoved}. */
+    private final Set<Long> turningAway = ConcurrentHashMap.newKeySet();
+
     HistoryGuard(MemberContext member, ActorRef<GuardianCommand> guardian) {
         this.env = member.env();
         this.raftState = member.raftState();
@@ -69,6 +73,11 @@ final class HistoryGuard {
         boolean isNews = !histories.announcedBy(from).equals(Optional.of(theirs));
         noteFirstId(from, theirs.id());
         histories.told(from, theirs, env.clock().monotonicMillis());
+        if (trip.echo() && trip.sentNanos() == 0) {
+            turningAway.add(from);
+        } else {
+            turningAway.remove(from);
+        }
         Verdict verdict = judge(theirs);
         histories.admit(from, verdict == Verdict.ADMITTED);
         if (verdict == Verdict.UNCONFIRMED && !trip.echo()) {
@@ -140,6 +149,9 @@ final class HistoryGuard {
     private boolean believesRemoval(long from, Verdict verdict, Optional<Lineage> announced) {
         if (announced.isEmpty()) {
             return histories.own() == 0 && histories.lineage().kind() != Lineage.Kind.RESTORED;
+        }
+        if (histories.own() != 0 && announced.get().id() != 0 && !turningAway.contains(from)) {
+            return drop(from, Verdict.OTHER_HISTORY); // an earlier ping may predate a forcing
         }
         if (verdict == Verdict.UNCONFIRMED) {
             hasServedIn.putIfAbsent(announced.get().id(), true);

@@ -120,7 +120,6 @@ final class PeerRouter implements PeerTransport.Receiver {
 
     /** Echoes on the transport's thread, so that the round trip measures the network and not an actor's mailbox. */
     private void onRoundTrip(long from, PeerMessage.RoundTrip trip) {
-
         if (!trip.echo()) {
             echo(from, trip.sentNanos());
         }

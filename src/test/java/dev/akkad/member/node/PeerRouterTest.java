@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import dev.akkad.base.Bytes;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.codec.PeerCodec;
@@ -73,5 +74,26 @@ final class PeerRouterTest {
         codecTasks.forEach(Runnable::run);
         assertThat(drops.count(Drops.Reason.MALFORMED)).isOne();
         assertThat(guardian.hasMessages()).isFalse();
+    }
+
+    /** A peer that was forced since its last ping has another history, and the ping that says so may be lost. */
+    @Test
+    void aRemovalIsBelievedOnlyAfterThePingThatBelongsToIt() {
+        member.peerState().codecThread(Runnable::run);
+        member.peerState().histories.stored(Lineage.of(7, 0), 1, 0);
+        PeerMessage removal = new PeerMessage.YouAreRemoved();
+
+        router.receive(2, echo(5));
+        router.receive(2, PeerCodec.encode(removal));
+        assertThat(guardian.hasMessages()).isFalse();
+
+        router.receive(2, echo(0));
+        router.receive(2, PeerCodec.encode(removal));
+        assertThat(guardian.getAllReceived()).containsExactly(new GuardianCommand.FromPeer(2, removal));
+    }
+
+    private Bytes echo(long sentNanos) {
+        return PeerCodec.encode(
+                PeerProbe.roundTrip(member.env(), member.raftState(), member.peerState(), sentNanos, true));
     }
 }
