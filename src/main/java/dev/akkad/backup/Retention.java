@@ -118,7 +118,6 @@ public record Retention(Duration changes, int days) {
 
     /** Oldest first. */
     public List<Name> expired(Catalog catalog, Name horizon) {
-
         Set<Name> kept = new HashSet<>(catalog.changesAfter(horizon, horizon.revision() + 1));
         kept.add(Name.start(horizon.generation()));
         kept.addAll(daily(catalog));

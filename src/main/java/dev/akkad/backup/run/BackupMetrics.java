@@ -38,7 +38,6 @@ final class BackupMetrics {
 
     /** Changes count only once there is a snapshot to apply them to. */
     synchronized void recorded(Recorder.Recording recording) {
-
         if (catalog.newest(Name.Kind.SNAPSHOT, generation).isPresent()) {
             revision = recording.backlog().stored();
             completeUntil = recording.backlog().currentUntil(revision).orElse(completeUntil);

@@ -114,7 +114,6 @@ final class Recorder {
             try {
                 record(new Source(client, run.settings().callTimeout()));
             } catch (RpcException e) {
-
                 watch.failed(e);
                 client.failOver(Deadline.NEVER);
             } catch (ChangeFeed.GapException | Anchor.ReplacedException e) {

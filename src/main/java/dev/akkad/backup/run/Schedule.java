@@ -24,11 +24,13 @@ final class Schedule {
     private static final Duration TICK_MAX = Duration.ofSeconds(5);
     private static final Duration CLOCK_INTERVAL = Duration.ofMinutes(1);
 
+    /** A cluster that is silent for this long must not hide that the storage fails too. */
+    private static final Duration LISTING_DELAY = Duration.ofSeconds(3);
+
     private final Run run;
     private final Recorder recorder;
     private final Snapshots snapshots;
     private final Verifier verifier;
-
     private final Reporter reporter;
     private final Task start;
     private final Task snapshot;
@@ -42,7 +44,6 @@ final class Schedule {
         this.recorder = recorder;
         this.snapshots = new Snapshots(run);
         this.verifier = new Verifier(run);
-
         this.reporter = new Reporter(run, recorder);
         this.start = run.task("start", Duration.ofSeconds(2));
         this.snapshot = run.task("snapshot", Duration.ofMinutes(1));
@@ -56,7 +57,11 @@ final class Schedule {
         recorder.compareClocks();
         boolean isProbed = start.attempt(this::probe);
         run.start("watch", recorder::run);
-        run.tenure().await(); // nothing is deleted before the target is known to be this cluster's
+        // Nothing is deleted before the target is known to be this cluster's.
+        if (!run.tenure().await(LISTING_DELAY)) {
+            start.attempt(run.repository()::catalog);
+            run.tenure().await();
+        }
         while (!isProbed) {
             retention.attempt(this::prune);
             start.awaitRetry();
@@ -176,7 +181,6 @@ final class Schedule {
 
     /** A backup that cannot delete is still a backup, so that is only a warning. */
     private void requireRights(Storage storage) throws Failure {
-
         List<Storage.Right> missing =
                 storage.missingRights(PROBE, run.settings().deletes());
         String complaint = "the credentials for " + storage + " lack "

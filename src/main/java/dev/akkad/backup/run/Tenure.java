@@ -7,9 +7,11 @@ import dev.akkad.backup.TargetRecord;
 import dev.akkad.backup.storage.Storage;
 import dev.akkad.cli.parser.Failure;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** This process's right to write to its target and to delete there, as the {@link TargetRecord} has it. Thread-safe. */
@@ -66,6 +68,10 @@ final class Tenure {
 
     void await() throws InterruptedException {
         granted.await();
+    }
+
+    boolean await(Duration limit) throws InterruptedException {
+        return granted.await(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Call after {@link #await}. */
