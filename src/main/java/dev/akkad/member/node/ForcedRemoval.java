@@ -35,11 +35,13 @@ final class ForcedRemoval {
         if (machine == null || forcing == null || !histories.isReplayed()) {
             return;
         }
-        // Each entry that is not applied yet may be a write.
+        // Each entry after the branch that is not applied yet may be a write, however far the store is behind.
         long lastIndex =
                 Math.max(histories.replayedIndex(), member.raftState().tail().lastIndex());
         long unapplied = Math.max(0, lastIndex - Math.max(machine.appliedIndex(), forcing.index()));
-        Position own = new Position(0, histories.lineage(), machine.revision() + unapplied);
+        long revision =
+                unapplied == 0 ? machine.revision() : Math.max(machine.revision(), forcing.revision()) + unapplied;
+        Position own = new Position(0, histories.lineage(), revision);
         long now = member.env().clock().monotonicMillis();
         if (own.relationTo(new Position(0, theirs, theirs.revision())) == Relation.BEHIND) {
             leave.run();
@@ -57,7 +59,8 @@ final class ForcedRemoval {
                                     + " Its files are unchanged. If they are the right"
                                     + " ones, stop the forced cluster and start"
                                     + " this member again; if not, move them aside and add it as a new member")
-                            .formatted(from, forcing.revision(), machine.revision(), unapplied));
+                            .formatted(
+                                    from, forcing.revision(), machine.revision(), lastIndex - machine.appliedIndex()));
         }
     }
 }
