@@ -239,7 +239,7 @@ final class AutopilotIdentityIT {
     }
 
     /** The one id that these members come to have. */
-    private static String awaitHistory(TestCluster cluster, int... members) {
+    static String awaitHistory(TestCluster cluster, int... members) {
         return Eventually.find("the id of the history", LIMIT, () -> {
             List<String> lines = IntStream.of(members)
                     .mapToObj(index -> akkadctl(cluster, index, "autopilot", "status")

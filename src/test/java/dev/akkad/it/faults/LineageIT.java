@@ -86,6 +86,7 @@ final class LineageIT {
     @Test
     void aMemberThatAForcingHasRemovedSaysThatItHasLaterWrites() {
         TestCluster cluster = TestCluster.of(3);
+        AutopilotIdentityIT.awaitHistory(cluster, 0, 1, 2);
         cluster.etcdctl(0).run("put", "k", "shared").ok();
         cluster.member(0).terminate(LIMIT);
         new Changes(cluster).insist(1, "put", "k", "later");
