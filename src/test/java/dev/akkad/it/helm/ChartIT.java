@@ -149,7 +149,7 @@ final class ChartIT {
 
         try (Stream<Path> files = Files.list(Path.of("deploy/kubernetes"))) {
             assertThat(files)
-                    .hasSize(3)
+                    .hasSize(4)
                     .allSatisfy(file -> assertThat(file)
                             .as("run deploy/helm/generate")
                             .hasSameTextualContentAs(generated.resolve(file.getFileName())));
