@@ -74,7 +74,7 @@ public final class ClientPort {
 
     /** @param fronts one for each listen address with an upstream */
     public static Vertx vertx(int eventLoops, List<Front> fronts) {
-        return vertx(eventLoops, ConnectionLimiter.Limits.DEFAULT, fronts);
+        return vertx(eventLoops, ConnectionLimiter.Limits.forOneOf(eventLoops), fronts);
     }
 
     /** A Vert.x with one event loop, whose threads are daemons with names that begin with {@code threadPrefix}. */
@@ -85,7 +85,7 @@ public final class ClientPort {
                 .setMaxEventLoopExecuteTime(Long.MAX_VALUE);
         return VertxBootstrap.create()
                 .options(options)
-                .transport(new GuardedTransport(new ConnectionLimiter(ConnectionLimiter.Limits.DEFAULT), List.of())
+                .transport(new GuardedTransport(new ConnectionLimiter(ConnectionLimiter.Limits.forOneOf(1)), List.of())
                         .implementation())
                 .threadFactory(new VertxThreadFactory() {
                     @Override

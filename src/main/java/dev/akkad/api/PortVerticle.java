@@ -53,7 +53,7 @@ final class PortVerticle extends VerticleBase {
     private static final int HEADER_LIST_BYTES_MAX = 256 * 1024;
     // More than a connection has stream ids. For 2^32 − 1, Vert.x would announce Netty's default, which is 100.
     private static final int UNLIMITED_STREAMS = Integer.MAX_VALUE;
-    private static final int ACCEPT_BACKLOG = 1024;
+    private static final int ACCEPT_BACKLOG = 65_535; // the kernel lowers it to somaxconn, which is what etcd uses
 
     private static final AtomicInteger SHARED_PORTS = new AtomicInteger();
 

@@ -1,5 +1,24 @@
 package dev.akkad.api;
 
+import static dev.akkad.api.call.CallPolicy.ADMINISTRATION;
+import static dev.akkad.api.call.CallPolicy.CAMPAIGN;
+import static dev.akkad.api.call.CallPolicy.COMPACT;
+import static dev.akkad.api.call.CallPolicy.DELETE;
+import static dev.akkad.api.call.CallPolicy.KEEP_ALIVE;
+import static dev.akkad.api.call.CallPolicy.LEADER;
+import static dev.akkad.api.call.CallPolicy.LEASE_GRANT;
+import static dev.akkad.api.call.CallPolicy.LEASE_READ;
+import static dev.akkad.api.call.CallPolicy.LOCK;
+import static dev.akkad.api.call.CallPolicy.LOGIN;
+import static dev.akkad.api.call.CallPolicy.OBSERVE;
+import static dev.akkad.api.call.CallPolicy.PROCLAIM;
+import static dev.akkad.api.call.CallPolicy.PUT;
+import static dev.akkad.api.call.CallPolicy.RANGE;
+import static dev.akkad.api.call.CallPolicy.RELEASE;
+import static dev.akkad.api.call.CallPolicy.TXN;
+import static dev.akkad.api.call.CallPolicy.WATCH;
+
+import dev.akkad.api.call.CallPolicy;
 import dev.akkad.api.call.GrpcMethod;
 import dev.akkad.api.call.GrpcMethod.Bidi;
 import dev.akkad.api.call.GrpcMethod.Learners;
@@ -26,88 +45,105 @@ import dev.akkad.api.service.SnapshotCall;
 import dev.akkad.api.service.StandbyCalls;
 import dev.akkad.api.service.VerdictCalls;
 import dev.akkad.api.service.WatchCall;
+import java.util.HashMap;
 import java.util.Map;
 
-/** The handler of each method; any other method returns UNIMPLEMENTED. */
+/** The policy and the handler of each method; any other method returns UNIMPLEMENTED. */
 public final class Services {
     private Services() {}
 
     public static MethodTable table(Metrics metrics) {
-        return new MethodTable(
-                metrics,
-                Map.ofEntries(
-                        // A learner serves serializable ranges only; KvCalls.range checks that.
-                        unaryOnAny("etcdserverpb.KV/Range", KvCalls::range),
-                        Map.entry("etcdserverpb.KV/RangeStream", new ServerStream(RangeStreamCall::open)),
-                        unary("etcdserverpb.KV/Put", KvCalls::put),
-                        unary("etcdserverpb.KV/DeleteRange", KvCalls::deleteRange),
-                        unary("etcdserverpb.KV/Txn", KvCalls::txn),
-                        unary("etcdserverpb.KV/Compact", KvCalls::compact),
-                        Map.entry("etcdserverpb.Watch/Watch", new Bidi(WatchCall::new)),
-                        unary("etcdserverpb.Lease/LeaseGrant", LeaseCalls::grant),
-                        unary("etcdserverpb.Lease/LeaseRevoke", LeaseCalls::revoke),
-                        Map.entry("etcdserverpb.Lease/LeaseKeepAlive", new Bidi(KeepAliveStream::new)),
-                        unary("etcdserverpb.Lease/LeaseTimeToLive", LeaseCalls::timeToLive),
-                        unary("etcdserverpb.Lease/LeaseLeases", LeaseCalls::leases),
-                        unary("etcdserverpb.Cluster/MemberAdd", ClusterCalls::memberAdd),
-                        unary("etcdserverpb.Cluster/MemberRemove", ClusterCalls::memberRemove),
-                        unary("etcdserverpb.Cluster/MemberUpdate", ClusterCalls::memberUpdate),
-                        unary("etcdserverpb.Cluster/MemberList", ClusterCalls::memberList),
-                        unary("etcdserverpb.Cluster/MemberPromote", ClusterCalls::memberPromote),
-                        unaryOnAny("etcdserverpb.Maintenance/Status", MaintenanceCalls::status),
-                        unary("etcdserverpb.Maintenance/Alarm", MaintenanceCalls::alarm),
-                        unary("etcdserverpb.Maintenance/Defragment", MaintenanceCalls::defragment),
-                        unary("etcdserverpb.Maintenance/Hash", MaintenanceCalls::hash),
-                        unary("etcdserverpb.Maintenance/HashKV", MaintenanceCalls::hashKv),
-                        unary("etcdserverpb.Maintenance/MoveLeader", MaintenanceCalls::moveLeader),
-                        unary("etcdserverpb.Maintenance/Downgrade", DowngradeCalls::downgrade),
-                        unary("etcdserverpb.Auth/AuthEnable", AuthCalls::enable),
-                        unary("etcdserverpb.Auth/AuthDisable", AuthCalls::disable),
-                        unary("etcdserverpb.Auth/AuthStatus", AuthCalls::status),
-                        unary("etcdserverpb.Auth/Authenticate", AuthCalls::authenticate),
-                        unary("etcdserverpb.Auth/UserAdd", AuthCalls::userAdd),
-                        unary("etcdserverpb.Auth/UserGet", AuthCalls::userGet),
-                        unary("etcdserverpb.Auth/UserList", AuthCalls::userList),
-                        unary("etcdserverpb.Auth/UserDelete", AuthCalls::userDelete),
-                        unary("etcdserverpb.Auth/UserChangePassword", AuthCalls::userChangePassword),
-                        unary("etcdserverpb.Auth/UserGrantRole", AuthCalls::userGrantRole),
-                        unary("etcdserverpb.Auth/UserRevokeRole", AuthCalls::userRevokeRole),
-                        unary("etcdserverpb.Auth/RoleAdd", AuthCalls::roleAdd),
-                        unary("etcdserverpb.Auth/RoleGet", AuthCalls::roleGet),
-                        unary("etcdserverpb.Auth/RoleList", AuthCalls::roleList),
-                        unary("etcdserverpb.Auth/RoleDelete", AuthCalls::roleDelete),
-                        unary("etcdserverpb.Auth/RoleGrantPermission", AuthCalls::roleGrantPermission),
-                        unary("etcdserverpb.Auth/RoleRevokePermission", AuthCalls::roleRevokePermission),
-                        Map.entry(
-                                "etcdserverpb.Maintenance/Snapshot",
-                                new ServerStream(SnapshotCall::open, Learners.SERVE)),
-                        unary("v3lockpb.Lock/Lock", LockCalls::lock),
-                        unary("v3lockpb.Lock/Unlock", LockCalls::unlock),
-                        unary("v3electionpb.Election/Campaign", ElectionCalls::campaign),
-                        unary("v3electionpb.Election/Proclaim", ElectionCalls::proclaim),
-                        unary("v3electionpb.Election/Leader", ElectionCalls::leader),
-                        Map.entry("v3electionpb.Election/Observe", new ServerStream(ObserveCall::open)),
-                        unary("v3electionpb.Election/Resign", ElectionCalls::resign),
-                        unaryOnAny("clientspb.Clients/Top", ClientCalls::top),
-                        unaryOnAny("clientspb.Clients/Audit", ClientCalls::audit),
-                        unaryOnAny("standbypb.Standby/Status", StandbyCalls::status),
-                        unary("standbypb.Standby/Change", StandbyCalls::change),
-                        unaryOnAny("verdictpb.Verdict/Get", VerdictCalls::get),
-                        unary("verdictpb.Verdict/ReportBackup", VerdictCalls::reportBackup),
-                        unaryOnAny("autopilotpb.Autopilot/Status", AutopilotCalls::status),
-                        unary("autopilotpb.Autopilot/Pause", AutopilotCalls::pause),
-                        unaryOnAny("autopilotpb.Autopilot/HandOver", AutopilotCalls::handOver),
-                        unary("grpc.health.v1.Health/Check", HealthCalls::check),
-                        unary("grpc.health.v1.Health/List", (call, message) -> HealthCalls.list(call)),
-                        Map.entry("grpc.health.v1.Health/Watch", new ServerStream(HealthCalls::watch))));
+        Map<String, MethodTable.Declared> all = new HashMap<>(ofEtcd());
+        all.putAll(beyondEtcd());
+        return new MethodTable(metrics, all);
     }
 
-    private static Map.Entry<String, GrpcMethod.Handler> unary(String name, UnaryHandler handler) {
-        return Map.entry(name, new Unary(handler, Learners.REFUSE));
+    private static Map<String, MethodTable.Declared> ofEtcd() {
+        return Map.ofEntries(
+
+                // A learner serves serializable ranges only; KvCalls.range checks that.
+                unaryOnAny("etcdserverpb.KV/Range", RANGE, KvCalls::range),
+                method("etcdserverpb.KV/RangeStream", RANGE, new ServerStream(RangeStreamCall::open)),
+                unary("etcdserverpb.KV/Put", PUT, KvCalls::put),
+                unary("etcdserverpb.KV/DeleteRange", DELETE, KvCalls::deleteRange),
+                unary("etcdserverpb.KV/Txn", TXN, KvCalls::txn),
+                unary("etcdserverpb.KV/Compact", COMPACT, KvCalls::compact),
+                method("etcdserverpb.Watch/Watch", WATCH, new Bidi(WatchCall::new)),
+                unary("etcdserverpb.Lease/LeaseGrant", LEASE_GRANT, LeaseCalls::grant),
+                unary("etcdserverpb.Lease/LeaseRevoke", RELEASE, LeaseCalls::revoke),
+                method("etcdserverpb.Lease/LeaseKeepAlive", KEEP_ALIVE, new Bidi(KeepAliveStream::new)),
+                unary("etcdserverpb.Lease/LeaseTimeToLive", LEASE_READ, LeaseCalls::timeToLive),
+                unary("etcdserverpb.Lease/LeaseLeases", LEASE_READ, LeaseCalls::leases),
+                unary("etcdserverpb.Cluster/MemberAdd", ADMINISTRATION, ClusterCalls::memberAdd),
+                unary("etcdserverpb.Cluster/MemberRemove", ADMINISTRATION, ClusterCalls::memberRemove),
+                unary("etcdserverpb.Cluster/MemberUpdate", ADMINISTRATION, ClusterCalls::memberUpdate),
+                unary("etcdserverpb.Cluster/MemberList", ADMINISTRATION, ClusterCalls::memberList),
+                unary("etcdserverpb.Cluster/MemberPromote", ADMINISTRATION, ClusterCalls::memberPromote),
+                unaryOnAny("etcdserverpb.Maintenance/Status", ADMINISTRATION, MaintenanceCalls::status),
+                unary("etcdserverpb.Maintenance/Alarm", ADMINISTRATION, MaintenanceCalls::alarm),
+                unary("etcdserverpb.Maintenance/Defragment", ADMINISTRATION, MaintenanceCalls::defragment),
+                unary("etcdserverpb.Maintenance/Hash", ADMINISTRATION, MaintenanceCalls::hash),
+                unary("etcdserverpb.Maintenance/HashKV", ADMINISTRATION, MaintenanceCalls::hashKv),
+                unary("etcdserverpb.Maintenance/MoveLeader", ADMINISTRATION, MaintenanceCalls::moveLeader),
+                unary("etcdserverpb.Maintenance/Downgrade", ADMINISTRATION, DowngradeCalls::downgrade),
+                unary("etcdserverpb.Auth/AuthEnable", ADMINISTRATION, AuthCalls::enable),
+                unary("etcdserverpb.Auth/AuthDisable", ADMINISTRATION, AuthCalls::disable),
+                unary("etcdserverpb.Auth/AuthStatus", ADMINISTRATION, AuthCalls::status),
+                unary("etcdserverpb.Auth/Authenticate", LOGIN, AuthCalls::authenticate),
+                unary("etcdserverpb.Auth/UserAdd", ADMINISTRATION, AuthCalls::userAdd),
+                unary("etcdserverpb.Auth/UserGet", ADMINISTRATION, AuthCalls::userGet),
+                unary("etcdserverpb.Auth/UserList", ADMINISTRATION, AuthCalls::userList),
+                unary("etcdserverpb.Auth/UserDelete", ADMINISTRATION, AuthCalls::userDelete),
+                unary("etcdserverpb.Auth/UserChangePassword", ADMINISTRATION, AuthCalls::userChangePassword),
+                unary("etcdserverpb.Auth/UserGrantRole", ADMINISTRATION, AuthCalls::userGrantRole),
+                unary("etcdserverpb.Auth/UserRevokeRole", ADMINISTRATION, AuthCalls::userRevokeRole),
+                unary("etcdserverpb.Auth/RoleAdd", ADMINISTRATION, AuthCalls::roleAdd),
+                unary("etcdserverpb.Auth/RoleGet", ADMINISTRATION, AuthCalls::roleGet),
+                unary("etcdserverpb.Auth/RoleList", ADMINISTRATION, AuthCalls::roleList),
+                unary("etcdserverpb.Auth/RoleDelete", ADMINISTRATION, AuthCalls::roleDelete),
+                unary("etcdserverpb.Auth/RoleGrantPermission", ADMINISTRATION, AuthCalls::roleGrantPermission),
+                unary("etcdserverpb.Auth/RoleRevokePermission", ADMINISTRATION, AuthCalls::roleRevokePermission),
+                method(
+                        "etcdserverpb.Maintenance/Snapshot",
+                        ADMINISTRATION,
+                        new ServerStream(SnapshotCall::open, Learners.SERVE)),
+                unary("v3lockpb.Lock/Lock", LOCK, LockCalls::lock),
+                unary("v3lockpb.Lock/Unlock", RELEASE, LockCalls::unlock),
+                unary("v3electionpb.Election/Campaign", CAMPAIGN, ElectionCalls::campaign),
+                unary("v3electionpb.Election/Proclaim", PROCLAIM, ElectionCalls::proclaim),
+                unary("v3electionpb.Election/Leader", LEADER, ElectionCalls::leader),
+                method("v3electionpb.Election/Observe", OBSERVE, new ServerStream(ObserveCall::open)),
+                unary("v3electionpb.Election/Resign", RELEASE, ElectionCalls::resign));
+    }
+
+    private static Map<String, MethodTable.Declared> beyondEtcd() {
+        return Map.ofEntries(
+                unaryOnAny("clientspb.Clients/Top", ADMINISTRATION, ClientCalls::top),
+                unaryOnAny("clientspb.Clients/Audit", ADMINISTRATION, ClientCalls::audit),
+                unaryOnAny("standbypb.Standby/Status", ADMINISTRATION, StandbyCalls::status),
+                unary("standbypb.Standby/Change", ADMINISTRATION, StandbyCalls::change),
+                unaryOnAny("verdictpb.Verdict/Get", ADMINISTRATION, VerdictCalls::get),
+                unary("verdictpb.Verdict/ReportBackup", ADMINISTRATION, VerdictCalls::reportBackup),
+                unaryOnAny("autopilotpb.Autopilot/Status", ADMINISTRATION, AutopilotCalls::status),
+                unary("autopilotpb.Autopilot/Pause", ADMINISTRATION, AutopilotCalls::pause),
+                unaryOnAny("autopilotpb.Autopilot/HandOver", ADMINISTRATION, AutopilotCalls::handOver),
+                unary("grpc.health.v1.Health/Check", ADMINISTRATION, HealthCalls::check),
+                unary("grpc.health.v1.Health/List", ADMINISTRATION, (call, message) -> HealthCalls.list(call)),
+                method("grpc.health.v1.Health/Watch", ADMINISTRATION, new ServerStream(HealthCalls::watch)));
+    }
+
+    private static Map.Entry<String, MethodTable.Declared> unary(String name, CallPolicy policy, UnaryHandler handler) {
+        return method(name, policy, new Unary(handler, Learners.REFUSE));
     }
 
     /** Learners serve it too. */
-    private static Map.Entry<String, GrpcMethod.Handler> unaryOnAny(String name, UnaryHandler handler) {
-        return Map.entry(name, new Unary(handler, Learners.SERVE));
+    private static Map.Entry<String, MethodTable.Declared> unaryOnAny(
+            String name, CallPolicy policy, UnaryHandler handler) {
+        return method(name, policy, new Unary(handler, Learners.SERVE));
+    }
+
+    private static Map.Entry<String, MethodTable.Declared> method(
+            String name, CallPolicy policy, GrpcMethod.Handler handler) {
+        return Map.entry(name, new MethodTable.Declared(policy, handler));
     }
 }

@@ -3,11 +3,14 @@ package dev.akkad.backup;
 import dev.akkad.backup.Name.Kind;
 import dev.akkad.backup.storage.ArchivedException;
 import dev.akkad.input.FileText;
+import dev.akkad.lineage.Lineage;
+import dev.akkad.lineage.Position;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.backuppb.Header;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -21,6 +24,9 @@ import java.util.stream.LongStream;
 public final class Points {
     /** A revision, and the newest snapshot before it. */
     public record Point(Name snapshot, long revision) {}
+
+    /** The last state of a generation. */
+    public record End(long generation, Position position, Instant time) {}
 
     private final Repository repository;
     private final Catalog catalog;
@@ -136,14 +142,37 @@ public final class Points {
             return "generation %d reached revision %d, and has no snapshot"
                     .formatted(snapshot.generation(), knownEnd(snapshot));
         }
-        Instant time = snapshot.time();
+        return "generation %d ends with revision %d at %s"
+                .formatted(snapshot.generation(), knownEnd(snapshot), endTime(snapshot));
+    }
+
+    private Instant endTime(Name snapshot) throws IOException {
         Optional<Name> changes = catalog.newest(Kind.CHANGES, snapshot.generation());
         if (changes.isPresent()
                 && end(snapshot).revision() == knownEnd(snapshot)
                 && knownEnd(snapshot) > snapshot.revision()) {
-            time = Instant.ofEpochMilli(repository.header(changes.get()).getTime());
+            return Instant.ofEpochMilli(repository.header(changes.get()).getTime());
         }
-        return "generation %d ends with revision %d at %s".formatted(snapshot.generation(), knownEnd(snapshot), time);
+        return snapshot.time();
+    }
+
+    /** Of each generation that has a snapshot, oldest first. */
+    public List<End> ends() throws IOException {
+        List<End> ends = new ArrayList<>();
+        for (Name tip : tips()) {
+            if (tip.kind() == Kind.SNAPSHOT) {
+                ends.add(new End(tip.generation(), new Position(0, lineageOf(tip), knownEnd(tip)), endTime(tip)));
+            }
+        }
+        return ends;
+    }
+
+    private Lineage lineageOf(Name snapshot) throws IOException {
+        try {
+            return Origin.of(repository.header(snapshot)).lineage();
+        } catch (DamagedException e) {
+            return Lineage.UNKNOWN; // a verification reports it
+        }
     }
 
     /** The highest revision of all generations: clients may have seen it. */

@@ -69,6 +69,10 @@ public final class PendingConnections<T> {
         return late;
     }
 
+    public int size() {
+        return sinceNanos.size();
+    }
+
     public boolean isEmpty() {
         return sinceNanos.isEmpty();
     }

@@ -1,7 +1,6 @@
 package dev.akkad.engine;
 
 import dev.akkad.api.call.AnswerLoss;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -9,20 +8,6 @@ import org.slf4j.LoggerFactory;
 /** How many answers to writes a cluster has yet to lose. Thread-safe. */
 final class LostAnswers {
     private static final Logger LOG = LoggerFactory.getLogger(LostAnswers.class);
-
-    /** No two services have a method of the same name. */
-    private static final Set<String> WRITES = Set.of(
-            "Put",
-            "DeleteRange",
-            "Txn",
-            "Compact",
-            "LeaseGrant",
-            "LeaseRevoke",
-            "Lock",
-            "Unlock",
-            "Campaign",
-            "Proclaim",
-            "Resign");
 
     private final AtomicInteger left = new AtomicInteger();
 
@@ -33,7 +18,7 @@ final class LostAnswers {
     /** For the member behind {@code port}. */
     AnswerLoss at(StablePort port) {
         return (method, transport) -> {
-            boolean isLost = WRITES.contains(method.name()) && left.getAndUpdate(count -> Math.max(0, count - 1)) > 0;
+            boolean isLost = method.policy().writes() && left.getAndUpdate(count -> Math.max(0, count - 1)) > 0;
 
             if (isLost) {
                 LOG.info("losing the answer to {}", method.name());

@@ -1,6 +1,6 @@
 /**
  * Fault injection into a real member that was started with {@code --lab}. Start with {@link dev.akkad.lab.Lab};
- * docs/SIMULATION.md is the manual.
+ * docs/develop/simulation.md is the manual.
  *
  * <pre>
  *   LabServer ─┬─ LabApi        kill, pause, disk, link, clock, crash, heal: JSON over HTTP

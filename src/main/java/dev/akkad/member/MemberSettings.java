@@ -77,10 +77,11 @@ public record MemberSettings(
             Duration slowApply,
             boolean preVote,
             boolean tickAdvance,
+            boolean mayRunAhead,
             Duration peerSilence) {
         public Timing(
                 Duration tick, int heartbeatTicks, int electionTicks, Duration watchProgress, Duration slowApply) {
-            this(tick, heartbeatTicks, electionTicks, watchProgress, slowApply, true, true, Duration.ZERO);
+            this(tick, heartbeatTicks, electionTicks, watchProgress, slowApply, true, true, true, Duration.ZERO);
         }
 
         public Duration electionTimeout() {

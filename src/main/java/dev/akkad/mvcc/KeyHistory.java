@@ -4,6 +4,7 @@ import dev.akkad.base.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -299,6 +300,20 @@ final class KeyHistory {
                             : versionAt(seen, slot));
         }
         return changes;
+    }
+
+    /**
+     * Visits the main revisions of its changes in [from, to), newest first; returns false if the visitor has stopped
+     * it.
+     */
+    boolean visitChanges(long fromMain, long toMain, LongPredicate visitor) {
+        long[] seen = cells;
+        for (int slot = find(seen, toMain - 1); slot >= 0 && main(seen, slot) >= fromMain; slot--) {
+            if (!visitor.test(main(seen, slot))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether the key is live at {@code atMain}, and was not deleted in that very revision before it was put again. */

@@ -3,6 +3,9 @@ package dev.akkad.mvcc;
 import dev.akkad.base.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -161,5 +164,18 @@ final class KeyIndex {
             return history == null || visitor.test(history);
         }
         return range.isEmpty() || tree().visit(range.key(), end(range), visitor);
+    }
+
+    /** See {@link Keyspace#changedRevisions}. */
+    Optional<SortedSet<Long>> changedRevisions(
+            KeyRange range, long fromMain, long toMain, long keysMax, int revisionsMax) {
+        SortedSet<Long> found = new TreeSet<>();
+        long[] keysLeft = {keysMax};
+        boolean isWhole = within(
+                range,
+                history -> keysLeft[0]-- > 0
+                        && history.visitChanges(
+                                fromMain, toMain, main -> !found.add(main) || found.size() <= revisionsMax));
+        return isWhole ? Optional.of(found) : Optional.empty();
     }
 }

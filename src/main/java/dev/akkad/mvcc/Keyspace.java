@@ -4,6 +4,8 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -434,5 +436,13 @@ public final class Keyspace {
     /** The number of revisions that {@link #compactSome} has deleted so far. */
     public long removedRevisions() {
         return removedRevisions;
+    }
+
+    /**
+     * The revisions in [from, to) that changed a range, by the index alone. Empty if there are more keys or revisions.
+     */
+    public Optional<SortedSet<Long>> changedRevisions(
+            KeyRange range, long from, long to, long keysMax, int revisionsMax) {
+        return index.changedRevisions(range, from, to, keysMax, revisionsMax);
     }
 }

@@ -14,6 +14,7 @@ final class Core {
     final RaftLog log;
     final Durability durability;
     private final ApplyBarrier barrier;
+    final RunAhead ahead;
     final StepBuilder out = new StepBuilder();
 
     /** As of the last {@link Input.Overflowed}. */
@@ -24,6 +25,7 @@ final class Core {
     // Invariant: base <= released <= commit <= last.
     private long commit;
     private long released;
+    private long journaled;
     private Role role;
     private boolean isLoading;
     private long loadingTick;
@@ -40,6 +42,8 @@ final class Core {
         long recorded = Math.max(released, Math.min(log.committedIndex(), log.lastIndex()));
         this.commit = hasLedAlone(recorded) ? log.lastIndex() : recorded;
         this.barrier = new ApplyBarrier(log, commit);
+        this.journaled = released;
+        this.ahead = new RunAhead(this);
         this.role = new Follower(this, NOBODY);
     }
 
@@ -76,7 +80,11 @@ final class Core {
     }
 
     long recoveryIndex() {
-        return barrier.recoveryIndex();
+        return Math.max(barrier.recoveryIndex(), ahead.recoveryIndex());
+    }
+
+    long journaled() {
+        return journaled;
     }
 
     Role role() {
@@ -134,6 +142,11 @@ final class Core {
         out.event(event);
         if (log.barrier() != barrierBefore) {
             barrier.changed(durability.nextSequence(), log.barrier());
+        }
+        boolean dropsOlderEvents =
+                event instanceof RaftEvent.LogCompacted || event instanceof RaftEvent.SnapshotInstalled;
+        if (dropsOlderEvents && log.runsAhead()) {
+            emit(new RaftEvent.Committed(log.committedIndex(), false, true));
         }
     }
 
@@ -210,14 +223,14 @@ final class Core {
 
     void writeBarrier() {
         if (mayWriteBarrier()) {
-            emit(new RaftEvent.Committed(commit, true));
+            emit(new RaftEvent.Committed(commit, true, false));
         }
     }
 
     /** Records durably, once, that the entries up to {@code index} are committed. */
     void noteCommit(long index) {
         if (log.committedIndex() < index) {
-            emit(new RaftEvent.Committed(index));
+            emit(new RaftEvent.Committed(index, false, log.runsAhead()));
         }
     }
 
@@ -242,6 +255,7 @@ final class Core {
     }
 
     Step takeStep() {
+        ahead.record();
         release(); // the first step releases what the journal records as committed
         if (log.baseIndex() > released || released > commit || commit > log.lastIndex()) {
             throw violation(
@@ -254,9 +268,13 @@ final class Core {
         return out.take(durability.sequence());
     }
 
-    /** Releases committed entries only once they are durable here, so that the store is never ahead of the journal. */
+    /** Releases committed entries once they are durable here, or as far as the member may run ahead. */
     private void release() {
         long upTo = Math.min(commit, durability.index());
         released = Math.max(released, Math.min(upTo, barrier.limit()));
+        released = ahead.release(released);
+        if (durability.index() >= log.baseIndex()) { // or the journal has yet to replace its entries with a snapshot
+            journaled = Math.max(journaled, Math.min(released, durability.index()));
+        }
     }
 }

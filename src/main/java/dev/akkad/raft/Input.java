@@ -54,6 +54,12 @@ public sealed interface Input {
     /** A message to {@code to} is known to be lost: stop pipelining to it until it answers again. */
     record Unreachable(long to) implements Input {}
 
+    /** Whether this member's disk is slower than the majority's; see {@link RunAhead}. */
+    record SlowDisk(boolean isSlow) implements Input {}
+
+    /** A linearizable read that began after the start has this index; see {@link RunAhead}. */
+    record Recovered(long index) implements Input {}
+
     /** Record that nothing after the commit index is applied; see {@link ApplyBarrier}. */
     enum WriteBarrier implements Input {
         INSTANCE

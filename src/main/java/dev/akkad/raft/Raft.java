@@ -39,6 +39,8 @@ public final class Raft {
             .on(Input.OverflowRead.class, run((r, i) -> r.currentRole().onOverflowRead(i)))
             .on(Input.Unreachable.class, run((r, i) -> r.currentRole().onUnreachable(i.to())))
             .on(Input.WriteBarrier.class, run((r, i) -> r.core.writeBarrier()))
+            .on(Input.SlowDisk.class, run((r, i) -> r.core.ahead.want(i.isSlow())))
+            .on(Input.Recovered.class, run((r, i) -> r.core.ahead.recovered(i.index())))
             .on(Input.Campaign.class, run((r, i) -> r.campaign()))
             .build();
 
@@ -100,17 +102,30 @@ public final class Raft {
         return core.commit();
     }
 
-    /** Last index that may be applied: committed and durable here, or covered by a snapshot or by the store. */
+    /**
+     * Last index that may be applied: committed, and durable here unless it runs ahead; or covered by a snapshot or by
+     * the store.
+     */
     public long released() {
         return core.released();
     }
 
     /**
      * The state machine has all that it had before the restart once it has applied this index. It falls when a leader
-     * replaces entries.
+     * replaces entries. {@code Long.MAX_VALUE} = it needs {@link Input.Recovered}.
      */
     public long recoveryIndex() {
         return core.recoveryIndex();
+    }
+
+    /** Last index that is released and durable here. The store must not get beyond it. */
+    public long journaled() {
+        return core.journaled();
+    }
+
+    /** Whether the journal has, or is about to get, the record that this member may run ahead of its disk. */
+    public boolean runsAhead() {
+        return core.log.runsAhead();
     }
 
     /** Whether {@link Input.WriteBarrier} would have an effect. */

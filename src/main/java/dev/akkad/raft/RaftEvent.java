@@ -23,10 +23,14 @@ public sealed interface RaftEvent {
      * lifts the {@link ApplyBarrier}.
      *
      * @param isBarrier whether no later entry is applied until another event changes the log or its commit index
+     * @param runsAhead whether entries may be applied before the journal has them, until the next such event
      */
-    record Committed(long index, @LaterField boolean isBarrier) implements RaftEvent {
+    record Committed(
+            long index,
+            @LaterField boolean isBarrier,
+            @LaterField boolean runsAhead) implements RaftEvent {
         public Committed(long index) {
-            this(index, false);
+            this(index, false, false);
         }
     }
 

@@ -44,6 +44,7 @@ public final class RaftLog {
     private Membership baseMembership = Membership.NONE;
     private Membership membership = Membership.NONE;
     private long committedIndex;
+    private boolean runsAhead;
     private long barrier = ApplyBarrier.NONE;
     private final EntryRing entries = new EntryRing();
     // The resulting membership, by the index of each CONFIG entry in the log.
@@ -169,6 +170,11 @@ public final class RaftLog {
         return next == null ? Long.MAX_VALUE : next;
     }
 
+    /** Whether the events so far allow the member to run ahead of its disk. */
+    public boolean runsAhead() {
+        return runsAhead;
+    }
+
     /** The index of the {@link ApplyBarrier} that the events so far leave in place. */
     long barrier() {
         return barrier;
@@ -274,6 +280,7 @@ public final class RaftLog {
 
     private RaftLog committed(RaftEvent.Committed event) {
         committedIndex = Math.max(committedIndex, event.index());
+        runsAhead = event.runsAhead();
         barrier = event.isBarrier() ? event.index() : ApplyBarrier.NONE;
         return this;
     }

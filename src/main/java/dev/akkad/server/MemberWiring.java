@@ -74,7 +74,7 @@ public final class MemberWiring {
         return new ApiSettings(
                 Listeners.forClients(client, tls),
                 Listeners.forMetrics(client, tls),
-                Runtime.getRuntime().availableProcessors(),
+                ApiSettings.eventLoopsFor(Runtime.getRuntime().availableProcessors()),
                 Duration.ofMillis(settings.timing().electionMillis()),
                 ServerVersion.DEFAULT,
                 limits,
@@ -129,6 +129,7 @@ public final class MemberWiring {
                 timing.slowApply(),
                 timing.preVote(),
                 timing.tickAdvance(),
+                timing.mayRunAhead(),
                 timing.peerSilence());
     }
 }

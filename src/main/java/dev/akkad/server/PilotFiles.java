@@ -34,6 +34,11 @@ final class PilotFiles implements JoinFiles {
     }
 
     @Override
+    public boolean isRecovered() {
+        return new Recovery(settings).isPending();
+    }
+
+    @Override
     public long memberId() throws IOException {
         return files.memberId();
     }

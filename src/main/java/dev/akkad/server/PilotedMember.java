@@ -39,6 +39,7 @@ final class PilotedMember implements RunningMember, Pilot.Host {
     private final ServerSettings settings;
     private final MemberFactory factory;
     private final Pilot pilot;
+    private final Optional<Pilot.Backup> backup;
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
             1, task -> new Thread(task, "akkad-autopilot"), new ThreadPoolExecutor.DiscardPolicy());
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -60,6 +61,9 @@ final class PilotedMember implements RunningMember, Pilot.Host {
                 settings.peer().existing(),
                 settings.reconfiguration().alone(),
                 settings.reconfiguration().autopilot());
+        this.backup = Optional.ofNullable(settings.backup())
+                .filter(location -> location.isReadBy(settings.name()))
+                .map(location -> new BackupInquiry(settings, location.file()));
         this.pilot = new Pilot(flags, new PilotFiles(settings), this, new SystemClock(), Secrets.random());
     }
 
@@ -136,6 +140,11 @@ final class PilotedMember implements RunningMember, Pilot.Host {
     }
 
     @Override
+    public Optional<Pilot.Backup> backup() {
+        return backup;
+    }
+
+    @Override
     public void stopListening() {
         port.ifPresent(PeerPort::close);
         port = Optional.empty();
@@ -143,6 +152,7 @@ final class PilotedMember implements RunningMember, Pilot.Host {
 
     @Override
     public void startMember(Map<String, Long> witnessed) throws IOException {
+        new Recovery(settings).confirm();
         RunningMember member;
         try {
             member = factory.start(settings);

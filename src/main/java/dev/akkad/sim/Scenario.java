@@ -27,7 +27,9 @@ public enum Scenario {
     /** Isolated leaders keep appending, and return with entries that no other member has. */
     DIVERGED_LOGS(
             "members=3 isolate-leader=60 hand-over=240 clients=24 think-millis=2 read-percent=0",
-            EnumSet.of(Defect.APPEND_UNCHECKED)),
+            EnumSet.noneOf(Defect.class)),
+    /** One such leader returns after two further elections. */
+    STALE_TAIL(Script.STALE_TAIL.setting(), EnumSet.of(Defect.APPEND_UNCHECKED)),
     /** All members campaign at once, repeatedly. */
     SPLIT_VOTE("members=5 crash-all=20 crash=30 pause=20 link-mean-micros=10000", EnumSet.of(Defect.VOTE_TWICE)),
     /** An isolated leader is asked for keys that its successor has overwritten. */
@@ -50,6 +52,28 @@ public enum Scenario {
     SLOW_DISKS(
             "members=3 disk-stall=60 isolate-leader=40 one-way=30 disk-micros=5000 client-timeout-millis=300",
             EnumSet.noneOf(Defect.class)),
+    /** One disk stalls: briefly, for long, under large writes, and under a change of the membership. */
+    BOUNDED_LEAD(
+            Script.BOUNDED_LEAD.setting() + " tick-millis=200 election-ticks=20",
+            EnumSet.of(
+                    Defect.AHEAD_OF_EQUAL_DISK,
+                    Defect.LEAD_UNBOUNDED_IN_TIME,
+                    Defect.LEAD_UNBOUNDED_IN_BYTES,
+                    Defect.MEMBERSHIP_AHEAD)),
+    /** A member crashes ahead of its disk, and starts twice without a leader. */
+    CRASH_AHEAD(
+            Script.CRASH_AHEAD.setting() + " tick-millis=200 election-ticks=20 snapshot-entries=10 catch-up-entries=5",
+            EnumSet.of(
+                    Defect.STORE_AHEAD_OF_JOURNAL,
+                    Defect.SERVES_AFTER_CRASH_AHEAD,
+                    Defect.AHEAD_RECORD_TRIMMED,
+                    Defect.AHEAD_RECORD_CLEARED_EARLY)),
+    /** Disks stall often, while members crash, lose their leader, need snapshots and restart their actors. */
+    AHEAD_OF_DISK(
+            "seconds=30 disk-stall=60 election-ticks=50 crash=6 crash-all=1 kill-raft-member=6 kill-keyspace=6"
+                    + " isolate-leader=3 hand-over=6 users=0|1 leases=2 compact-millis=1000 disk-micros=3000"
+                    + " snapshot-entries=50 catch-up-entries=5",
+            EnumSet.of(Defect.AHEAD_UNRECORDED)),
     /** The entries that a deposed leader is still writing are replaced. */
     REPLACED_WRITE(Script.REPLACED_WRITE.setting(), EnumSet.of(Defect.OLD_WRITE_COUNTS)),
     /** A single member acknowledged writes that were not yet durable. */

@@ -11,6 +11,7 @@ import dev.akkad.member.Member;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.EventCodec;
+import dev.akkad.member.consensus.RaftTuning;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.raft.Entry;
@@ -23,6 +24,7 @@ import dev.akkad.sim.report.Coverage;
 import dev.akkad.sim.script.CatchUps;
 import dev.akkad.sim.script.ElectionScripts;
 import dev.akkad.sim.script.PriorityScripts;
+import dev.akkad.sim.script.SlowDiskScripts;
 import dev.akkad.sim.script.SpaceScripts;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.script.StartupScripts;
@@ -74,6 +76,7 @@ enum Script {
     FULL_WINDOW(Script::acknowledgeAFullWindow),
     DELETED_SECRETS(Script::deleteLargeValues),
     CROWDED_STREAM(Script::watchOneKeyManyTimes),
+    STALE_TAIL(ElectionScripts::returnWithAStaleTail),
     REPLACED_WRITE(Script::replaceEntriesBeingWritten),
     LONE_RESTART(StartupScripts::restartWithoutAMajority),
     LAGGING_GUARDS(StartupScripts::callAMemberThatLags),
@@ -91,7 +94,9 @@ enum Script {
     OPERATOR_ACTS(OperatorActs::any),
     FIRST_MEMBER(OperatorActs::ofFirstMember),
     RESTORES(OperatorActs::restores),
-    FORCINGS(OperatorActs::forcings);
+    FORCINGS(OperatorActs::forcings),
+    BOUNDED_LEAD(SlowDiskScripts::runAheadWithinBounds),
+    CRASH_AHEAD(SlowDiskScripts::crashAhead);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -495,7 +500,7 @@ enum Script {
     private static void acknowledgeAFullWindow(Stage stage) {
         SimMember leader = stage.leader();
         Duration gap = Duration.ofNanos(100_000);
-        long stallNanos = gap.multipliedBy(300).toNanos();
+        long stallNanos = gap.multipliedBy(RaftTuning.INFLIGHT_APPENDS_MAX + 44).toNanos();
         Runnable stall = () ->
                 stage.followers().get(0).trouble().stall(stage.world.loop().nowNanos() + stallNanos);
         // Slow commits first: after quick ones the leader would hold its proposals, and send only a few appends.
@@ -504,7 +509,7 @@ enum Script {
             stage.ask(leader, Stage.put("k", 1, 0));
         }
         stall.run();
-        for (int i = 0; i < 400; i++) {
+        for (int i = 0; i < RaftTuning.INFLIGHT_APPENDS_MAX + 144; i++) {
             stage.send(leader, new Question.Submit(Stage.put("k", 1, 0)));
             stage.pass(gap);
         }

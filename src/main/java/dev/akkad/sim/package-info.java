@@ -1,6 +1,6 @@
 /**
  * The deterministic simulation: the member's real actors on one thread, with virtual time and a simulated network and
- * disks, all driven by one seed. Start with {@link dev.akkad.sim.Simulation}; docs/SIMULATION.md is the manual.
+ * disks, all driven by one seed. Start with {@link dev.akkad.sim.Simulation}; docs/develop/simulation.md is the manual.
  *
  * <pre>
  *   Options (drawn from the seed) ─► Simulation ─► World ─┬─ SimMember ×N   the real actors, on sim.loop, in memory

@@ -83,6 +83,11 @@ public final class OfflineStore implements Closeable {
         return ScannedStore.of(view);
     }
 
+    /** The same for a reader that needs no revision's value. */
+    public MachineStore storeWithoutValues() throws IOException {
+        return ScannedStore.withoutValues(view);
+    }
+
     /**
      * Closing the file ends all reading of the store.
      *

@@ -21,6 +21,11 @@ final class ScannedStore implements MachineStore {
         void scan(RevisionVisitor visitor) throws IOException;
     }
 
+    @FunctionalInterface
+    private interface Cursor {
+        boolean next() throws IOException;
+    }
+
     private final StoreFormat.Meta meta;
     private final Revisions revisions;
     private final Buckets buckets = new Buckets(Map.of());
@@ -46,8 +51,17 @@ final class ScannedStore implements MachineStore {
     }
 
     static ScannedStore of(StoreView view) throws IOException {
-        ScannedStore store = new ScannedStore(view.meta(), visitor -> scan(view, visitor));
-        for (view.rewind(); view.next(); ) {
+        return of(view, view::next);
+    }
+
+    /** Much quicker, but its revisions may lack their values. */
+    static ScannedStore withoutValues(StoreView view) throws IOException {
+        return of(view, view::nextLength);
+    }
+
+    private static ScannedStore of(StoreView view, Cursor cursor) throws IOException {
+        ScannedStore store = new ScannedStore(view.meta(), visitor -> scan(view, cursor, visitor));
+        for (view.rewind(); cursor.next(); ) {
             byte[] key = view.key();
             if (!StoreFormat.isRevisionKey(key) && !StoreFormat.isMetaKey(key)) {
                 store.buckets.load(Bytes.wrap(key), Bytes.wrap(view.value()));
@@ -65,9 +79,9 @@ final class ScannedStore implements MachineStore {
         });
     }
 
-    private static void scan(StoreView view, RevisionVisitor visitor) throws IOException {
+    private static void scan(StoreView view, Cursor cursor, RevisionVisitor visitor) throws IOException {
         boolean more = true;
-        for (view.rewind(); more && view.next(); ) {
+        for (view.rewind(); more && cursor.next(); ) {
             byte[] key = view.key();
             more = !StoreFormat.isRevisionKey(key)
                     || visitor.visit(StoreFormat.revision(key), StoreFormat.isTombstone(key), Bytes.wrap(view.value()));

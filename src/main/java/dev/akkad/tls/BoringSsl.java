@@ -1,8 +1,13 @@
 package dev.akkad.tls;
 
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -10,6 +15,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLException;
@@ -42,6 +49,9 @@ public final class BoringSsl {
 
     /** Until when. */
     private final Map<String, Instant> failedHosts = new ConcurrentHashMap<>();
+
+    /** The peers that have accepted a handshake of BoringSSL. */
+    private final Set<String> servers = ConcurrentHashMap.newKeySet();
 
     private @Nullable Material material;
     private @Nullable BoringSslContexts contexts;
@@ -80,6 +90,17 @@ public final class BoringSsl {
             BoringSslContexts current = contexts();
             return current == null ? null : watched(current.dial(Addresses.unbracketed(host), port, tasks), address);
         }
+    }
+
+    /** Adds a dialler's handler, so that closing the connection from this side is not taken for a refusal. */
+    public static void addDialling(ChannelPipeline pipeline, SslHandler handler) {
+        pipeline.addFirst(handler, new ChannelOutboundHandlerAdapter() {
+            @Override
+            public void close(ChannelHandlerContext context, ChannelPromise promise) {
+                ((Promise<?>) handler.handshakeFuture()).tryFailure(new CancellationException("given up"));
+                var unused = context.close(promise);
+            }
+        });
     }
 
     /** For the files as last read; null if they need the JDK. */
@@ -136,8 +157,11 @@ public final class BoringSsl {
     private @Nullable SslHandler watched(@Nullable SslHandler handler, String host) {
         if (handler != null) {
             boolean isOutbound = handler.engine().getUseClientMode();
+
             var unused = handler.handshakeFuture().addListener(done -> {
-                if (!done.isSuccess() && mayJdkSucceed(done.cause(), isOutbound)) {
+                if (done.isSuccess() && isOutbound) {
+                    servers.add(host);
+                } else if (!done.isSuccess() && mayJdkSucceed(done.cause(), isOutbound && !servers.contains(host))) {
                     fallBack(host, HandshakeFailures.reason(done.cause()));
                 }
             });
@@ -159,14 +183,21 @@ public final class BoringSsl {
         }
     }
 
-    /** Not after our own verdict, nor if a client went away. A server may refuse our hello by closing. */
-    private static boolean mayJdkSucceed(Throwable failure, boolean isOutbound) {
+    /** Not after our own verdict or a time-out, nor if the other side went away.
+     *
+     * @param mayRefuseByClosing as some servers do that know no TLS 1.3
+     */
+    private static boolean mayJdkSucceed(Throwable failure, boolean mayRefuseByClosing) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            boolean isGone = cause instanceof SslHandshakeTimeoutException
-                    || cause instanceof IOException && !(cause instanceof SSLException);
+            boolean isClosed = cause instanceof IOException && !(cause instanceof SSLException);
+            // A dialler that gives up sends its alert unencrypted, when the server expects encrypted records already.
+            boolean isGivenUp = cause instanceof CancellationException
+                    || cause instanceof SslHandshakeTimeoutException
+                    || String.valueOf(cause.getMessage()).contains("BAD_PACKET_LENGTH");
             if (cause instanceof CertificateException
                     || cause instanceof NotSslRecordException
-                    || isGone && !isOutbound) {
+                    || isGivenUp
+                    || isClosed && !mayRefuseByClosing) {
                 return false;
             }
         }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * unreachable, and the last of its handlers has left its pipeline.
  */
 final class BoringSslContexts {
-    static final List<String> GROUPS = List.of("x25519", "secp256r1", "secp384r1", "secp521r1");
+    static final List<String> GROUPS = List.of("X25519MLKEM768", "x25519", "secp256r1", "secp384r1", "secp521r1");
 
     /** The JDK's limit. */
     private static final int HANDSHAKE_MESSAGE_BYTES_MAX = 32 * 1024;

@@ -34,7 +34,7 @@ public final class ClientHello {
     private static final int ED448 = 0x0808;
     private static final int[] SUITES_13 = {0x1301, 0x1302, 0x1303};
     /** The codes of {@link BoringSslContexts#GROUPS}. */
-    private static final int[] GROUP_CODES = {29, 23, 24, 25};
+    private static final int[] GROUP_CODES = {0x11ec, 29, 23, 24, 25};
 
     private static final ByteBuffer ONLY_H2 = ByteBuffer.wrap(new byte[] {0, 3, 2, 'h', '2'});
 

@@ -9,6 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CRL;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509CRLEntry;
@@ -110,6 +111,14 @@ final class Material {
 
     boolean dialsAs(String host) {
         return clientKey != null && HostNames.matches(clientKey.chain().get(0), host);
+    }
+
+    boolean lacksClientUse() {
+        try {
+            return clientKey != null && !TrustPath.allows(clientKey.chain().get(0), PeerCheck.CLIENT_USE);
+        } catch (CertificateException unreadable) {
+            return true;
+        }
     }
 
     PeerCheck trust() {

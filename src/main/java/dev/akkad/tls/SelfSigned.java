@@ -28,7 +28,7 @@ public final class SelfSigned {
     private static final String CERTIFICATE = "cert.pem";
     private static final String KEY = "key.pem";
     private static final String ORGANIZATION = "2.5.4.10";
-    private static final String COMMON_NAME = "2.5.4.3";
+
     private static final int SERIAL_BITS = 127;
     private static final int DAYS_PER_YEAR = 365;
     private static final byte[] TRUE = {0x01, 0x01, (byte) 0xff};
@@ -74,13 +74,6 @@ public final class SelfSigned {
             new SelfSigned(EC, subject(ORGANIZATION, "akkad"), hosts, now, years, random).writeFiles(directory, null);
         }
         return new TlsFiles(certificate, key, null, null, null, null);
-    }
-
-    /** Generates a certificate with a common name, valid for a year, for a client that a member is to tell apart. */
-    public static TlsFiles clientFiles(Path directory, String name, Instant now, SecureRandom random)
-            throws IOException {
-        new SelfSigned(EC, subject(COMMON_NAME, name), List.of(), now, 1, random).writeFiles(directory, null);
-        return new TlsFiles(directory.resolve(CERTIFICATE), directory.resolve(KEY), null, null, null, null);
     }
 
     private static byte[] subject(String attribute, String value) {

@@ -5,6 +5,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -41,6 +42,7 @@ public final class TlsContext {
         this.settings = settings;
         this.legacy = legacy;
         this.loaded = new Loaded(FileMarks.of(settings.files().all()), new Material(settings, legacy, null));
+        warnOfPeerUse();
     }
 
     /**
@@ -212,6 +214,20 @@ public final class TlsContext {
         lastFailure = failure;
         if (failure.isEmpty()) {
             LOG.info("reloaded certificates: {}", settings.files().certificate());
+            warnOfPeerUse();
+        }
+    }
+
+    /** Open connections go on working, so nothing else shows it before the next restart. */
+    private void warnOfPeerUse() {
+        if (legacy == PeerCheck.Legacy.LOGGED
+                && settings.asksForCertificate()
+                && material().lacksClientUse()) {
+            LOG.warn(
+                    "the certificate {} lacks the extended key usage clientAuth, so peers will refuse this member",
+                    Objects.requireNonNullElse(
+                            settings.files().clientCertificate(),
+                            settings.files().certificate()));
         }
     }
 

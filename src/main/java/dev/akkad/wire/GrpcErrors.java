@@ -6,6 +6,7 @@ import java.util.Map;
 
 /** Maps errors to gRPC statuses. Also holds the error texts that grpc-go itself produces in etcd. */
 public final class GrpcErrors {
+
     public static final GrpcError DEADLINE_EXCEEDED =
             new GrpcError(GrpcCode.DEADLINE_EXCEEDED, "context deadline exceeded");
     public static final GrpcError UNKNOWN_HEALTH_SERVICE = new GrpcError(GrpcCode.NOT_FOUND, "unknown service");

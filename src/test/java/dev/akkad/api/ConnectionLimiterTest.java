@@ -1,6 +1,7 @@
 package dev.akkad.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Group;
 import dev.akkad.Pki;
@@ -34,11 +35,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 @Slow
 final class ConnectionLimiterTest {
-    private static final ConnectionLimiter.Limits SHORT = new ConnectionLimiter.Limits(300, 0, 20, 30);
+    private static final ConnectionLimiter.Limits SHORT = new ConnectionLimiter.Limits(300, 0, 20, 30, 0);
     /** A timeout that is long enough even on a busy machine. */
-    private static final ConnectionLimiter.Limits FAIR = new ConnectionLimiter.Limits(2_000, 0, 20, 30);
+    private static final ConnectionLimiter.Limits FAIR = new ConnectionLimiter.Limits(2_000, 0, 20, 30, 0);
 
-    private static final ConnectionLimiter.Limits PATIENT = new ConnectionLimiter.Limits(600_000, 0, 20, 30);
+    private static final ConnectionLimiter.Limits PATIENT = new ConnectionLimiter.Limits(600_000, 0, 20, 30, 0);
     private static final String REQUEST = "GET /version HTTP/1.1\r\nHost: a\r\n\r\n";
 
     @TempDir
@@ -180,5 +181,18 @@ final class ConnectionLimiterTest {
                 assertThat(answer(quick)).contains("200 OK");
             }
         }
+    }
+
+    @Test
+    void aCrowdOfHandshakesEvictsNobody() throws IOException, TlsException {
+        listen(new ConnectionLimiter.Limits(600_000, 0, 20, 30, 100), tls());
+        Socket first = connect("");
+        for (int i = 0; i < 40; i++) {
+            connect("");
+        }
+        rest(connect(REQUEST)); // refused after all the others were accepted
+
+        first.setSoTimeout(1);
+        assertThatThrownBy(first.getInputStream()::read).isInstanceOf(SocketTimeoutException.class);
     }
 }

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.akkad.Eventually;
 import dev.akkad.api.call.Frames;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.Outcome;
@@ -23,6 +24,9 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpConnectOptions;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -36,6 +40,7 @@ import org.slf4j.LoggerFactory;
 @Timeout(60)
 final class HangUpTest {
     private static final long CANCEL = 8;
+    private static final int WINDOW_UPDATE = 8;
     private static final String RANGE = "/etcdserverpb.KV/Range";
     /** One empty message. */
     private static final Buffer EMPTY = Buffer.buffer(new byte[Frames.PREFIX_BYTES]);
@@ -151,6 +156,42 @@ final class HangUpTest {
             assertThat(latch.await(20, TimeUnit.SECONDS)).isTrue();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    @Test
+    void aConnectionThatBreaksWithUnsentResponsesLogsNothing() {
+        fixture.member.machine = request -> FakeMember.done(range(3_000_000));
+        try (RawHttp2 raw = new RawHttp2(fixture.number())) {
+            byte[] wide = {0x40, 0, 0, 0};
+            raw.send(WINDOW_UPDATE, 0, 0, wide);
+            for (int stream = 1; stream < 12; stream += 2) {
+                raw.call(stream, RANGE);
+                raw.send(WINDOW_UPDATE, 0, stream, wide);
+                raw.send(RawHttp2.DATA, 1, stream, EMPTY.getBytes());
+            }
+            Eventually.holds("responses wait", () -> fixture.member.answers().heldBytes() > 9_000_000);
+        }
+
+        Eventually.holds("they are released", () -> fixture.member.answers().heldBytes() == 0);
+        PortFixture.await(send(connect()));
+        assertThat(log.list.stream().filter(event -> event.getLevel().isGreaterOrEqual(Level.WARN)))
+                .isEmpty();
+    }
+
+    @Test
+    void aProbeThatClosesItsSendingSideGetsItsPage() throws IOException {
+        for (String page : List.of("/metrics", "/readyz", "/version")) {
+            try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), fixture.number())) {
+                probe.setSoTimeout(20_000);
+                probe.getOutputStream()
+                        .write(Bytes.utf8("GET " + page + " HTTP/1.1\r\nHost: a\r\n\r\n")
+                                .unsafeArray());
+                probe.shutdownOutput();
+                assertThat(Bytes.wrap(probe.getInputStream().readAllBytes()).utf8())
+                        .as(page)
+                        .startsWith("HTTP/1.1 ");
+            }
         }
     }
 }

@@ -154,6 +154,16 @@ class LauncherScriptTest {
     }
 
     @Test
+    void commandsForEtcdsImageWorkOrExplainThemselves() throws Exception {
+        Path script = echoingLauncher();
+
+        assertThat(run(script, 0, "/usr/local/bin/etcd", "--name", "etcd")).contains("akkad.jar --name etcd");
+        assertThat(run(script, 0, "etcdutl", "version")).contains("Akkadutl version");
+        assertThat(run(script, 1, "etcd", "grpc-proxy", "start")).contains("--replica");
+        assertThat(run(script, 1, "gateway", "start")).contains("TCP proxy");
+    }
+
+    @Test
     void underSystemdNettyDoesNotUnpackIntoTmp() throws Exception {
         environment.put("NOTIFY_SOCKET", directory.resolve("notify").toString());
 

@@ -83,7 +83,7 @@ final class VersionScriptTest {
         assertThat(pom.find()).isTrue();
 
         assertThat(Path.of("CHANGELOG.md")).content().contains("\n## " + pom.group(2));
-        assertThat(Path.of("docs/EMBEDDING.md")).content().contains("<version>" + pom.group(1) + "</version>");
+        assertThat(Path.of("docs/develop/embedding.md")).content().contains("<version>" + pom.group(1) + "</version>");
         assertThat(Path.of("src/it/kotlin/gradle.properties")).hasContent("akkad.version=" + pom.group(1));
         try (Stream<Path> samples = Files.list(Path.of("src/it"))) {
             assertThat(samples.filter(sample -> Files.isDirectory(sample) && !sample.endsWith("kotlin")))

@@ -4,17 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Damage;
 import dev.akkad.Group;
+import dev.akkad.LoggedLines;
 import dev.akkad.Pki;
 import dev.akkad.Slow;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.ImmediateExecutor;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +44,9 @@ final class BoringSslTest {
 
     @TempDir
     private Path directory;
+
+    @RegisterExtension
+    final LoggedLines logged = new LoggedLines(TlsContext.class);
 
     private Pki authority;
     private Pki.Pair usual;
@@ -242,5 +251,42 @@ final class BoringSslTest {
                     .isEqualTo(length < hello.length);
         }
         Damage.check(List.of(hello), bytes -> ClientHello.of(bytes).suitsBoringSsl(0x0403));
+    }
+
+    @Test
+    void aPeerThatIsSlowOrGoneKeepsBoringSsl() {
+        EmbeddedChannel unanswered = new EmbeddedChannel(Link.dialling(member, boringSsl(member), HOST));
+        unanswered.advanceTimeBy(1, TimeUnit.MINUTES);
+        unanswered.runScheduledPendingTasks();
+        unanswered.finishAndReleaseAll();
+        EmbeddedChannel givenUp = new EmbeddedChannel();
+        BoringSsl.addDialling(givenUp.pipeline(), Link.dialling(member, boringSsl(member), HOST));
+        givenUp.finishAndReleaseAll();
+        assertThat(link(member, member).client()).isInstanceOf(ReferenceCountedOpenSslEngine.class);
+
+        new EmbeddedChannel(Link.dialling(member, boringSsl(member), HOST)).finishAndReleaseAll();
+        assertThat(link(member, member).client()).isInstanceOf(ReferenceCountedOpenSslEngine.class);
+    }
+
+    @Test
+    void membersAgreeOnAPostQuantumKeyExchange() {
+        EmbeddedChannel client = new EmbeddedChannel(Link.dialling(member, boringSsl(member), HOST));
+        byte[] hello = Link.sent(client);
+        EmbeddedChannel server =
+                new EmbeddedChannel(boringSsl(member).accept(ClientHello.of(hello), HOST, ImmediateExecutor.INSTANCE));
+        server.writeInbound(Unpooled.wrappedBuffer(hello));
+
+        assertThat(HexFormat.of().formatHex(Link.sent(server)))
+                .as("a key share of X25519MLKEM768")
+                .contains("0033046411ec0460");
+        client.finishAndReleaseAll();
+        server.finishAndReleaseAll();
+    }
+
+    @Test
+    void aPeerCertificateWithoutClientAuthIsReportedWhenItIsLoaded() throws Exception {
+        assertThat(logged.all()).isEmpty();
+        peer(authority.issue("renewed", "IP:" + HOST, "serverAuth"));
+        assertThat(logged.all()).singleElement().asString().contains("renewed", "clientAuth");
     }
 }

@@ -26,6 +26,8 @@ public record ApiSettings(
         Limits limits,
         Http http,
         List<String> notices) {
+    private static final int EVENT_LOOPS_MAX = 16;
+
     public ApiSettings {
         notices = List.copyOf(notices);
         listen = List.copyOf(listen);
@@ -40,7 +42,7 @@ public record ApiSettings(
         return new ApiSettings(
                 List.of(listen),
                 List.of(),
-                Runtime.getRuntime().availableProcessors(),
+                eventLoopsFor(Runtime.getRuntime().availableProcessors()),
                 Duration.ofSeconds(1),
                 ServerVersion.DEFAULT,
                 Limits.DEFAULT,
@@ -155,5 +157,10 @@ public record ApiSettings(
         public int messageBytesMax() {
             return requestBytesMax + SizeLimits.MESSAGE_OVERHEAD_BYTES;
         }
+    }
+
+    /** Each has its own descriptors and its own limits on pending connections, so many would multiply both. */
+    public static int eventLoopsFor(int processors) {
+        return Math.min(processors, EVENT_LOOPS_MAX);
     }
 }

@@ -42,22 +42,21 @@ final class Demands {
     private static @Nullable Demand parse(GrpcMethod method, CallRecord call, byte[] message)
             throws InvalidProtocolBufferException {
         int bytes = message.length;
-        return switch (method.name()) {
-            case "Range", "RangeStream", "Put", "DeleteRange", "Txn" ->
-                ofKeys(call, KvRequests.parse(method, message), bytes);
-            case "LeaseGrant" -> call.demand(Demand.Kind.WRITE, List.of(), bytes);
-            case "LeaseTimeToLive", "LeaseLeases" -> call.demand(Demand.Kind.READ, List.of(), bytes);
-            case "Lock" -> {
+        return switch (method.policy()) {
+            case RANGE, PUT, DELETE, TXN -> ofKeys(call, KvRequests.parse(method, message), bytes);
+            case LEASE_GRANT -> call.demand(Demand.Kind.WRITE, List.of(), bytes);
+            case LEASE_READ -> call.demand(Demand.Kind.READ, List.of(), bytes);
+            case LOCK -> {
                 LockRequest lock = LockRequest.parseFrom(message);
                 yield ofSeat(call, seat(lock.getName(), lock.getLease()), bytes);
             }
-            case "Campaign" -> {
+            case CAMPAIGN -> {
                 CampaignRequest campaign = CampaignRequest.parseFrom(message);
                 yield ofSeat(call, seat(campaign.getName(), campaign.getLease()), bytes);
             }
-            case "Proclaim" ->
+            case PROCLAIM ->
                 ofSeat(call, ProclaimRequest.parseFrom(message).getLeader().getKey(), bytes);
-            case "Leader" ->
+            case LEADER, OBSERVE ->
                 call.demand(
                         Demand.Kind.READ,
                         KvRequests.read(KeyRange.prefixed(Bytes.wrap(LeaderRequest.parseFrom(message)
@@ -65,7 +64,7 @@ final class Demands {
                                 .concat(ByteString.copyFromUtf8("/"))
                                 .toByteArray()))),
                         bytes);
-            default -> null;
+            case COMPACT, RELEASE, WATCH, KEEP_ALIVE, LOGIN, ADMINISTRATION -> null;
         };
     }
 

@@ -474,7 +474,13 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     public void refuse(EtcdError error) {
         method.metrics().onRefused(error);
-        fail(GrpcErrors.of(error));
+        fail(method.policy().statusOf(error));
+    }
+
+    /** With a code that clients do not retry, since that is what the limit is for. */
+    void refuseOverLimit() {
+        method.metrics().onRefused(EtcdError.TOO_MANY_REQUESTS);
+        fail(GrpcErrors.of(EtcdError.TOO_MANY_REQUESTS));
     }
 
     /** Like {@link #refuse}, and drops what the client has not read. */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record GrpcMethod(
         String service,
         String name,
+        CallPolicy policy,
         MethodMetrics metrics,
         @Nullable Handler handler) {
     /** The handler of a method. */

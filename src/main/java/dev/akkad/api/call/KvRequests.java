@@ -16,20 +16,30 @@ final class KvRequests {
 
     /** Null if it is malformed, or of another service. */
     static @Nullable Request parse(GrpcMethod method, byte[] message) {
-        if (!method.service().equals("etcdserverpb.KV")) {
-            return null; // others may hold a secret
-        }
+
         try {
-            return switch (method.name()) {
-                case "Range", "RangeStream" -> Requests.of(RangeRequest.parseFrom(message));
-                case "Put" -> Requests.put(message);
-                case "DeleteRange" -> Requests.of(DeleteRangeRequest.parseFrom(message));
-                case "Txn" -> {
+            return switch (method.policy()) {
+                case RANGE -> Requests.of(RangeRequest.parseFrom(message));
+                case PUT -> Requests.put(message);
+                case DELETE -> Requests.of(DeleteRangeRequest.parseFrom(message));
+                case TXN -> {
                     TxnRequest txn = Requests.txn(message);
                     yield txn == null ? null : Requests.of(txn);
                 }
-                case "Compact" -> Requests.of(CompactionRequest.parseFrom(message));
-                default -> null;
+                case COMPACT -> Requests.of(CompactionRequest.parseFrom(message));
+                // These may hold a secret.
+                case LEASE_GRANT,
+                        LEASE_READ,
+                        LOCK,
+                        CAMPAIGN,
+                        PROCLAIM,
+                        LEADER,
+                        OBSERVE,
+                        RELEASE,
+                        WATCH,
+                        KEEP_ALIVE,
+                        LOGIN,
+                        ADMINISTRATION -> null;
             };
         } catch (InvalidProtocolBufferException malformed) {
             return null;

@@ -4,7 +4,6 @@ import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.Demand;
 import dev.akkad.api.limit.LimitMeter;
 import dev.akkad.api.limit.Throttle;
-import dev.akkad.machine.request.EtcdError;
 import dev.akkad.wire.GrpcCode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -98,7 +97,7 @@ final class LimitedCall {
 
     private void refuse(Throttle.Ticket ticket) {
         count(ticket, LimitMeter.Action.REFUSED);
-        call.refuse(EtcdError.TOO_MANY_REQUESTS);
+        call.refuseOverLimit();
     }
 
     private void count(Throttle.Ticket ticket, LimitMeter.Action action) {

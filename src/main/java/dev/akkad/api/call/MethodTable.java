@@ -41,13 +41,15 @@ public final class MethodTable {
             AutopilotProto.getDescriptor(),
             StandbyProto.getDescriptor());
 
+    public record Declared(CallPolicy policy, GrpcMethod.Handler handler) {}
+
     private final Map<String, GrpcMethod> methods = new HashMap<>();
     private final Map<String, GatewayRoute> routes = new HashMap<>();
     private final Set<String> servedServices = new HashSet<>();
 
     /** @param handlers by {@code package.Service/Method}; each must be in the API and of its kind */
-    public MethodTable(Metrics metrics, Map<String, GrpcMethod.Handler> handlers) {
-        Map<String, GrpcMethod.Handler> remaining = new HashMap<>(handlers);
+    public MethodTable(Metrics metrics, Map<String, Declared> handlers) {
+        Map<String, Declared> remaining = new HashMap<>(handlers);
         for (FileDescriptor file : FILES) {
             for (ServiceDescriptor service : file.getServices()) {
                 for (MethodDescriptor method : service.getMethods()) {
@@ -61,7 +63,8 @@ public final class MethodTable {
     /** Builds protobuf's descriptors, unless that is done. */
     public static void load() {}
 
-    private void add(Metrics metrics, MethodDescriptor method, GrpcMethod.@Nullable Handler handler) {
+    private void add(Metrics metrics, MethodDescriptor method, @Nullable Declared declared) {
+        GrpcMethod.Handler handler = declared == null ? null : declared.handler();
         String service = method.getService().getFullName();
         check(
                 handler == null || fits(method, handler),
@@ -72,7 +75,12 @@ public final class MethodTable {
             servedServices.add(service);
         }
         MethodMetrics counters = metrics.method(type(method), service, method.getName());
-        GrpcMethod known = new GrpcMethod(service, method.getName(), counters, handler);
+        GrpcMethod known = new GrpcMethod(
+                service,
+                method.getName(),
+                declared == null ? CallPolicy.ADMINISTRATION : declared.policy(),
+                counters,
+                handler);
         methods.put("/" + service + "/" + method.getName(), known);
         addRoutes(new GatewayRoute(known, method), method.getOptions().getExtension(AnnotationsProto.http));
     }

@@ -85,6 +85,9 @@ public final class HttpPages implements Handler<HttpServerRequest> {
     }
 
     private void route(HttpServerRequest request, String path) {
+        if (!Gateway.owns(path)) {
+            HandWrittenProbes.outlastHalfClose(request);
+        }
         String clean = clean(path);
         if (!clean.equals(path)) {
             request.response().putHeader("Location", clean + (request.query() == null ? "" : "?" + request.query()));

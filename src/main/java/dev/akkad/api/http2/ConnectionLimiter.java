@@ -19,16 +19,20 @@ import org.jspecify.annotations.Nullable;
  * (the first one, or any later one over HTTP/1). Slow clients therefore cannot exhaust the port.
  *
  * <p>Above the limit the oldest pending connection is closed, so a prompt client always gets in. A pending handshake
- * holds no thread.
+ * holds no thread. <p>Handshakes have a higher limit. When a crowd returns they take seconds, and each evicted client
+ * would dial again and evict another, so that none finishes.
+ *
  *
  * <p>An HTTP/2 connection leaves the limiter with its first frame.
  */
 public final class ConnectionLimiter {
+    static final long TIMEOUT_MILLIS = 10_000;
     private static final String DECODER = "httpDecoder";
     static final String UPGRADE = "h2c";
 
     private final Limits limits;
     private final Map<EventLoop, PendingClients> byLoop = new ConcurrentHashMap<>();
+    private final Map<EventLoop, PendingClients> handshakesByLoop = new ConcurrentHashMap<>();
 
     /**
      * The limits of one event loop.
@@ -37,9 +41,27 @@ public final class ConnectionLimiter {
      * @param graceMillis a younger connection is evicted only at {@code hardLimit}
      * @param softLimit from this many on, a new connection evicts the oldest
      * @param hardLimit never exceeded
+     * @param handshakesMax takes the place of a lower limit on a TLS listener
      */
-    public record Limits(long timeoutMillis, long graceMillis, int softLimit, int hardLimit) {
-        public static final Limits DEFAULT = new Limits(10_000, 1_000, 512, 4_096);
+    public record Limits(long timeoutMillis, long graceMillis, int softLimit, int hardLimit, int handshakesMax) {
+        private static final int HANDSHAKES_MAX = 16_384;
+
+        /** Several times what a handshake of the JDK holds. */
+        private static final int HEAP_BYTES_PER_HANDSHAKE = 128 << 10;
+
+        public static Limits forOneOf(int eventLoops) {
+            long handshakes = Math.min(HANDSHAKES_MAX, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_HANDSHAKE);
+            return new Limits(TIMEOUT_MILLIS, 1_000, 512, 4_096, (int) handshakes / eventLoops);
+        }
+
+        Limits ofHandshakes() {
+            return new Limits(
+                    timeoutMillis,
+                    graceMillis,
+                    Math.max(softLimit, handshakesMax),
+                    Math.max(hardLimit, handshakesMax),
+                    handshakesMax);
+        }
 
         PendingConnections.Limits pending() {
             return new PendingConnections.Limits(softLimit, hardLimit, TimeUnit.MILLISECONDS.toNanos(graceMillis));
@@ -51,11 +73,11 @@ public final class ConnectionLimiter {
     }
 
     /** A handler for one listener: every accepted connection passes it before Vert.x sets up its pipeline. */
-    ChannelHandler acceptor() {
+    ChannelHandler acceptor(boolean isTls) {
         return new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext ctx, Object accepted) {
-                ((Channel) accepted).pipeline().addLast(new Entry(), new FirstBytes());
+                ((Channel) accepted).pipeline().addLast(new Entry(isTls), new FirstBytes());
                 ctx.fireChannelRead(accepted);
             }
         };
@@ -79,16 +101,24 @@ public final class ConnectionLimiter {
             if (pipeline.get(UPGRADE) != null) {
                 // Without TLS, Vert.x reports a connection only after its first request head.
                 entry.onHead(pipeline.channel());
+            } else {
+                entry.leave(pipeline.channel());
+                entry.queue(pipeline.channel()); // a request head can hold far more than a handshake
             }
         }
     }
 
     /** The first handler of a connection. On its event loop. */
     private final class Entry extends ChannelInboundHandlerAdapter {
+        private final boolean isTls;
         private boolean isAdmitted;
         private boolean isInRequest;
         /** Null unless the connection is pending. */
         private @Nullable PendingClients queue;
+
+        Entry(boolean isTls) {
+            this.isTls = isTls;
+        }
 
         @Override
         public void handlerAdded(ChannelHandlerContext ctx) {
@@ -103,7 +133,9 @@ public final class ConnectionLimiter {
 
         private void queue(Channel channel) {
             EventLoop loop = channel.eventLoop();
-            PendingClients others = byLoop.computeIfAbsent(loop, any -> new PendingClients(loop, limits));
+            PendingClients others = isTls && !isAdmitted
+                    ? handshakesByLoop.computeIfAbsent(loop, any -> new PendingClients(loop, limits.ofHandshakes()))
+                    : byLoop.computeIfAbsent(loop, any -> new PendingClients(loop, limits));
             others.add(channel);
             queue = others;
         }

@@ -102,6 +102,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
             ListenAddress listen) {
         GrpcConnection connection = new GrpcConnection(loop, router, handler, context, listen);
         handler.decoder().frameListener(connection);
+        handler.encoder().lifecycleManager(new FailedWrites(handler));
         EmptyFrames.install(handler.decoder());
         handler.connection().addListener(connection.new StreamEnds());
         context.pipeline().addAfter(context.name(), null, connection.new SocketEvents());

@@ -62,7 +62,7 @@ public final class GuardedTransport implements io.vertx.core.transport.Transport
                 fronts.stream()
                         .filter(front -> front.isAt(options.getHost(), options.getPort()))
                         .forEach(listener.pipeline()::addLast);
-                listener.pipeline().addLast(limiter.acceptor());
+                listener.pipeline().addLast(limiter.acceptor(options.isSsl()));
                 guarded.incrementAndGet();
             }
         });

@@ -102,6 +102,7 @@ public final class ListenTls extends SslContext {
     }
 
     private SslHandler watched(SslHandler handler, String remote) {
+        handler.setHandshakeTimeoutMillis(PendingClients.CROWD_PATIENCE * ConnectionLimiter.TIMEOUT_MILLIS);
         var unused = handler.handshakeFuture().addListener(done -> {
             if (!done.isSuccess()) {
                 rejections.onFailure(remote, done.cause());

@@ -7,12 +7,17 @@ import java.util.concurrent.TimeUnit;
 
 /** The connections of one event loop that have not sent a request yet. On that loop only. */
 final class PendingClients {
+    /** How many times as long a connection may take in a crowd. */
+    static final int CROWD_PATIENCE = 3;
+
+    private static final int CROWD = 2_500;
     private static final long SWEEP_MILLIS = 500;
 
     private final EventLoop loop;
     private final long patienceNanos;
     private final PendingConnections<Channel> waiting;
     private boolean isSweepDue;
+    private long crowdedUntilNanos = System.nanoTime();
 
     PendingClients(EventLoop loop, ConnectionLimiter.Limits limits) {
         this.loop = loop;
@@ -39,7 +44,12 @@ final class PendingClients {
 
     private void sweep() {
         isSweepDue = false;
-        waiting.removeLate(patienceNanos, System.nanoTime()).forEach(PendingClients::close);
+        long now = System.nanoTime();
+        if (waiting.size() >= CROWD) {
+            crowdedUntilNanos = now + CROWD_PATIENCE * patienceNanos;
+        }
+        long patience = now - crowdedUntilNanos < 0 ? CROWD_PATIENCE * patienceNanos : patienceNanos;
+        waiting.removeLate(patience, now).forEach(PendingClients::close);
         if (!waiting.isEmpty()) {
             sweepLater();
         }

@@ -214,6 +214,10 @@ final class MeterMetrics {
                 "Seconds a write of the journal took, encoding and sync included.",
                 SECONDS,
                 raft.journalWrites);
+        families.gauge(
+                "akkad_entries_ahead_of_disk",
+                "Entries that are applied before the journal has them.",
+                raft.aheadOfDisk.get());
         families.histogram(
                 "akkad_journal_batch_entries",
                 "Log entries in one write of the journal.",

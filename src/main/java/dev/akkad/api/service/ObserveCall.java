@@ -2,6 +2,8 @@ package dev.akkad.api.service;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
+import dev.akkad.api.limit.ClientLimits;
+import dev.akkad.api.limit.Demand;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
@@ -41,7 +43,19 @@ public final class ObserveCall implements LoopWatch.Watcher {
     public static void open(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
         LeaderRequest request = LeaderRequest.parseFrom(message);
         ObserveCall observer = new ObserveCall(call, CandidateQueue.named(request.getName()));
-        call.onEnd(observer::closeWatch);
+        ClientLimits limits = call.loop().oversight().limits();
+        Demand counted = call.record().watchDemand(observer.queue.keys());
+        if (limits != null && limits.openWatch(counted, call.loop().nanos()) == ClientLimits.WatchDecision.REFUSED) {
+            call.record().onLimited(0);
+            call.fail(GrpcErrors.textOnly(OpenWatches.TOO_MANY));
+            return;
+        }
+        call.onEnd(() -> {
+            observer.closeWatch();
+            if (limits != null) {
+                limits.closeWatch(counted);
+            }
+        });
         observer.readLeader(CandidateQueue.LATEST);
     }
 
@@ -66,6 +80,8 @@ public final class ObserveCall implements LoopWatch.Watcher {
                 follow(LoopWatch.open(
                         call.loop(), call.member(), LoopWatch.puts(queue.keys(), sentRevision + 1), this));
             }
+        } else if (InnerCalls.isOverload(outcome)) {
+            call.loop().after(InnerCalls.OVERLOAD_PAUSE_MILLIS, () -> readLeader(revision));
         } else if (outcome instanceof Outcome.Refused refused) {
             onRefused(revision, refused.error());
         }

@@ -246,7 +246,12 @@ final class QueueSeat implements LoopWatch.Watcher {
     /** Both requests are safe to repeat: neither affects a seat created later. */
     private void submitWithRetries(Request request, int tries) {
         member.get().submit(request, outcome -> {
-            if (tries > 1 && outcome instanceof Outcome.Refused refused && isTransient(refused.error())) {
+            if (InnerCalls.isOverload(
+                    outcome)) { // An abandoned seat would block the queue for as long as its lease is kept alive.
+                loop.inbox()
+                        .execute(() ->
+                                loop.after(InnerCalls.OVERLOAD_PAUSE_MILLIS, () -> submitWithRetries(request, tries)));
+            } else if (tries > 1 && outcome instanceof Outcome.Refused refused && isTransient(refused.error())) {
                 submitWithRetries(request, tries - 1);
             }
         });
@@ -264,6 +269,10 @@ final class QueueSeat implements LoopWatch.Watcher {
                         outcome -> loop.inbox().execute(() -> {
                             if (outcome instanceof Outcome.Done done) {
                                 onDone.accept(type.cast(done.response()));
+                            } else if (InnerCalls.isOverload(outcome)
+                                    && createRevision != 0
+                                    && !over) { // A candidate keeps its place.
+                                loop.after(InnerCalls.OVERLOAD_PAUSE_MILLIS, () -> submit(request, type, onDone));
                             } else if (outcome instanceof Outcome.Refused refused) {
                                 onRefused(refused.error());
                             }

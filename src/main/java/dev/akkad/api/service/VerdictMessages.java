@@ -15,8 +15,9 @@ import java.util.concurrent.TimeUnit;
 final class VerdictMessages {
     private VerdictMessages() {}
 
-    static VerdictResponse starting(Startup startup) {
+    static VerdictResponse starting(long clusterId, Startup startup) {
         return VerdictResponse.newBuilder()
+                .setCluster(Long.toHexString(clusterId))
                 .addFindings(finding(Verdicts.starting(startup.phase().text())))
                 .build();
     }

@@ -58,21 +58,25 @@ public final class Identities {
         return keys.isEmpty() ? NONE : new Identities(keys);
     }
 
-    /** Writes a new file as {@code age-keygen} does, and returns its recipient. */
-    public static String generate(Path file) throws IOException {
+    /** @param file the private key, as {@code age-keygen} writes it */
+    public record Generated(String recipient, String file) {}
+
+    public static Generated generate() throws IOException {
         try {
             KeyPair pair = new X25519KeyPairGenerator().generateKeyPair();
             String recipient = pair.getPublic().toString();
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(
-                    file,
-                    "# public key: " + recipient + "\n" + pair.getPrivate() + "\n",
-                    StandardOpenOption.WRITE,
-                    StandardOpenOption.SYNC);
-            return recipient;
+            return new Generated(recipient, "# public key: " + recipient + "\n" + pair.getPrivate() + "\n");
         } catch (GeneralSecurityException e) {
             throw new IOException("cannot generate a key: " + e, e);
         }
+    }
+
+    /** Writes a new file, and returns its recipient. */
+    public static String generate(Path file) throws IOException {
+        Generated key = generate();
+        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(file, key.file(), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+        return key.recipient();
     }
 
     private static boolean isValid(String key) {

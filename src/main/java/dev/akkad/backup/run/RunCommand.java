@@ -3,6 +3,7 @@ package dev.akkad.backup.run;
 import dev.akkad.backup.Repository;
 import dev.akkad.backup.age.Identities;
 import dev.akkad.backup.age.Recipients;
+import dev.akkad.backup.storage.BackupFile;
 import dev.akkad.backup.storage.Storage;
 import dev.akkad.backup.storage.Targets;
 import dev.akkad.cli.daemon.CommandWorkspace;
@@ -16,6 +17,8 @@ import dev.akkad.client.Client;
 import dev.akkad.client.Deadline;
 import dev.akkad.input.TypedPaths;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +33,17 @@ public final class RunCommand {
     @SuppressWarnings("try") // the port only has to be open
     public static void run(Session session) throws Failure, IOException, InterruptedException {
         session.requireWords(1, "backup run expects one argument <directory or s3://bucket/prefix>");
+        if (BackupFile.isNamed(session.word(0))) {
+            BackupFile file = BackupFile.read(TypedPaths.of(session.word(0)));
+            if (file.target().startsWith("/")
+                    && !Files.isDirectory(Path.of(
+                            file.target()))) { // Members would take a new directory for an unused backup, and found an
+                // empty cluster.
+                throw new Failure(Failure.ERROR, "there is no directory " + file.target() + "; is its volume mounted?");
+            }
+            file.offerTo(session.flags(), name -> true);
+            session.ignoreVariablesOf(file.flags().keySet());
+        }
         Client client = session.newClient(session.client().copy());
         Values flags = session.flags();
         Recipients recipients = recipients(flags);

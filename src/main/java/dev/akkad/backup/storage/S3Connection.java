@@ -1,5 +1,6 @@
 package dev.akkad.backup.storage;
 
+import dev.akkad.base.TextFiles;
 import dev.akkad.input.FileText;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.tls.ClientTls;
@@ -11,6 +12,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
@@ -22,11 +24,13 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
@@ -79,12 +83,17 @@ final class S3Connection implements Closeable {
         if (!region.isEmpty()) {
             builder.region(Region.of(region));
         }
+        if (!given.credentials().isEmpty()) {
+            Files.newInputStream(TypedPaths.of(given.credentials())).close();
+        }
         try {
             credentials();
         } catch (SdkException e) {
             throw new IOException(
-                    "no credentials for S3: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile or"
-                            + " a role; --debug shows what was tried",
+                    !given.credentials().isEmpty()
+                            ? given.credentials() + " has no keys under [default]"
+                            : "no credentials for S3: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a profile or"
+                                    + " a role; --debug shows what was tried",
                     e);
         }
         try {
@@ -128,11 +137,26 @@ final class S3Connection implements Closeable {
     }
 
     private AwsCredentials credentials() {
-        AwsCredentials current = provider.resolveCredentials();
+        AwsCredentials current = !given.credentials().isEmpty() ? fromFile() : provider.resolveCredentials();
         secrets = current instanceof AwsSessionCredentials session
                 ? List.of(session.sessionToken(), current.secretAccessKey(), current.accessKeyId())
                 : List.of(current.secretAccessKey(), current.accessKeyId());
         return current;
+    }
+
+    /** Read each time, so that they can be replaced. */
+    private AwsCredentials fromFile() {
+        try (ProfileCredentialsProvider profile = ProfileCredentialsProvider.builder()
+                .profileName("default")
+                .profileFile(ProfileFile.builder()
+                        .content(TextFiles.decode(Files.readAllBytes(TypedPaths.of(given.credentials()))))
+                        .type(ProfileFile.Type.CREDENTIALS)
+                        .build())
+                .build()) {
+            return profile.resolveCredentials();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** @param url names the subject in errors */

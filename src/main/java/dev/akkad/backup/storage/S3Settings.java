@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param authority the file of a private CA
  * @param encryption the value of {@code x-amz-server-side-encryption}
+ * @param credentials a file that takes the place of all other sources
  */
 record S3Settings(
         String endpoint,
@@ -20,7 +21,8 @@ record S3Settings(
         String authority,
         Proxies proxies,
         String encryption,
-        String kmsKey) {
+        String kmsKey,
+        String credentials) {
     private static final Pattern ENDPOINT = Pattern.compile("(https?://[\\w.:\\[\\]-]+(/[\\w./-]*)?)?");
 
     /** @param flags include {@code BackupFlags.STORAGE} */
@@ -42,7 +44,8 @@ record S3Settings(
                 flags.isGiven("s3-cacert") ? flags.text("s3-cacert") : environment.getOrDefault("AWS_CA_BUNDLE", ""),
                 Proxies.of(environment, URI.create(endpoint.isEmpty() ? "https://s3.amazonaws.com" : endpoint)),
                 encryption.isEmpty() && !kmsKey.isEmpty() ? "aws:kms" : encryption,
-                kmsKey);
+                kmsKey,
+                flags.text("s3-credentials"));
     }
 
     private static String oneOf(Values flags, String name, String... allowed) throws Failure {

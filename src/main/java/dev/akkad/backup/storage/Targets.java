@@ -6,6 +6,7 @@ import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -19,6 +20,11 @@ public final class Targets {
 
     /** @param flags include {@code BackupFlags.STORAGE} */
     public static Storage open(String target, Values flags, Consumer<String> log) throws Failure, IOException {
+        if (BackupFile.isNamed(target)) {
+            BackupFile file = BackupFile.read(TypedPaths.of(target));
+            file.offerTo(flags, name -> name.startsWith("s3"));
+            return open(file.target(), flags, log);
+        }
         Matcher s3 = S3.matcher(target);
         if (s3.matches()) {
             String prefix = Objects.requireNonNullElse(s3.group(2), "");
@@ -37,5 +43,13 @@ public final class Targets {
             }
         }
         return new DirectoryStorage(TypedPaths.of(target));
+    }
+
+    /** Checks the words, and does not connect. */
+    public static void requireS3(String target, Values flags) throws Failure {
+        if (!S3.matcher(target).matches()) {
+            throw Failure.arguments("the flags for S3 need a target s3://BUCKET/PREFIX");
+        }
+        var unused = S3Settings.of(flags, Map.of());
     }
 }

@@ -7,6 +7,7 @@ import dev.akkad.backup.Origin;
 import dev.akkad.backup.Points;
 import dev.akkad.backup.Replay;
 import dev.akkad.backup.Repository;
+import dev.akkad.backup.storage.BackupFile;
 import dev.akkad.backup.storage.Storage;
 import dev.akkad.backup.storage.Targets;
 import dev.akkad.cli.daemon.Source;
@@ -53,7 +54,7 @@ final class Past implements Closeable {
     /** Only a backup knows when a revision was written. */
     long revisionAt(Instant time) throws Failure, IOException {
         Values flags = session.flags();
-        if (!flags.isGiven("from") || Files.isRegularFile(flags.path("from"))) {
+        if (!flags.isGiven("from") || namesSnapshot(flags)) {
             throw Failure.arguments("--to-time needs a backup in --from: a cluster and its snapshots keep no times");
         }
         try (Storage storage = Targets.open(flags.text("from"), flags, workspace::log)) {
@@ -150,11 +151,8 @@ final class Past implements Closeable {
 
     private History open(long revision) throws Failure, IOException, InterruptedException {
         Values flags = session.flags();
-        if (Files.isRegularFile(flags.path("from"))) {
-            if (!SnapshotFile.hasHash(Files.size(flags.path("from")))) {
-                throw new IOException(flags.text("from") + " is not a whole, uncompressed snapshot: it has no SHA-256");
-            }
-            return History.of(SnapshotFile.openVerified(flags.path("from"), workspace.hashProgress()), workspace);
+        if (namesSnapshot(flags)) {
+            return openSnapshot(flags, workspace);
         }
         try (Storage storage = Targets.open(flags.text("from"), flags, workspace::log)) {
             Repository repository = Repository.forReading(storage, flags);
@@ -198,5 +196,16 @@ final class Past implements Closeable {
         if (history != null) {
             history.close();
         }
+    }
+
+    static boolean namesSnapshot(Values flags) {
+        return Files.isRegularFile(flags.path("from")) && !BackupFile.isNamed(flags.text("from"));
+    }
+
+    static History openSnapshot(Values flags, Workspace workspace) throws IOException {
+        if (!SnapshotFile.hasHash(Files.size(flags.path("from")))) {
+            throw new IOException(flags.text("from") + " is not a whole, uncompressed snapshot: it has no SHA-256");
+        }
+        return History.of(SnapshotFile.openVerified(flags.path("from"), workspace.hashProgress()), workspace);
     }
 }

@@ -216,7 +216,8 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     public void crossed(Life life, String what, StackTraceElement[] where) {
         fail(new Failure(
                 Failure.BORDER,
-                life.name() + " " + what + ", which no seed can replay; see \"What a world controls\" in SIMULATION.md"
+                life.name() + " " + what + ", which no seed can replay; see \"What a world controls\" in"
+                        + " docs/develop/simulation.md"
                         + frames(where),
                 null));
     }

@@ -1,15 +1,21 @@
 package dev.akkad.machine.kv;
 
 import dev.akkad.mvcc.Event;
+import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyVersion;
 import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.Revision;
+import java.util.Optional;
+import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Past changes, for watchers. Any thread may read them, and must then check {@link #retainedRevision}. */
 public final class History {
+    /** The applying thread asks, so it must be quick. */
+    private static final int QUIET_KEYS_MAX = 64;
+
     private final Keyspace keyspace;
 
     public History(Keyspace keyspace) {
@@ -36,5 +42,18 @@ public final class History {
     public int previousLength(Event event, long oldest) {
         KeyVersion replaced = keyspace.replaced(event, oldest);
         return replaced == null ? 0 : keyspace.storedLength(replaced);
+    }
+
+    /** See {@link Keyspace#changedRevisions}. */
+    public Optional<SortedSet<Long>> changedRevisions(
+            KeyRange range, long from, long to, long keysMax, int revisionsMax) {
+        return keyspace.changedRevisions(range, from, to, keysMax, revisionsMax);
+    }
+
+    /** Whether a small range is known to have no change from that revision on. */
+    public boolean isQuietSince(KeyRange range, long from) {
+        return from > keyspace.compactRevision()
+                && changedRevisions(range, from, keyspace.revision() + 1, QUIET_KEYS_MAX, 0)
+                        .isPresent();
     }
 }

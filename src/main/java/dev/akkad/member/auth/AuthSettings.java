@@ -11,8 +11,10 @@ import java.util.Optional;
  * @param tokenTtlSeconds how long a simple token stays valid after its last use
  * @param jwt if present, JSON web tokens are used instead of simple ones
  * @param hasTokens if not, every password and token is refused
+ * @param isInitial whether the founders turn authentication on before they serve
  */
-public record AuthSettings(int bcryptCost, long tokenTtlSeconds, Optional<Jwt> jwt, boolean hasTokens) {
+public record AuthSettings(
+        int bcryptCost, long tokenTtlSeconds, Optional<Jwt> jwt, boolean hasTokens, boolean isInitial) {
     public static final AuthSettings DEFAULT = new AuthSettings(10, 300, Optional.empty());
 
     public AuthSettings {
@@ -21,6 +23,6 @@ public record AuthSettings(int bcryptCost, long tokenTtlSeconds, Optional<Jwt> j
     }
 
     public AuthSettings(int bcryptCost, long tokenTtlSeconds, Optional<Jwt> jwt) {
-        this(bcryptCost, tokenTtlSeconds, jwt, true);
+        this(bcryptCost, tokenTtlSeconds, jwt, true, false);
     }
 }

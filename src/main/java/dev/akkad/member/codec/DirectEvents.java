@@ -37,7 +37,7 @@ final class DirectEvents {
         } else if (event instanceof RaftEvent.VoteCast e) {
             out.kind("vote").number(e.term()).number(e.candidate());
         } else if (event instanceof RaftEvent.Committed e) {
-            out.kind("config").number(e.index()).bool(e.isBarrier());
+            out.kind("config").number(e.index()).bool(e.isBarrier()).bool(e.runsAhead());
         } else if (event instanceof RaftEvent.LogCompacted e) {
             writeHardState(out.kind("compact").number(e.index()).number(e.term()), e.hardState());
             writeMembership(out, e.membership());
@@ -56,7 +56,8 @@ final class DirectEvents {
             case "boot" -> new RaftEvent.Bootstrapped(readMembership(in));
             case "term" -> new RaftEvent.TermStarted(in.number());
             case "vote" -> new RaftEvent.VoteCast(in.number(), in.number());
-            case "config" -> new RaftEvent.Committed(in.number(), in.hasField() && in.bool());
+            case "config" ->
+                new RaftEvent.Committed(in.number(), in.hasField() && in.bool(), in.hasField() && in.bool());
             case "compact" ->
                 new RaftEvent.LogCompacted(in.number(), in.number(), readHardState(in), readMembership(in));
             case "snapshot" ->

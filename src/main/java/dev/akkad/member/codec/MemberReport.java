@@ -42,6 +42,7 @@ import java.util.List;
  * @param heapBytes the size of its heap; 0 = an older release
  * @param heapDataBytes what the data take of that, by its account
  * @param enforcesHeap whether it refuses writes at the limit of the heap
+ * @param loginWaitMillis for how long its oldest login has waited for bcrypt
  */
 public record MemberReport(
         String role,
@@ -94,7 +95,8 @@ public record MemberReport(
         @LaterField long p99Micros,
         @LaterField long heapBytes,
         @LaterField long heapDataBytes,
-        @LaterField boolean enforcesHeap) {
+        @LaterField boolean enforcesHeap,
+        @LaterField long loginWaitMillis) {
     public static final String STARTING = "starting";
 
     /** Pings go once a second, so an answer older than this means that one was missed. */

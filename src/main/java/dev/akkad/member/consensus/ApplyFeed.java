@@ -10,7 +10,7 @@ import java.util.List;
  * Feeds committed entries to the state machine in order, with at most {@link #BATCHES_MAX} unconfirmed batches, so that
  * a slow store cannot fill the memory with queued batches.
  *
- * <p>Invariant: confirmed &lt; next ≤ limit + 1.
+ * <p>Only Raft raises the limit. After a restart of Raft alone, the machine may be ahead of what the log has right.
  */
 final class ApplyFeed {
     static final int BATCHES_MAX = 2;
@@ -27,7 +27,7 @@ final class ApplyFeed {
         this.limit = applied;
     }
 
-    /** Entries up to {@code index} are committed and durable here. */
+    /** Entries up to {@code index} may be applied. */
     void committed(long index) {
         limit = Math.max(limit, index);
     }
@@ -35,7 +35,7 @@ final class ApplyFeed {
     /** Resumes after the index that the state machine reports, forgetting batches sent to its previous incarnation. */
     void restart(long applied) {
         next = applied + 1;
-        limit = Math.max(limit, applied);
+
         outstanding = 0;
         open = true;
     }

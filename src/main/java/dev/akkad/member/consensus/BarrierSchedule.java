@@ -39,7 +39,8 @@ final class BarrierSchedule {
     @Nullable
     Input next(Raft raft) {
         boolean isDue = isLongWithoutLeader(raft) || isStopping();
-        boolean isNeeded = isDue && raft.mayWriteBarrier() && machineState.durableIndex() < raft.lastIndex();
+        boolean isNeeded =
+                isDue && raft.mayWriteBarrier() && (machineState.durableIndex() < raft.lastIndex() || raft.runsAhead());
         return isNeeded ? Input.WriteBarrier.INSTANCE : null;
     }
 

@@ -106,7 +106,10 @@ public final class LogPressure {
             return false;
         }
         if (message instanceof Message.AppendRequest append) {
-            return !append.entries().isEmpty() && machineState.durableIndex() < raft.committed();
+            // A store that is ahead of the log waits for these very entries.
+            return machineState.appliedIndex() <= raft.released()
+                    && !append.entries().isEmpty()
+                    && machineState.durableIndex() < raft.committed();
         }
         return message instanceof Message.ForwardedProposal && machineState.durableIndex() < raft.lastIndex();
     }

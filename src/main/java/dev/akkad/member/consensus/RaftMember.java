@@ -135,6 +135,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final LogLossDetector logLoss;
     private final FirstElection firstElection;
     private final BarrierSchedule barriers;
+    private final SlowDiskDetector slowDisk;
+    private final RecoveryRead recovery;
     private final TickCounter ticker;
 
     private boolean isNoticeTimerSet;
@@ -184,7 +186,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.journalReplies = journalReplies;
         this.timers = timers;
         MemberSettings settings = env.settings();
-        long stored = Math.max(machineState.appliedIndex(), machineState.durableIndex());
+        // What a previous incarnation has applied ahead of the journal must come from the leader again.
+        long stored = Math.max(
+                Math.min(machineState.appliedIndex(), raftState.journaledIndex()), machineState.durableIndex());
         long applied = Math.max(stored, log.baseIndex());
         this.raft = Raft.recover(RaftTuning.of(settings), env.random(), log, applied);
         this.outbox = Outbox.of(env, shared.peerState());
@@ -204,6 +208,10 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.priorities = shared.peerState().priorities;
         this.firstElection = new FirstElection(env, shared.peerState().connections);
         this.barriers = new BarrierSchedule(env, machineState);
+        this.slowDisk = new SlowDiskDetector(
+                env.clock(),
+                settings.timing().tick().multipliedBy(settings.timing().heartbeatTicks()));
+        this.recovery = new RecoveryRead(env, raft);
         this.ticker = new TickCounter(
                 env.clock(),
                 settings.timing().tick(),
@@ -350,10 +358,11 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private Behavior<RaftCommand> onApplied(Applied applied) {
         keyspace.batchApplied();
-        trimmer.applied(applied.applied(), applied.durable());
+        long index = Math.min(applied.applied(), raft.journaled());
+        trimmer.applied(index, applied.durable());
         // What a follower needs after its snapshot may go to the overflow file all at once: too much to copy in a turn.
         raft.pack(
-                Math.min(applied.applied(), senders.neededAfter()),
+                Math.min(index, senders.neededAfter()),
                 env.heap().scaled(env.settings().limits().logBytesMax()));
         return settle();
     }
@@ -407,7 +416,11 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         outbox.addAll(writes.add(step));
         keyspace.stepped();
         for (Step.ReadReady ready : step.reads()) {
-            if (reads.confirm(ready, raft)) {
+            if (recovery.isAnsweredBy(ready)) {
+                perform(raft.step(new Input.Recovered(ready.index())));
+                view.publishBeforeApply(raft);
+                keyspace.readsConfirmed(); // it may have applied that index already
+            } else if (reads.confirm(ready, raft)) {
                 keyspace.readsConfirmed();
             }
         }
@@ -421,6 +434,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         stepIfAny(changes.isEmpty() ? null : changes.next(raft));
         stepIfAny(transfers.isEmpty() ? null : transfers.next(raft.transferring(), raft::isLoading));
         stepIfAny(barriers.next(raft));
+        stepIfAny(env.settings().timing().mayRunAhead() ? slowDisk.next(raft) : null);
+        stepIfAny(recovery.next(raft));
         proposer.stepped();
         compactLog();
         view.publishBeforeApply(raft);

@@ -5,7 +5,8 @@ import dev.akkad.raft.RaftSettings;
 
 /** Derives the core's settings from the member's. */
 public final class RaftTuning {
-    private static final int INFLIGHT_APPENDS_MAX = 256;
+    /** A follower whose disk pauses acknowledges nothing, and must still get the entries to run ahead. */
+    public static final int INFLIGHT_APPENDS_MAX = 4_096;
 
     private RaftTuning() {}
 

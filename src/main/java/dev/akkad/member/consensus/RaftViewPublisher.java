@@ -34,6 +34,8 @@ final class RaftViewPublisher {
     /** Call before feeding the state machine: code that reacts to an applied entry reads what is published here. */
     void publishBeforeApply(Raft raft) {
         raftState.publishRecoveryIndex(raft.recoveryIndex());
+        raftState.publishJournaledIndex(raft.journaled());
+        env.meters().raft().aheadOfDisk.lazySet(raft.runsAhead() ? raft.released() - raft.journaled() : 0);
         publishConfirmedChange(raft);
         publishPromotion(raft);
     }

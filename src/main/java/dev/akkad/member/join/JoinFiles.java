@@ -18,6 +18,11 @@ public interface JoinFiles {
     /** Whether it was ever given to a member. */
     boolean isFounded();
 
+    /** Whether an operator has recovered the cluster into it, and its member has yet to start. */
+    default boolean isRecovered() {
+        return false;
+    }
+
     /** That member; 0 = none, or not readable. */
     long memberId() throws IOException;
 

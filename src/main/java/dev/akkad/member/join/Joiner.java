@@ -5,6 +5,7 @@ import dev.akkad.member.join.JoinAnswer.Kind;
 import dev.akkad.member.join.JoinRequest.State;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
@@ -33,6 +34,9 @@ final class Joiner implements JoinHandler {
     /** Before the next round, note on disk that a cluster has run. */
     record Remember() implements Decision {}
 
+    /** Only the backup stands in the way of a founding. */
+    record ConsultBackup(String reason) implements Decision {}
+
     /** Start as a founder, and pass these to the member's {@link Witness}. */
     record Found(Map<String, Long> nonces) implements Decision {}
 
@@ -51,6 +55,9 @@ final class Joiner implements JoinHandler {
     private State state;
     private long lostId;
     private boolean isNoted;
+    /** Why this founder keeps all from founding. */
+    private Optional<String> veto = Optional.empty();
+
     private int lateRounds;
     /** A leader of an older release does not know for whom it has added a learner. This is the best guess. */
     private boolean hasSeenAdding;
@@ -67,6 +74,10 @@ final class Joiner implements JoinHandler {
         this.isNoted = state != State.MAY_FOUND && state != State.EMPTY; // the files show that a cluster has run
         this.peers = flags.others();
         this.unconfirmed = new TreeSet<>(peers.keySet());
+    }
+
+    synchronized void veto(Optional<String> reason) {
+        veto = reason;
     }
 
     /** For peers that its flags do not name. */
@@ -101,7 +112,7 @@ final class Joiner implements JoinHandler {
             return;
         }
         JoinAnswer answer = mayFound()
-                ? witness.testify(other, flags.clusterId())
+                ? veto.map(JoinAnswer::undecided).orElseGet(() -> witness.testify(other, flags.clusterId()))
                 : JoinAnswer.undecided("it has no usable data either");
         reply.accept(answer.by(flags.name(), nonce));
     }
@@ -132,7 +143,7 @@ final class Joiner implements JoinHandler {
                 follow(answer.leaderUrls());
             }
         }
-        if (mayFound() && unconfirmed.isEmpty()) {
+        if (mayFound() && veto.isEmpty() && unconfirmed.isEmpty()) {
             return new Found(witness.nonces());
         }
         if ((hasRun || lateRounds > LATE_ROUNDS_MAX) && !isNoted) {
@@ -140,7 +151,11 @@ final class Joiner implements JoinHandler {
             state = State.EMPTY;
             return new Remember();
         }
-        return new Wait(reason(answers));
+        // Founders without data answer with their nonce, also those that have a veto of their own.
+        boolean areAllEmpty = unconfirmed.stream().allMatch(witness.nonces()::containsKey);
+        return mayFound() && veto.isPresent() && areAllEmpty
+                ? new ConsultBackup(veto.get())
+                : new Wait(reason(answers));
     }
 
     private void hear(String founder, JoinAnswer answer) {

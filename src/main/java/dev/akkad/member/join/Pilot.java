@@ -56,6 +56,17 @@ public final class Pilot {
         void stopMember(Task then);
 
         void exitAsRemoved();
+
+        /** Present if this process must consult a backup before a founding. */
+        default Optional<Backup> backup() {
+            return Optional.empty();
+        }
+    }
+
+    @FunctionalInterface
+    public interface Backup {
+        /** Why no cluster may be founded, as far as is known. It begins to find out, and never blocks. */
+        Optional<String> objection();
     }
 
     /**
@@ -206,6 +217,7 @@ public final class Pilot {
             this.isSuperseded = state == State.SUPERSEDED;
             this.hasFiles = state == State.DAMAGED || state == State.REMOVED || isSuperseded && files.hasLog();
             this.joiner = new Joiner(flags, nonces.nextLong() | 1, state, hasFiles ? files.memberId() : 0);
+            joiner.veto(host.backup().map(backup -> "it consults the backup once all founders are there"));
         }
 
         void start() throws IOException {
@@ -236,11 +248,15 @@ public final class Pilot {
         }
 
         private void carryOut(Joiner.Decision decision, JoinTransport transport) throws IOException {
-            if (isSuperseded && files.supersession().isEmpty()) {
-                host.stopListening(); // an operator has kept the files, or the real ones are back
+            if (isSuperseded && files.supersession().isEmpty() || !hasFiles && files.isRecovered()) {
+                host.stopListening(); // an operator has kept or recovered the files, or the real ones are back
                 host.later(Duration.ZERO, Pilot.this::start);
             } else if (decision instanceof Joiner.Wait wait) {
                 log.waiting(clock.wallMillis(), RULE, wait.reason());
+                host.later(ROUND, () -> ask(transport));
+            } else if (decision instanceof Joiner.ConsultBackup consult) {
+                log.waiting(clock.wallMillis(), RULE, consult.reason());
+                joiner.veto(host.backup().flatMap(Backup::objection));
                 host.later(ROUND, () -> ask(transport));
             } else if (decision instanceof Joiner.Remember) {
                 files.writeNote();

@@ -219,7 +219,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         this.parts = parts;
         this.timers = timers;
         this.store = store;
-        WriteBehind batches = new WriteBehind(store, env.clock(), env.meters());
+        WriteBehind batches = new WriteBehind(store, shared.raftState()::journaledIndex, env.clock(), env.meters());
         ApplyMeter meter = new ApplyMeter(env, shared.raftState());
         this.machine = openMachine(shared, store);
         ActorRef<StoreWriter.Write> writer = parts.supervision()
@@ -317,6 +317,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     }
 
     private Behavior<KeyspaceCommand> onReadsConfirmed() {
+        opening.openIfWhole();
         publisher.releaseReads();
         return this;
     }

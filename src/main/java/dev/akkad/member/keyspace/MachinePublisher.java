@@ -82,6 +82,7 @@ final class MachinePublisher {
                 machine.compactRevision(),
                 machine::prevKv,
                 env.heap().budget());
+        hub.askIndex(machine.history()::isQuietSince);
         env.meters().watches().bindHub(hub::load);
         parts.watches().tell(new HubStarted(command -> keyspace.tell(new ToHub(command)), hub.token()));
     }

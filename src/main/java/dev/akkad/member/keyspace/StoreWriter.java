@@ -18,6 +18,7 @@ import java.time.Duration;
  */
 final class StoreWriter {
     private static final Duration SPACE_RETRY = Duration.ofSeconds(1);
+    private static final Duration JOURNAL_RETRY = Duration.ofMillis(20);
 
     /** Signals that batches are queued. */
     enum Write {
@@ -54,8 +55,10 @@ final class StoreWriter {
 
     private Behavior<Write> onWrite(Write write) {
         try {
-            long durableIndex = batches.writeAll(index -> keyspace.tell(new KeyspaceCommand.StoreAdvanced(index)));
-            keyspace.tell(new KeyspaceCommand.StoreWritten(durableIndex));
+            batches.writeAll(index -> keyspace.tell(new KeyspaceCommand.StoreAdvanced(index)))
+                    .ifPresentOrElse(
+                            index -> keyspace.tell(new KeyspaceCommand.StoreWritten(index)),
+                            () -> timers.startSingleTimer(Write.NOW, JOURNAL_RETRY));
         } catch (NoSpaceException e) {
             // The batch stays queued. KeyspaceActor gets no StoreWritten, so it stops applying once too much is
             // pending.

@@ -6,24 +6,32 @@ import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.meter.Pauses;
 import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * The queue of batches to write to the store. Survives restarts of {@link StoreWriter}: a batch is removed only once it
  * is durable.
  */
 final class WriteBehind {
+    /** @param index at least that of its last entry */
+    private record Batch(CheckpointStore.Sealed changes, long index) {}
+
     private final CheckpointStore store;
+    private final LongSupplier journaled;
     private final Clock clock;
     private final Distribution commits;
     private final Pauses pauses;
-    private final Queue<CheckpointStore.Sealed> batches = new ConcurrentLinkedQueue<>();
+    private final Queue<Batch> batches = new ConcurrentLinkedQueue<>();
 
-    WriteBehind(CheckpointStore store, Clock clock, MemberMeters meters) {
+    /** @param journaled the index beyond which the store must not get */
+    WriteBehind(CheckpointStore store, LongSupplier journaled, Clock clock, MemberMeters meters) {
         this.pauses = meters.pauses();
         this.store = store;
+        this.journaled = journaled;
         this.clock = clock;
         this.commits = meters.store().commits;
     }
@@ -31,7 +39,7 @@ final class WriteBehind {
     /** Queues what is staged; called by the applying thread. @return whether there is anything to write */
     boolean seal() {
         for (CheckpointStore.Sealed sealed; (sealed = store.seal()) != null; ) {
-            batches.add(sealed);
+            batches.add(new Batch(sealed, store.appliedIndex()));
         }
         return !batches.isEmpty();
     }
@@ -44,12 +52,15 @@ final class WriteBehind {
      * Writes all queued batches; one thread at a time.
      *
      * @param advanced gets the durable index after each batch but the last
-     * @return the durable index afterwards
+     * @return the durable index afterwards; empty if a batch must wait for the journal
      */
-    long writeAll(LongConsumer advanced) throws IOException {
-        for (CheckpointStore.Sealed batch; (batch = batches.peek()) != null; ) {
+    OptionalLong writeAll(LongConsumer advanced) throws IOException {
+        for (Batch batch; (batch = batches.peek()) != null; ) {
+            if (batch.index() > Math.max(journaled.getAsLong(), store.durableIndex())) {
+                return OptionalLong.empty();
+            }
             long started = clock.monotonicNanos();
-            store.write(batch);
+            store.write(batch.changes());
             long ended = clock.monotonicNanos();
             commits.add(ended - started);
             pauses.note("store write", ended, ended - started);
@@ -58,6 +69,6 @@ final class WriteBehind {
                 advanced.accept(store.durableIndex());
             }
         }
-        return store.durableIndex();
+        return OptionalLong.of(store.durableIndex());
     }
 }

@@ -1,5 +1,6 @@
 package dev.akkad.member.meter;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -11,6 +12,9 @@ public final class RaftMeters {
 
     /** The number of snapshots being installed, as a gauge. */
     public final LongAdder adopting = new LongAdder();
+
+    /** Entries that may be applied although the journal lacks them. */
+    public final AtomicLong aheadOfDisk = new AtomicLong();
 
     public final LongAdder journalBytes = new LongAdder();
 

@@ -52,7 +52,7 @@ final class Admission {
 
     void propose(Machine machine, Principal principal, Request asked, Reply<Outcome> reply) {
         Request request = withLeaseDefaults(asked);
-        if (isOverloaded()) {
+        if (isOverloaded() && !mayReleaseLock(request)) {
             refuse(reply, EtcdError.TOO_MANY_REQUESTS);
             return;
         }
@@ -177,5 +177,18 @@ final class Admission {
 
     private static void refuse(Reply<Outcome> reply, EtcdError error) {
         reply.complete(new Outcome.Refused(error));
+    }
+
+    /** Clients do not repeat these, and a lock would stay held for as long as its lease is kept alive. */
+    private static boolean mayReleaseLock(Request request) {
+        if (request instanceof Request.Txn txn) {
+            return txn.compares().size() == 1
+                    && txn.failure().isEmpty()
+                    && txn.success().size() == 1
+                    && mayReleaseLock(txn.success().get(0));
+        }
+        return request instanceof Request.LeaseRevoke
+                || request instanceof Request.DeleteRange delete
+                        && delete.range().isSingle();
     }
 }

@@ -9,31 +9,34 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.Clock;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.auth.Jwt;
 import dev.akkad.member.auth.Passwords;
+import dev.akkad.member.state.MemberEnvironment;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
  * Handles all plain-text passwords: hashes them before they reach the log, or verifies them and issues a token.
  *
- * <p>bcrypt is slow by design. It runs on a small dispatcher of its own with a bounded queue, so a flood of login
- * attempts is refused and cannot use up the processor. Addresses and names take turns, and root has a turn of its own,
- * which its connections share.
+ * <p>bcrypt is slow by design. It runs on a small dispatcher of its own behind a {@link PasswordQueue}, so a flood of
+ * login attempts cannot use up the processor.
  */
 final class Authenticator {
-    /** Limit of queued bcrypt tasks. At about 100 ms each, any further one would time out anyway. */
-    private static final int WAITING_MAX = 64;
+    /** A watch has no deadline, and logs in again whenever its stream is opened. */
+    private static final int WAITING_MAX = 16_384;
+
+    /** Small heaps let fewer wait. */
+    private static final int HEAP_BYTES_PER_LOGIN = 64 << 10;
+
+    /** Of a waiting name or password. bcrypt reads only 72 bytes. */
+    private static final int KEPT_LETTERS_MAX = 256;
 
     /** Limit of attempts at one login. It is repeated if users or roles changed while its password was verified. */
     private static final int TRIES_MAX = 10;
 
-    private static final String ROOT = "root";
     private static final int TOKEN_LETTERS = 16;
     private static final String LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
@@ -41,13 +44,13 @@ final class Authenticator {
 
     private final Identities identities;
     private final RandomGenerator secrets;
-    private final Executor hashing;
+
     /** Verified in place of an unknown user's hash, so that timing does not reveal which users exist. */
     private final Bytes dummyHash;
 
-    private final FairQueue<Work> waiting = new FairQueue<>(WAITING_MAX, group -> group.endsWith(" " + ROOT));
+    private final PasswordQueue waiting;
 
-    private record Work(Reply<Outcome> reply, Runnable bcrypt) {}
+    private record Attempt(String name, String password, Bytes hash) {}
 
     /**
      * @param secrets a cryptographically secure generator
@@ -59,7 +62,12 @@ final class Authenticator {
 
         this.identities = identities;
         this.secrets = secrets;
-        this.hashing = hashing;
+        MemberEnvironment env = node.context().env();
+        this.waiting = new PasswordQueue(
+                (int) Math.min(WAITING_MAX, env.heap().budget().heapBytes() / HEAP_BYTES_PER_LOGIN),
+                hashing,
+                env.clock());
+        node.reports.loginWait(waiting::waitMillis);
         this.dummyHash = Passwords.unmatched(identities.settings().bcryptCost());
     }
 
@@ -81,31 +89,19 @@ final class Authenticator {
             return;
         }
         int cost = identities.settings().bcryptCost();
-        runBcrypt(ROOT, reply, () -> then.complete(timed(reply, () -> Passwords.hash(password, cost, secrets))));
+        waiting.add(
+                PasswordQueue.ROOT, new Object(), reply, () -> Passwords.hash(password, cost, secrets), then::complete);
     }
 
-    private void runBcrypt(String name, Reply<Outcome> reply, Runnable bcrypt) {
-        boolean isRoot = name.equals(ROOT);
-        String group = reply.origin() + (isRoot ? " " + ROOT : "");
-        waiting.add(group, isRoot ? reply.connection() : name, new Work(reply, bcrypt))
-                .ifPresentOrElse(
-                        lost -> lost.reply().complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS)),
-                        () -> hashing.execute(() -> waiting.remove().bcrypt().run()));
-    }
-
-    private <T> T timed(Reply<Outcome> reply, Supplier<T> bcrypt) {
-        Clock clock = node.context().env().clock();
-        long beganNanos = clock.monotonicNanos();
-        T result = bcrypt.get();
-        reply.onRead(clock.monotonicNanos() - beganNanos);
-        return result;
+    private static String cut(String text) {
+        return text.substring(0, Math.min(text.length(), KEPT_LETTERS_MAX));
     }
 
     void authenticate(String name, String password, Reply<Outcome> reply) {
         // The user may just have been added, or its password changed, through another member.
         node.linearize(outcome -> {
             if (outcome instanceof Outcome.Done) {
-                compare(name, password, TRIES_MAX, reply);
+                compare(name, cut(password), TRIES_MAX, reply);
             } else {
                 reply.complete(outcome);
             }
@@ -118,12 +114,11 @@ final class Authenticator {
                 password,
                 reply,
                 (machine, accounts, user) -> issue(machine, accounts, user, outcome -> {
-                    boolean again = outcome instanceof Outcome.Done
-                            && machine.accounts().revision() != accounts.revision();
+                    boolean again = outcome instanceof Outcome.Done && !isCurrent(accounts);
                     if (!again) {
                         reply.complete(outcome);
                     } else if (tries > 1) {
-                        compare(name, password, tries - 1, reply);
+                        compare(user.name(), password, tries - 1, reply);
                     } else {
                         reply.complete(new Outcome.Refused(EtcdError.AUTH_OLD_REVISION));
                     }
@@ -137,7 +132,16 @@ final class Authenticator {
                 password,
                 reply,
                 (machine, accounts, user) -> reply.complete(
-                        new Outcome.Done(new Response.AuthStatus(machine.revision(), true, accounts.revision()))));
+                        isCurrent(accounts)
+                                ? new Outcome.Done(
+                                        new Response.AuthStatus(machine.revision(), true, accounts.revision()))
+                                : new Outcome.Refused(EtcdError.AUTH_OLD_REVISION)));
+    }
+
+    /** A login may wait long, and even the state machine may be replaced meanwhile. */
+    private boolean isCurrent(Accounts accounts) {
+        Machine machine = node.machine();
+        return machine != null && machine.accounts().revision() == accounts.revision();
     }
 
     private interface Matched {
@@ -159,15 +163,22 @@ final class Authenticator {
         } else if (user != null && user.noPassword()) {
             reply.complete(new Outcome.Refused(EtcdError.NO_PASSWORD_USER));
         } else {
-            runBcrypt(name, reply, () -> {
-                boolean matches = timed(reply, () -> Passwords.match(password, user == null ? dummyHash : user.hash()));
-                // A user with an empty password can authenticate by certificate only.
-                if (matches && user != null && !password.isEmpty()) {
-                    then.accept(machine, accounts, user);
-                } else {
-                    reply.complete(new Outcome.Refused(EtcdError.AUTH_FAILED));
-                }
-            });
+            Attempt attempt = new Attempt(cut(name), cut(password), user == null ? dummyHash : user.hash());
+            waiting.add(
+                    attempt.name(),
+                    attempt,
+                    reply,
+                    () -> Passwords.match(attempt.password(), attempt.hash()) ? attempt.hash() : Bytes.EMPTY,
+                    matched -> {
+                        // A user with an empty password can authenticate by certificate only.
+                        if (!matched.isEmpty()
+                                && user != null
+                                && !attempt.password().isEmpty()) {
+                            then.accept(machine, accounts, user);
+                        } else {
+                            reply.complete(new Outcome.Refused(EtcdError.AUTH_FAILED));
+                        }
+                    });
         }
     }
 

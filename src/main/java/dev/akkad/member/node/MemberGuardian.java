@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import dev.akkad.base.Dispatch;
 import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.member.ExitReason;
@@ -71,6 +72,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,6 +110,46 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private record Leave(int left) implements GuardianCommand.Internal {}
 
     private record RetryAdoption(long index) implements GuardianCommand.Internal {}
+
+    /** What to do with a message, given its sender. */
+    private static final Dispatch<MemberGuardian, PeerMessage, LongConsumer> PEER_MESSAGES =
+            Dispatch.<MemberGuardian, PeerMessage, LongConsumer>over(PeerMessage.class)
+                    .on(
+                            PeerMessage.SnapshotChunk.class,
+                            (g, m) -> from -> g.snapshots.tell(new SnapshotReceiverCommand.Chunk(from, m)))
+                    .on(
+                            PeerMessage.SnapshotAck.class,
+                            (g, m) -> from -> g.raft.tell(new RaftCommand.SnapshotAcked(from, m)))
+                    .on(PeerMessage.AmIKnown.class, (g, m) -> from -> g.answerAmIKnown(from))
+                    .on(
+                            PeerMessage.YouAreKnown.class,
+                            (g, m) -> from -> g.raft.tell(new RaftCommand.PeerKnows(from, m.started())))
+                    .on(PeerMessage.YouAreRemoved.class, (g, m) -> from -> g.leave(true))
+                    .on(PeerMessage.RemovedByForce.class, (g, m) -> from -> g.onForcedRemoval(from, m))
+                    .on(
+                            PeerMessage.ChangeAsked.class,
+                            (g, m) -> from -> g.raft.tell(new RaftCommand.AskChange(from, m)))
+                    .on(
+                            PeerMessage.ChangeRefused.class,
+                            (g, m) -> from -> g.forwarder.tell(new ForwarderCommand.Refused(m)))
+                    .on(
+                            PeerMessage.HashQuestion.class,
+                            (g, m) -> from -> g.checks.tell(new CheckCommand.Asked(from, m)))
+                    .on(
+                            PeerMessage.HashAnswer.class,
+                            (g, m) -> from -> g.checks.tell(new CheckCommand.Answered(from, m)))
+                    .on(PeerMessage.ReportRequest.class, (g, m) -> from -> g.reports.onLinkRequest(from))
+                    .on(PeerMessage.ReportResponse.class, (g, m) -> from -> g.reports.onReport(from, m.report()))
+                    .on(PeerMessage.KeepAliveRequest.class, MemberGuardian::toLeases)
+                    .on(PeerMessage.KeepAliveResponse.class, MemberGuardian::toLeases)
+                    .on(PeerMessage.TimeToLiveRequest.class, MemberGuardian::toLeases)
+                    .on(PeerMessage.TimeToLiveResponse.class, MemberGuardian::toLeases)
+                    .on(PeerMessage.LeaseCallRefused.class, MemberGuardian::toLeases)
+                    .on(PeerMessage.LeaseOrderRequest.class, MemberGuardian::toLeases)
+                    .on(PeerMessage.LeaseOrderResponse.class, MemberGuardian::toLeases)
+                    .on(PeerMessage.RaftBatch.class, MemberGuardian::takenByRouter)
+                    .on(PeerMessage.RoundTrip.class, MemberGuardian::takenByRouter)
+                    .build();
 
     private final MemberContext member;
     private final MemberEnvironment env;
@@ -481,34 +523,16 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     }
 
     private Behavior<GuardianCommand> onFromPeer(FromPeer peer) {
-        if (peer.message() instanceof PeerMessage.SnapshotChunk chunk) {
-            snapshots.tell(new SnapshotReceiverCommand.Chunk(peer.from(), chunk));
-        } else if (peer.message() instanceof PeerMessage.SnapshotAck ack) {
-            raft.tell(new RaftCommand.SnapshotAcked(peer.from(), ack));
-        } else if (peer.message() instanceof PeerMessage.AmIKnown) {
-            answerAmIKnown(peer.from());
-        } else if (peer.message() instanceof PeerMessage.YouAreKnown known) {
-            raft.tell(new RaftCommand.PeerKnows(peer.from(), known.started()));
-        } else if (peer.message() instanceof PeerMessage.YouAreRemoved) {
-            leave(true);
-        } else if (peer.message() instanceof PeerMessage.RemovedByForce forced) {
-            onForcedRemoval(peer.from(), forced);
-        } else if (peer.message() instanceof PeerMessage.ChangeAsked asked) {
-            raft.tell(new RaftCommand.AskChange(peer.from(), asked));
-        } else if (peer.message() instanceof PeerMessage.ChangeRefused refusal) {
-            forwarder.tell(new ForwarderCommand.Refused(refusal));
-        } else if (peer.message() instanceof PeerMessage.HashQuestion question) {
-            checks.tell(new CheckCommand.Asked(peer.from(), question));
-        } else if (peer.message() instanceof PeerMessage.HashAnswer answer) {
-            checks.tell(new CheckCommand.Answered(peer.from(), answer));
-        } else if (peer.message() instanceof PeerMessage.ReportRequest) {
-            reports.onLinkRequest(peer.from());
-        } else if (peer.message() instanceof PeerMessage.ReportResponse response) {
-            reports.onReport(peer.from(), response.report());
-        } else {
-            leases.tell(new LeaseCommand.FromPeer(peer.from(), peer.message()));
-        }
+        PEER_MESSAGES.apply(this, peer.message()).accept(peer.from());
         return this;
+    }
+
+    private LongConsumer toLeases(PeerMessage message) {
+        return from -> leases.tell(new LeaseCommand.FromPeer(from, message));
+    }
+
+    private LongConsumer takenByRouter(PeerMessage message) {
+        throw new AssertionError(message);
     }
 
     private void onForcedRemoval(long from, PeerMessage.RemovedByForce notice) {

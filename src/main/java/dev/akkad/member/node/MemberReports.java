@@ -6,6 +6,7 @@ import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.Build;
 import dev.akkad.member.autopilot.Admissions;
 import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.codec.ReportFields;
 import dev.akkad.member.meter.AutopilotLog;
 import dev.akkad.member.meter.Elections;
 import dev.akkad.member.meter.MemberMeters;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -74,6 +76,7 @@ public final class MemberReports {
     final ProgressTracker progress;
 
     private final MemberContext member;
+    private volatile LongSupplier loginWait = () -> 0;
     private final Admissions admissions;
     private final HeapRoom heapRoom;
     private final long startedMillis;
@@ -156,58 +159,71 @@ public final class MemberReports {
         Elections.Election last = elections.isEmpty() ? null : elections.get(elections.size() - 1);
         AutopilotLog.Wait wait =
                 env.meters().autopilot().longestWait(env.clock().wallMillis());
-        return new MemberReport(
-                summary.role(),
-                view.term(),
-                summary.leader(),
-                view.committed(),
-                machine.appliedIndex(),
-                tail.durable(),
-                tail.lastIndex(),
-                tail.lastTerms(),
-                member.opening().isOpen() ? machine.revision() : 0,
-                store == null ? 0 : store.sizeBytes(),
-                env.settings().limits().quotaBytes(),
-                summary.diskFull(),
-                TimeUnit.NANOSECONDS.toMicros(env.meters().raft().recentSyncs.percentile99(now)),
-                load.mailbox(),
-                env.meters().watches().slowWatchers.sum(),
-                summary.heard(),
-                cut(env.meters().pauses().during(now, STALLS_NANOS)),
-                summary.pageUrl(),
-                Build.VERSION,
-                env.settings().autopilot().leaderPriority(),
-                view.learner() && env.settings().reconfiguration().replica(),
-                Math.max(0, progress.committed() - machine.appliedIndex()),
-                load.perSecond(Totals::reads),
-                env.meters().watches().watchers.sum(),
-                Math.max(1, env.clock().monotonicMillis() - startedMillis),
-                load.perSecond(totals -> totals.calls().ended()),
-                load.perSecond(totals -> totals.calls().failed()),
-                load.latencyMicros(),
-                env.meters().keys().live(),
-                loaded == null ? 0 : loaded.liveBytes(),
-                store == null ? 0 : store.sizeInUseBytes(),
-                waits.stuckMillis(),
-                waits.storeStuckMillis(),
-                leaderlessMillis(),
-                waits.slowWatchersMillis(),
-                elections.size(),
-                expiryIfDue(PortMeters.Port.CLIENT),
-                expiryIfDue(PortMeters.Port.PEER),
-                last == null ? 0 : last.term(),
-                last == null ? 0 : nowMillis - last.atMillis(),
-                env.meters().autopilot().hasFilesAside(),
-                admissions.lacksCredentials(),
-                wait.millis(),
-                cut(wait.reason()),
-                summary.failedGuards(),
-                roomBytes(),
-                load.percentileMicros(50),
-                load.percentileMicros(99),
-                env.heap().budget().heapBytes(),
-                env.heap().dataBytes(),
-                loaded != null && heapRoom.isEnforced(loaded));
+        return ofClients(load)
+                .set("role", summary.role())
+                .set("term", view.term())
+                .set("leader", summary.leader())
+                .set("committed", view.committed())
+                .set("applied", machine.appliedIndex())
+                .set("durable", tail.durable())
+                .set("lastIndex", tail.lastIndex())
+                .set("lastTerms", tail.lastTerms())
+                .set("revision", member.opening().isOpen() ? machine.revision() : 0)
+                .set("sizeBytes", store == null ? 0 : store.sizeBytes())
+                .set("quotaBytes", env.settings().limits().quotaBytes())
+                .set("diskFull", summary.diskFull())
+                .set(
+                        "syncMicros",
+                        TimeUnit.NANOSECONDS.toMicros(
+                                env.meters().raft().recentSyncs.percentile99(now)))
+                .set("heard", summary.heard())
+                .set("stalls", cut(env.meters().pauses().during(now, STALLS_NANOS)))
+                .set("pageUrl", summary.pageUrl())
+                .set("version", Build.VERSION)
+                .set("priority", env.settings().autopilot().leaderPriority())
+                .set(
+                        "replica",
+                        view.learner() && env.settings().reconfiguration().replica())
+                .set("lag", Math.max(0, progress.committed() - machine.appliedIndex()))
+                .set("uptimeMillis", Math.max(1, env.clock().monotonicMillis() - startedMillis))
+                .set("keys", env.meters().keys().live())
+                .set("liveBytes", loaded == null ? 0 : loaded.liveBytes())
+                .set("inUseBytes", store == null ? 0 : store.sizeInUseBytes())
+                .set("stuckMillis", waits.stuckMillis())
+                .set("storeStuckMillis", waits.storeStuckMillis())
+                .set("leaderlessMillis", leaderlessMillis())
+                .set("slowWatchersMillis", waits.slowWatchersMillis())
+                .set("elections", elections.size())
+                .set("clientCertificateExpiry", expiryIfDue(PortMeters.Port.CLIENT))
+                .set("peerCertificateExpiry", expiryIfDue(PortMeters.Port.PEER))
+                .set("lastElectionTerm", last == null ? 0 : last.term())
+                .set("lastElectionAgeMillis", last == null ? 0 : nowMillis - last.atMillis())
+                .set("filesAside", env.meters().autopilot().hasFilesAside())
+                .set("lacksJoinCredentials", admissions.lacksCredentials())
+                .set("autopilotWaitMillis", wait.millis())
+                .set("autopilotWait", cut(wait.reason()))
+                .set("failedGuards", summary.failedGuards())
+                .set("roomBytes", roomBytes())
+                .set("heapBytes", env.heap().budget().heapBytes())
+                .set("heapDataBytes", env.heap().dataBytes())
+                .set("enforcesHeap", loaded != null && heapRoom.isEnforced(loaded))
+                .toReport();
+    }
+
+    private ReportFields ofClients(Load load) {
+        return new ReportFields()
+                .set("mailbox", load.mailbox())
+                .set("readsPerSecond", load.perSecond(Totals::reads))
+                .set("callsPerSecond", load.perSecond(totals -> totals.calls().ended()))
+                .set("errorsPerSecond", load.perSecond(totals -> totals.calls().failed()))
+                .set("latencyMicros", load.latencyMicros())
+                .set("medianMicros", load.percentileMicros(50))
+                .set("p99Micros", load.percentileMicros(99))
+                .set("watchers", member.env().meters().watches().watchers.sum())
+                .set(
+                        "slowWatchers",
+                        member.env().meters().watches().slowWatchers.sum())
+                .set("loginWaitMillis", loginWait.getAsLong());
     }
 
     private long expiryIfDue(PortMeters.Port port) {
@@ -253,5 +269,9 @@ public final class MemberReports {
         OptionalLong last = member.peerState().connections.lastHeardMillis(peer);
         return last.isPresent()
                 && member.env().clock().monotonicMillis() - last.getAsLong() <= MemberReport.HEARD_MILLIS;
+    }
+
+    void loginWait(LongSupplier millis) {
+        loginWait = millis;
     }
 }

@@ -56,6 +56,7 @@ final class Observer {
                 status.mode(),
                 status.store().compactRevision(),
                 machine == null ? LastBackup.NONE : machine.lastBackup(),
+                settings.autopilot().enabled(),
                 node.meters().autopilot().isPaused(),
                 member.peerState().histories.lineage(),
                 member.peerState().histories.foreign());

@@ -146,7 +146,11 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
             // Before the publication, so that a single member has its version when it is ready.
             propose(machine, next.get(), now);
         }
-        if (!isPublished) {
+        if (InitialAuth.isDue(env.settings(), machine)) {
+            if (hasCaughtUp(machine)) {
+                InitialAuth.ENTRIES.forEach(entry -> propose(machine, entry, now));
+            }
+        } else if (!isPublished) {
             MemberSettings settings = env.settings();
             propose(
                     machine,

@@ -1,5 +1,7 @@
 package dev.akkad.member.port;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.akkad.base.Bytes;
 import dev.akkad.base.CompositeBytes;
 import dev.akkad.member.link.Connection;
@@ -7,6 +9,7 @@ import dev.akkad.member.link.Introduction;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.remote.PeerUrls;
+import dev.akkad.tls.BoringSsl;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -109,7 +112,7 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
                     opened,
                     port.lookups(),
                     () -> port.dialling(connection.url()),
-                    handler -> opened.pipeline().addFirst(handler));
+                    handler -> BoringSsl.addDialling(opened.pipeline(), handler));
         }
     }
 
@@ -151,6 +154,9 @@ final class Outgoing extends ChannelInboundHandlerAdapter {
                 ending = Connection.Ending.REFUSED;
                 greeting.writeBytes(in, Math.min(in.readableBytes(), greeting.writableBytes()));
                 if (!greeting.isWritable()) {
+                    if (greeting.toString(US_ASCII).startsWith("HTTP/")) {
+                        port.rejections().onHttpAnswer(PeerUrls.path(connection.url()));
+                    }
                     links.onGreeting(connection, Format.greeting(greeting), now());
                     if (links.isOpen(connection)) {
                         StreamLog.established(port.self(), connection.peer(), connection.lane());

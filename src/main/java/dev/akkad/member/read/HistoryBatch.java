@@ -68,10 +68,9 @@ final class HistoryBatch implements Predicate<Event> {
         WatchEvent found = watched(history, request.selection(), event, oldest);
         events.add(found);
         bytes += found.bytes();
-        boolean isHeavy = bytes + (long) WatchEvent.OBJECT_BYTES * events.size() > REVISION_BYTES_MAX;
+        boolean isHeavy = heapBytes() > REVISION_BYTES_MAX;
         if (revisions > 1 && (revisions > request.revisionsMax() || bytes > request.bytesMax() || isHeavy)) {
-            events.subList(firstOfMain, events.size()).clear();
-            stoppedAt = main;
+            stopAt(main);
             return false;
         }
         if (isHeavy) {
@@ -86,6 +85,18 @@ final class HistoryBatch implements Predicate<Event> {
         unreadEvents++;
         unreadBytes +=
                 WatchWire.eventSize(event, request.selection().prevKv() ? history.previousLength(event, oldest) : 0);
+    }
+
+    long heapBytes() {
+        return bytes + (long) WatchEvent.OBJECT_BYTES * events.size();
+    }
+
+    /** Ends it before this revision, which is the last that it has seen or a later one. */
+    void stopAt(long revision) {
+        if (revision == main) {
+            events.subList(firstOfMain, events.size()).clear();
+        }
+        stoppedAt = revision;
     }
 
     /** If so, {@link #events} has only the first. */

@@ -16,8 +16,9 @@ import java.util.function.BiFunction;
 
 /**
  * Routes reads to the readers. Reads of few keys have their own {@link PointReaders}, so that a large range never
- * delays them or a health check. Other ranges and watch history go round-robin to the list readers. Hashes may take
- * long and have their own reader, which runs them in order; so a client that saw a compaction complete finds its hash.
+ * delays them or a health check. Other ranges go round-robin to the list readers, and watch history has one more.
+ * Hashes may take long and have their own reader, which runs them in order; so a client that saw a compaction complete
+ * finds its hash.
  *
  * <p>The list and hash readers share a thread pool with a single queue. A fork-join pool would be unfair, because its
  * workers stay with their own actors for as long as those have messages.
@@ -35,13 +36,20 @@ public final class Readers {
     private final PointReaders points;
     private final List<ReaderQueue> lists;
     private final ReaderQueue hashes;
+    private final ReaderQueue history;
     private final PendingRequests pending;
     private final AtomicInteger turn = new AtomicInteger();
 
-    public Readers(List<ReaderQueue> points, List<ReaderQueue> lists, ReaderQueue hashes, PendingRequests pending) {
+    public Readers(
+            List<ReaderQueue> points,
+            List<ReaderQueue> lists,
+            ReaderQueue hashes,
+            ReaderQueue history,
+            PendingRequests pending) {
         this.points = new PointReaders(points);
         this.lists = List.copyOf(lists);
         this.hashes = hashes;
+        this.history = history;
         this.pending = pending;
     }
 
@@ -64,7 +72,7 @@ public final class Readers {
             lane.servedBy(supervision.spawnAnother(context, "reader-points", i, lane.reader(shared), DISK));
             points.add(lane);
         }
-        return new Readers(points, lists, hashes, shared.inFlight().pending);
+        return new Readers(points, lists, hashes, start.apply("reader-history", READ), shared.inFlight().pending);
     }
 
     public void read(List<PendingRead> reads) {
@@ -84,6 +92,10 @@ public final class Readers {
 
     void list(ReadWork piece) {
         lists.get(Math.floorMod(turn.getAndIncrement(), lists.size())).add(piece);
+    }
+
+    void history(ReadWork piece) {
+        history.add(piece);
     }
 
     public void hash(ReadWork piece) {

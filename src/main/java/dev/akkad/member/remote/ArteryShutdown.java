@@ -2,6 +2,7 @@ package dev.akkad.member.remote;
 
 import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorSystem;
+import akka.event.Logging;
 import akka.remote.RemoteActorRefProvider;
 import akka.remote.artery.ArteryTransport;
 import dev.akkad.member.system.Termination;
@@ -22,6 +23,10 @@ public final class ArteryShutdown {
 
     /** Completes when the system has terminated. */
     public static CompletableFuture<Void> terminate(ActorSystem<?> system) {
+        // Artery would report each stream that ends or can no longer start, some with a stack trace.
+        system.classicSystem()
+                .eventStream()
+                .setLogLevel(Logging.levelFor("off").get().asInt());
         CompletableFuture<Void> terminated = Termination.begin(system);
         CompletableFuture.delayedExecutor(STREAMS_MILLIS_MAX, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(() -> {

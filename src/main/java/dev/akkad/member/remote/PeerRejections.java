@@ -45,7 +45,14 @@ public final class PeerRejections {
 
     /** @param remote {@code host:port} of the peer's advertised URL */
     public void onOutbound(String remote, SSLException failure) {
-        String reason = reason(failure);
+        onOutbound(remote, reason(failure));
+    }
+
+    public void onHttpAnswer(String remote) {
+        onOutbound(remote, "it answers in HTTP, as etcd or an HTTP proxy does; a proxy must pass TCP through");
+    }
+
+    private void onOutbound(String remote, String reason) {
         if (shouldLog(remote + reason)) {
             LOG.atWarn()
                     .addKeyValue("remote-peer", remote)

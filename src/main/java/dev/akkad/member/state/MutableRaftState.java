@@ -10,6 +10,7 @@ public final class MutableRaftState implements RaftState {
     private volatile RaftView view = new RaftView(0, 0, 0, 0, 0, false);
     private volatile LogTail tail = LogTail.NONE;
     private volatile long logBytes;
+    private volatile long journaledIndex = Long.MAX_VALUE;
     private volatile long recoveryIndex = Long.MAX_VALUE;
     private volatile boolean isChangeConfirmed;
     private volatile boolean isRemoved;
@@ -106,5 +107,16 @@ public final class MutableRaftState implements RaftState {
     @Override
     public CommitStall stall() {
         return stall;
+    }
+
+    public void publishJournaledIndex(long index) {
+        if (index != journaledIndex) {
+            journaledIndex = index;
+        }
+    }
+
+    @Override
+    public long journaledIndex() {
+        return journaledIndex;
     }
 }

@@ -18,6 +18,9 @@ public interface RaftState {
     /** {@link dev.akkad.raft.Raft#recoveryIndex}; {@code Long.MAX_VALUE} until the journal is replayed. */
     long recoveryIndex();
 
+    /** {@link dev.akkad.raft.Raft#journaled}; {@code Long.MAX_VALUE} until Raft has released anything. */
+    long journaledIndex();
+
     /** {@link dev.akkad.raft.Raft#isChangeConfirmed}, for the latest change that may have been applied. */
     boolean isChangeConfirmed();
 

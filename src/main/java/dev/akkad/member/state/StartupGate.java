@@ -57,7 +57,9 @@ public final class StartupGate {
         long applied = machineState.appliedIndex();
         long recoveryIndex = raftState.recoveryIndex();
         RaftView view = raftState.view();
-        long target = Math.max(view.committed(), recoveryIndex == Long.MAX_VALUE ? 0 : recoveryIndex);
+        long target = Math.max(
+                view.committed(),
+                recoveryIndex == Long.MAX_VALUE ? raftState.tail().lastIndex() : recoveryIndex);
         long snapshotBytes = env.meters().peers().incomingSnapshotBytes.get();
         Startup.Phase phase = snapshotBytes > 0 ? Startup.Phase.AWAITING_SNAPSHOT : phase(view, applied);
         return new Startup(phase, applied, Math.max(applied, target), snapshotBytes);

@@ -31,6 +31,7 @@ public record ClusterView(
         StandbyState.Mode mode,
         long compactRevision,
         LastBackup backup,
+        boolean hasAutopilot,
         boolean isAutopilotPaused,
         Lineage lineage,
         SortedMap<Long, Long> otherHistories) {

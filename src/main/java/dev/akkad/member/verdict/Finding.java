@@ -50,6 +50,7 @@ public record Finding(
         FILES_ASIDE(Severity.WARNING, "Old files kept"),
         NO_JOIN_CREDENTIALS(Severity.WARNING, "Cannot rejoin"),
         AUTOPILOT_PAUSED(Severity.WARNING, "Autopilot paused"),
+        LOGINS_WAIT(Severity.WARNING, "Logins wait"),
         SLOW_WATCHER(Severity.WARNING, "Slow watcher"),
         NOT_JUDGED(Severity.WARNING, "Not judged"),
         STANDBY(Severity.GOOD, "Standby"),

@@ -62,8 +62,8 @@ final class LeaderRules {
     }
 
     private Optional<Finding> notServing() {
-        List<MemberView> members =
-                seen.reporting(report -> report.starting() || isLeaderless(report) && !isLeaderless(seen.own()));
+        List<MemberView> members = seen.reporting(
+                report -> report.starting() || isJoining(report) || isLeaderless(report) && !isLeaderless(seen.own()));
         if (members.isEmpty()) {
             return Optional.empty();
         }
@@ -71,8 +71,20 @@ final class LeaderRules {
                 members,
                 Kind.NOT_SERVING,
                 Words.subject(members, "takes", "take") + " no writes.",
-                member -> member.name() + (member.reported().starting() ? " is starting." : " knows no leader."),
+                member -> member.name() + whyNotServing(member.reported()),
                 Advice.of("If this lasts, read the log there, and look at the network to the leader.")));
+    }
+
+    /** It refuses its clients, and the cluster has a voter fewer than its operator counts on. */
+    private boolean isJoining(MemberReport report) {
+        return seen.hasAutopilot() && report.role().equals("learner") && !report.replica();
+    }
+
+    private String whyNotServing(MemberReport report) {
+        if (report.starting()) {
+            return " is starting.";
+        }
+        return isLeaderless(report) ? " knows no leader." : " is a learner until autopilot promotes it.";
     }
 
     private Optional<Finding> restless() {

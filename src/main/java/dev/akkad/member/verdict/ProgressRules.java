@@ -14,6 +14,7 @@ final class ProgressRules {
     private static final long FAR_BEHIND_ENTRIES = 1000;
     private static final long SLOW_SYNC_MICROS = 100_000;
     private static final long SLOW_WATCHER_MILLIS = 5000;
+    private static final long SLOW_LOGIN_MILLIS = 5000;
 
     /** The step at which a member is stuck. */
     private enum Step {
@@ -66,6 +67,7 @@ final class ProgressRules {
                 stuck(Kind.MEMBER_STUCK, byEffect.getOrDefault(false, List.of())),
                 behind(),
                 slowDisk(),
+                waitingLogins(),
                 slowWatcher());
     }
 
@@ -140,6 +142,23 @@ final class ProgressRules {
                 advice.toArray(Advice[]::new)));
     }
 
+    private Optional<Finding> waitingLogins() {
+        List<MemberView> members = seen.reporting(report -> report.loginWaitMillis() >= SLOW_LOGIN_MILLIS);
+        if (members.isEmpty()) {
+            return Optional.empty();
+        }
+        Finding finding = Finding.about(
+                members,
+                Kind.LOGINS_WAIT,
+                "Logins at " + Words.names(members) + " wait for their passwords to be checked.",
+                member -> "The oldest at %s has waited %d s."
+                        .formatted(member.name(), member.reported().loginWaitMillis() / 1000),
+                Advice.of(
+                        "After a restart this passes. Otherwise, find out who logs in so often:",
+                        ClusterView.commandAt(members, "top")));
+        return Optional.of(finding.withSince(seen.since(members, MemberReport::loginWaitMillis)));
+    }
+
     private Optional<Finding> slowWatcher() {
         List<MemberView> members = seen.reporting(report -> report.slowWatchersMillis() >= SLOW_WATCHER_MILLIS);
         if (members.isEmpty()) {
@@ -148,7 +167,7 @@ final class ProgressRules {
         Finding finding = Finding.about(
                 members,
                 Kind.SLOW_WATCHER,
-                "A client of " + Words.names(members) + " reads changes more slowly than they happen.",
+                "Watchers of " + Words.names(members) + " stay behind: they read slowly, or resume from long ago.",
                 member -> Words.count(member.reported().slowWatchers(), "watcher is", "watchers are") + " behind on "
                         + member.name() + ". Other clients do not wait for that.",
                 Advice.of("The Watches screen of that member's page names the client."));

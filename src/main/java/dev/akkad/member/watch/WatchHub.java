@@ -8,6 +8,7 @@ import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import dev.akkad.mvcc.Event;
+import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.Watchers;
 import java.util.ArrayDeque;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -124,6 +126,7 @@ public final class WatchHub {
     /** Queued commands by session; sessions are served round-robin. */
     private final Map<HubSubscriber, Queue<HubCommand>> waiting = new LinkedHashMap<>();
 
+    private BiPredicate<KeyRange, Long> isQuietSince = (range, revision) -> false;
     private long currentRevision;
     private long compactRevision;
     /** The size of the previous values looked up since the last {@link #flush}. */
@@ -162,6 +165,11 @@ public final class WatchHub {
         this.currentRevision = currentRevision;
         this.compactRevision = compactRevision;
         this.prevKvs = prevKvs;
+    }
+
+    /** @param index whether a range has no change from a revision on, so that its watcher has missed nothing */
+    public void askIndex(BiPredicate<KeyRange, Long> index) {
+        isQuietSince = index;
     }
 
     /** The token for {@link HubStarted}. */
@@ -340,7 +348,13 @@ public final class WatchHub {
     private boolean isCostly(HubCommand command) {
         return command instanceof HubCommand.Join join
                 && recent.reachBackTo(join.nextRevision())
-                && recent.hasMoreThan(IMMEDIATE_EVENTS_MAX, join.nextRevision());
+                && recent.hasMoreThan(IMMEDIATE_EVENTS_MAX, join.nextRevision())
+                && mayHaveMissed(join);
+    }
+
+    private boolean mayHaveMissed(HubCommand.Join join) {
+        return join.nextRevision() <= currentRevision
+                && !isQuietSince.test(join.selection().range(), join.nextRevision());
     }
 
     private void carryOut(HubCommand command) {
@@ -376,7 +390,7 @@ public final class WatchHub {
     }
 
     private Optional<HubReply> onJoin(HubCommand.Join join) {
-        boolean missed = join.nextRevision() <= currentRevision;
+        boolean missed = mayHaveMissed(join);
         boolean isServable = !missed || !isCompacted(join) && recent.reachBackTo(join.nextRevision());
         joins++;
         missedRevisions += missed && isServable ? currentRevision + 1 - join.nextRevision() : 0;

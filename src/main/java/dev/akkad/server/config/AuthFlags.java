@@ -1,5 +1,6 @@
 package dev.akkad.server.config;
 
+import dev.akkad.base.Checks;
 import dev.akkad.input.FileText;
 import dev.akkad.input.GoDuration;
 import dev.akkad.input.TypedPaths;
@@ -40,8 +41,17 @@ final class AuthFlags {
         if (!hasTokens) {
             warnings.add("--auth-token is empty: users can authenticate only by certificate");
         }
+        Checks.require(
+                !values.bool("initial-auth")
+                        || values.bool("client-cert-auth")
+                                && !values.text("trusted-ca-file").isEmpty(),
+                "--initial-auth needs --client-cert-auth and --trusted-ca-file, by which root is known");
         return new AuthSettings(
-                (int) cost, ttl == 0 ? AuthSettings.DEFAULT.tokenTtlSeconds() : ttl, jwt(spec, warnings), hasTokens);
+                (int) cost,
+                ttl == 0 ? AuthSettings.DEFAULT.tokenTtlSeconds() : ttl,
+                jwt(spec, warnings),
+                hasTokens,
+                values.bool("initial-auth"));
     }
 
     private static Optional<Jwt> jwt(String spec, List<String> warnings) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param gates every feature gate with its setting
  * @param lab fault injection; null = off
  * @param tracing null = off
+ * @param backup null = none is named
  * @param flags every flag's value by name, for the startup log
  * @param warnings to be logged once logging is set up
  */
@@ -45,6 +46,7 @@ public record ServerSettings(
         TransportSecurity security,
         @Nullable LabFlags lab,
         @Nullable TracingSettings tracing,
+        @Nullable BackupLocation backup,
         SortedMap<String, Object> flags,
         List<String> warnings) {
 

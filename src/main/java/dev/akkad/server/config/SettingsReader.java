@@ -139,6 +139,7 @@ public final class SettingsReader {
                 security,
                 lab,
                 TracingSettings.read(values, warnings),
+                BackupLocation.read(values, peer),
                 values.shown(),
                 warnings.stream().map(Secrets::redact).toList());
     }
@@ -197,6 +198,7 @@ public final class SettingsReader {
                 (int) election,
                 values.bool("pre-vote"),
                 values.bool("initial-election-tick-advance"),
+                values.bool("apply-ahead-of-disk"),
                 values.duration("watch-progress-notify-interval"),
                 values.duration("warning-apply-duration"),
                 values.duration("warning-unary-request-duration"),

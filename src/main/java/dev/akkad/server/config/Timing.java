@@ -19,6 +19,7 @@ public record Timing(
         int electionMillis,
         boolean preVote,
         boolean tickAdvance,
+        boolean mayRunAhead,
         Duration watchProgressNotify,
         Duration slowApply,
         Duration slowRequest,

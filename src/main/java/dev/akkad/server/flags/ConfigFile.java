@@ -70,6 +70,9 @@ public final class ConfigFile {
         if (config.values.names().isEmpty()) {
             warnings.add(file + " has no settings; using the defaults");
         }
+        if (config.values.bool("paths-relative-to-file")) {
+            new RelativePaths(file.toAbsolutePath(), config.values).resolve();
+        }
         config.values.set(Flags.named(Flags.CONFIG_FILE), file.toString());
         return config.values;
     }

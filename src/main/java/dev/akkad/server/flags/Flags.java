@@ -35,7 +35,9 @@ public final class Flags {
             new Section("Auth", auth()),
             new Section("Profiling and monitoring", monitoring()),
             new Section("Logging", logging()),
-            new Section("Features", features()),
+            new Section(
+                    "Features",
+                    Stream.concat(features().stream(), automation().stream()).toList()),
             new Section("Unsafe", unsafe()));
     private static final List<Flag> HIDDEN = hidden();
     private static final Map<String, Flag> BY_SPELLING = bySpelling();
@@ -78,6 +80,11 @@ public final class Flags {
         return List.of(
                 honoured("name", TEXT, "default", "Name of this member."),
                 honoured("data-dir", TEXT, "", "Where the member keeps its data; ${name}.etcd if empty."),
+                honoured(
+                        "paths-relative-to-file",
+                        BOOL,
+                        "false",
+                        "In a configuration file: its relative paths begin at its directory."),
                 honoured("wal-dir", TEXT, "", "Directory for the Raft journal, if not the data directory."),
                 honoured("snapshot-count", UINT, "10000", "Log entries after which the log is compacted."),
                 honoured(
@@ -111,6 +118,7 @@ public final class Flags {
                 ignored("max-wals", UINT, "5", "There are no log files to keep."),
                 ignored("memory-mlock", BOOL, "false", "Memory is not locked.").orExperimental(),
                 honoured("quota-backend-bytes", INT, "0", "Raise NOSPACE above this size; 0 = 2 GiB, < 0 = never."),
+                honoured("apply-ahead-of-disk", BOOL, "true", "Let a slow disk delay no entry that a majority has."),
                 honoured("enforce-heap-limit", BOOL, "true", "Refuse writes before the data fill a voter's heap."),
                 ignored("backend-bbolt-freelist-type", TEXT, "map", "There is no bbolt.")
                         .orExperimental(),
@@ -259,6 +267,11 @@ public final class Flags {
                         TEXT,
                         "simple",
                         "simple; or jwt,sign-method=RS256,priv-key=..,pub-key=..,ttl=5m; empty = no tokens."),
+                honoured(
+                        "initial-auth",
+                        BOOL,
+                        "false",
+                        "Found the cluster with authentication on, and root known by certificate."),
                 honoured("auth-token-ttl", UINT, "300", "Seconds from a simple token's last use to its expiry."),
                 honoured("bcrypt-cost", UINT, "10", "Cost of hashing a password, 4 to 31."));
     }
@@ -359,7 +372,11 @@ public final class Flags {
                                 UINT,
                                 "0",
                                 "Defragment at start if this much can be freed.")
-                        .orExperimental(),
+                        .orExperimental());
+    }
+
+    private static List<Flag> automation() {
+        return List.of(
                 honoured(
                         "autopilot",
                         BOOL,
@@ -375,6 +392,12 @@ public final class Flags {
                         TEXT,
                         "",
                         "File with a secret that all members share; it lets a member join."),
+                honoured(
+                        "backup-file",
+                        TEXT,
+                        "",
+                        "File that names the cluster's backup; autopilot founds no cluster while that holds one."),
+                honoured("backup-member", TEXT, "", "The founder that reads --backup-file for that; empty = each."),
                 honoured(
                         "nospace-compaction-retention",
                         DURATION,

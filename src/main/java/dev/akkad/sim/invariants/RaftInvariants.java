@@ -271,8 +271,40 @@ public final class RaftInvariants {
         journal.applied = index;
     }
 
+    /** A member's store holds the machine at {@code index}. */
+    public void stored(long id, long index) {
+        JournalState journal = journal(id);
+        Committed known = at(index);
+        if (journal.readable && known != null && !journal.holds(index, known.term())) {
+            violation("%s has stored entry %d ahead of its journal".formatted(journal.name, index));
+        }
+    }
+
+    /** Whether the member's journal allows it to apply entries that it lacks. */
+    public boolean runsAhead(long id) {
+        return journal(id).log.runsAhead();
+    }
+
+    /** The log of a member that has the entry as a majority has it, or else the member's own. */
+    private RaftLog logOfMajority(JournalState own, long index) {
+        Membership membership = membershipAt(index - 1);
+        return membership.voters().stream()
+                .map(id -> journal(id).log)
+                .filter(log -> index <= log.baseIndex()
+                        || index <= log.lastIndex()
+                                && holders(index, log.term(index), membership) >= membership.quorum())
+                .findFirst()
+                .orElse(own.log);
+    }
+
     private void applied(JournalState journal, long index) {
-        RaftLog log = journal.log;
+        if (journal.log.runsAhead() && index > journal.log.lastIndex()) {
+            tally.count("entries applied ahead of the disk");
+        }
+        if (journal.log.runsAhead() && at(index) != null) {
+            return; // its revisions are still compared
+        }
+        RaftLog log = journal.log.runsAhead() ? logOfMajority(journal, index) : journal.log;
         if (!journal.readable) {
             return;
         }

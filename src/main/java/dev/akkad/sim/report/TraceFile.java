@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** A trace as lines of JSON, in the schema that docs/SIMULATION.md describes. */
+/** A trace as lines of JSON, in the schema that docs/develop/simulation.md describes. */
 public final class TraceFile implements Trace, Closeable {
     /** Raised when a reader of the previous schema would misread the trace. */
     public static final int SCHEMA = 1;

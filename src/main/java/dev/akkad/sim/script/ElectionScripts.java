@@ -147,4 +147,20 @@ public final class ElectionScripts {
                                 !each.isHeldUp() && each.node().whenReady().isDone()));
         stage.pass(stage.world.electionTimeout());
     }
+
+    /** The second successor probes at an index where the deposed leader has an entry of its own. */
+    public static void returnWithAStaleTail(Stage stage) {
+        SimMember deposed = stage.leader();
+        List<SimMember> others = stage.followers();
+        stage.isolate(deposed);
+        for (int i = 0; i < 20; i++) {
+            stage.send(deposed, new Question.Submit(Stage.put("lost", 1, 0)));
+        }
+        stage.await("another leads", () -> !deposed.leads() && others.stream().anyMatch(SimMember::leads));
+        stage.ask(stage.leader(), Stage.put("k", 1, 0));
+        stage.moveLeader(others.get(others.get(0).leads() ? 1 : 0));
+        stage.ask(stage.leader(), Stage.put("k", 2, 0));
+        stage.world.network().mend();
+        stage.pass(stage.world.electionTimeout().multipliedBy(5));
+    }
 }

@@ -577,6 +577,9 @@ public final class SimMember {
         public void stored(long index) {
             storedIndex = Math.min(index, appliedIndex); // an adopted snapshot is stored before it is served
             world.tally().count("store writes");
+            if (!isOfOtherFounding()) {
+                world.consensus().stored(id, index);
+            }
         }
     }
 }

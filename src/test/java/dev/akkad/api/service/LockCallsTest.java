@@ -26,6 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Slow
 final class LockCallsTest {
@@ -281,12 +283,12 @@ final class LockCallsTest {
         assertThat(queue.get("l/2").kvs()).isEmpty();
     }
 
-    @Test
-    void aWaiterOutlivesAnElection() throws InterruptedException {
+    @ParameterizedTest
+    @EnumSource(names = {"LEADER_CHANGED", "TOO_MANY_REQUESTS"})
+    void aWaiterOutlivesAnElectionAndAnOverload(EtcdError passing) throws InterruptedException {
         queue.lock(1).next();
         AtomicInteger looks = new AtomicInteger();
-        member.obstacle = request ->
-                QueueFixture.isLook(request) && looks.incrementAndGet() <= 2 ? EtcdError.LEADER_CHANGED : null;
+        member.obstacle = request -> QueueFixture.isLook(request) && looks.incrementAndGet() <= 2 ? passing : null;
 
         var second = queue.waiting(2);
         queue.awaitSubmitted(QueueFixture::isLook);

@@ -163,6 +163,16 @@ final class WatchCallTest {
         }
     }
 
+    /** Go's client and jetcd open a stream again only after UNAVAILABLE or INTERNAL. */
+    @Test
+    void anOverloadEndsTheStreamWithACodeThatClientsRetry() throws InterruptedException {
+        var stream = watch();
+        session().listener.onError(EtcdError.TOO_MANY_REQUESTS);
+
+        assertThat(stream.end().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(stream.end().getDescription()).isEqualTo("etcdserver: too many requests; try again");
+    }
+
     @Test
     void anErrorOfTheSessionEndsTheStream() throws InterruptedException {
         var stream = watch();

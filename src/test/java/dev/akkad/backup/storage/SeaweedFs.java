@@ -64,7 +64,7 @@ final class SeaweedFs implements AutoCloseable {
     static S3Connection connect(String endpoint) throws IOException {
         try {
             return new S3Connection(
-                    new S3Settings(endpoint, "", true, "", Proxies.of(Map.of(), URI.create(endpoint)), "", ""));
+                    new S3Settings(endpoint, "", true, "", Proxies.of(Map.of(), URI.create(endpoint)), "", "", ""));
         } catch (Failure e) {
             throw new AssertionError(e);
         }

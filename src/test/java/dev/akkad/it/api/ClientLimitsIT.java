@@ -127,6 +127,19 @@ final class ClientLimitsIT {
     }
 
     @Test
+    @Group.Api
+    void observingAnElectionIsLimitedLikeAWatch() throws IOException {
+        start("- {prefix: a/, calls-per-second: 0}\n- {prefix: b/, watches: 0}");
+
+        for (String name : List.of("YQ==", "Yg==")) {
+            assertThat(new Curl(cluster.member(0).clientUrl())
+                            .post("/v3/election/observe", "{\"name\":\"" + name + "\"}")
+                            .body())
+                    .contains("too many ");
+        }
+    }
+
+    @Test
     void aCallIsDelayedBeforeItIsRefused() throws IOException {
         start("- {prefix: /slow/, writes-per-second: 2}");
 
@@ -184,9 +197,13 @@ final class ClientLimitsIT {
             run("user grant-role " + user + " root").ok();
         }
         run("auth enable").ok();
+        // The order counts measured time. So forget the setup, and let root pay for loading the classes of a list.
+        cluster.member(0).kill();
+        cluster.start(0);
         IntStream.range(0, 10)
                 .forEach(key -> run("--user=root:p put /big/pods/" + key + " " + "v".repeat(100_000))
                         .ok());
+        run("--user=root:p get /big/pods/ --prefix").ok();
 
         run("--user=batch:p get /big/pods/ --prefix").ok();
         assertThat(cluster.etcdctl()

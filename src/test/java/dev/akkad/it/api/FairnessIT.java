@@ -1,6 +1,7 @@
 package dev.akkad.it.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.MoreExecutors;
@@ -17,6 +18,7 @@ import dev.akkad.it.cluster.TestCluster;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.AuthUserListRequest;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -165,7 +167,9 @@ final class FairnessIT {
         }
     }
 
-    /** From root's own address, and over one connection, as a client with an old password would. */
+    /**
+     * From root's own address, and over one connection, until the queue is full. Equal passwords would share a check.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"user%d", "root"})
     void aFloodOfLoginsDoesNotLockRootOut(String name) throws Exception {
@@ -176,15 +180,21 @@ final class FairnessIT {
                 .build();
         try {
             CompletableFuture<Void> full = new CompletableFuture<>();
-            for (int i = 0; i < 120; i++) {
+            for (int i = 0; i < 20_000 && !full.isDone(); i++) {
                 var unused = Futures.catching(
                         AuthGrpc.newFutureStub(channel)
                                 .authenticate(AuthenticateRequest.newBuilder()
                                         .setName(name.formatted(i))
+                                        .setPassword("guess" + i)
                                         .build()),
                         StatusRuntimeException.class,
                         refusal -> refusal.toString().contains("too many requests") && full.complete(null),
                         MoreExecutors.directExecutor());
+                if (i % 200 == 0) { // a round trip, so that the flood ends soon after the first refusal
+                    assertThatThrownBy(() -> AuthGrpc.newBlockingStub(channel)
+                                    .userList(AuthUserListRequest.getDefaultInstance()))
+                            .isInstanceOf(StatusRuntimeException.class);
+                }
             }
             full.get(1, TimeUnit.MINUTES);
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page for users lists exactly the differences that the comparison of the tools tolerates. */
 final class ParityPageTest {
-    private static final Path PAGE = Path.of("docs/COMPATIBILITY.md");
+    private static final Path PAGE = Path.of("docs/reference/compatibility.md");
 
     @Test
     void thePageListsTheDifferencesOfTheTools() throws IOException {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * An intended difference between akkadctl and etcdctl, and how it is removed from both outputs. Each is listed in
- * docs/COMPATIBILITY.md, and each must occur.
+ * docs/reference/compatibility.md, and each must occur.
  */
 @SuppressWarnings("ImmutableEnumChecker") // Functions without state.
 enum ParityRule {

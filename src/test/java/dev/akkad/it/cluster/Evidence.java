@@ -53,18 +53,25 @@ public final class Evidence {
             }
         }
         long revision = Eventually.find("a read", LIMIT, () -> revision(cluster.endpoint(alive.get(0))));
-        List<Commit> log = logs.apply(alive.get(0), revision);
-        for (int member : alive) {
-            assertThat(logs.apply(member, revision))
-                    .as("the log of %s", cluster.name(member))
+        alive.forEach(member -> watchers.await(member, revision, LIMIT));
+        // A write that has timed out may still be committed. So the log is read after the watchers, and at least as
+        // far.
+        List<List<WatchRecord>> watched = alive.stream().map(watchers::records).toList();
+        long end = Eventually.find("a read", LIMIT, () -> revision(cluster.endpoint(alive.get(0))));
+        List<List<Commit>> all = alive.stream()
+                .map(member -> logs.apply(member, end).stream()
+                        .filter(commit -> commit.revision() <= end)
+                        .toList())
+                .toList();
+        List<Commit> log = all.get(0);
+        for (int i = 0; i < alive.size(); i++) {
+            assertThat(all.get(i))
+                    .as("the log of %s", cluster.name(alive.get(i)))
                     .isEqualTo(log);
         }
         assertThat(RevisionCheck.violations(ops, log)).as("the history").isEmpty();
         searchSamples(ops, log);
-        for (int member : alive) {
-            watchers.await(member, revision, LIMIT);
-            judgeWatches(watchers.records(member), log, revision);
-        }
+        watched.forEach(records -> judgeWatches(records, log, revision));
     }
 
     /** Empty for a member that has just restarted and does not serve yet. */

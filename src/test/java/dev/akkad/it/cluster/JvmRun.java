@@ -91,6 +91,7 @@ final class JvmRun implements MemberRun {
         if (!parts.released().isDone()) {
             parts.halt(settings.dataDir());
         }
+        ended.complete(code); // a pilot keeps its thread until then
         return halted.getNow(code);
     }
 

@@ -60,6 +60,8 @@ final class TestClusterIT {
     @Test
     @Group.Crashes
     void aClosedClusterLeavesNoThreadAndNoLogFilter() {
+        inThisJvm(1).started().close(); // a lone founder also has a pilot
+
         TestCluster cluster = inThisJvm(2).started();
         cluster.client(0).execute(Action.Write.put("k", "v"), LIMIT);
         assertThat(cluster.member(0).terminate(LIMIT)).isEqualTo(ExitCode.STOPPED);

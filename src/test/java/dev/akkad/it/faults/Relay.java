@@ -79,8 +79,8 @@ final class Relay implements AutoCloseable {
 
     @Override
     public void close() {
-        Cables.close(listener);
-        ends.forEach(Cables::close);
+        PeerProxy.close(listener);
+        ends.forEach(PeerProxy::close);
         threads.shutdownNow();
     }
 }

@@ -225,7 +225,8 @@ final class JwtTest {
     @Test
     void aMemberWithoutTokensRefusesAValidOne() {
         Jwt jwt = signing("HS256");
-        Identities identities = new Identities(new AuthSettings(4, 300, Optional.of(jwt), false), () -> 0, () -> NOW);
+        Identities identities =
+                new Identities(new AuthSettings(4, 300, Optional.of(jwt), false, false), () -> 0, () -> NOW);
         Credentials caller = Credentials.of(jwt.sign(ALICE, NOW), "");
 
         assertThat(identities.of(caller, accounts()).error()).isEqualTo(EtcdError.INVALID_TOKEN);

@@ -47,7 +47,7 @@ final class CorruptionChecksTest {
     private final BehaviorTestKit<CheckCommand> checks = BehaviorTestKit.create(CorruptionChecks.create(
             member.forChecks(),
             TestInbox.<GuardianCommand>create().getRef(),
-            new Readers(List.of(lane), List.of(lane), lane, member.inFlight().pending),
+            new Readers(List.of(lane), List.of(lane), lane, lane, member.inFlight().pending),
             node::linearize,
             node::raiseCorrupt));
 

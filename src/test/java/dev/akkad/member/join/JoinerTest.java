@@ -65,6 +65,24 @@ final class JoinerTest {
     }
 
     @Test
+    void oneFoundersVetoKeepsAllFromFounding() {
+        c.veto(Optional.of("the backup holds a cluster"));
+        assertThat(c.decide(new TreeMap<>()))
+                .as("alone, it may be about to join")
+                .isInstanceOf(Joiner.Wait.class);
+
+        for (int i = 0; i < 3; i++) {
+            assertThat(round(c)).isInstanceOf(Joiner.ConsultBackup.class);
+            for (String other : List.of("a", "b")) {
+                assertThat(round(names.get(other))).asString().contains("c: the backup holds a cluster");
+            }
+        }
+
+        c.veto(Optional.empty());
+        assertThat(round(c)).isInstanceOf(Joiner.Found.class);
+    }
+
+    @Test
     void aSignatureHoldsForOneProcessAtOneAddress() {
         JoinRequest own = c.requests(0, 0, false).get("a");
 

@@ -44,7 +44,7 @@ final class StoreMaintenanceTest {
             new KeyspaceActor.Parts(
                     TestInbox.<GuardianCommand>create().getRef(),
                     new MemoryPorts(new Disk(new DiskListener() {}).open()),
-                    new Readers(List.of(hashes), List.of(hashes), hashes, member.inFlight().pending),
+                    new Readers(List.of(hashes), List.of(hashes), hashes, hashes, member.inFlight().pending),
                     member.watches(),
                     TestInbox.<LeaseCommand>create().getRef(),
                     reclaimer.getRef(),

@@ -33,7 +33,8 @@ final class StoreWritesTest {
             data.found(new Identity(1, 1, "m"));
             try (TableStore store = data.openStore()) {
                 Machine machine = Machine.open(store, new MachineSettings(128, 0, 1));
-                WriteBehind batches = new WriteBehind(store, MemberContexts.STANDING, new MemberMeters());
+                WriteBehind batches =
+                        new WriteBehind(store, () -> Long.MAX_VALUE, MemberContexts.STANDING, new MemberMeters());
                 TestInbox<RaftCommand> raft = TestInbox.create();
                 StoreWrites writes = new StoreWrites(
                         store,
@@ -53,9 +54,10 @@ final class StoreWritesTest {
 
                 List<RaftCommand> meanwhile = new ArrayList<>();
                 long durable = batches.writeAll(index -> {
-                    writes.advanced(index);
-                    meanwhile.addAll(raft.getAllReceived());
-                });
+                            writes.advanced(index);
+                            meanwhile.addAll(raft.getAllReceived());
+                        })
+                        .orElseThrow();
 
                 assertThat(meanwhile)
                         .containsExactly(

@@ -554,4 +554,16 @@ final class PeerPortTest {
         artery.receiver((from, payload) -> peer.received.add(payload));
         return artery;
     }
+
+    @Test
+    void anHttpProxyIsNamedInTheLog() throws Exception {
+        ServerSocket proxy = keep(new ServerSocket(ports.get(2), 5, InetAddress.getLoopbackAddress()));
+        dialler().transport.send(2, RAFT, HELLO);
+
+        keep(proxy.accept())
+                .getOutputStream()
+                .write(Bytes.utf8("HTTP/1.1 400 Bad Request\r\n\r\n").unsafeArray());
+
+        Eventually.holds("the proxy is named", () -> rejections.all().toString().contains("must pass TCP through"));
+    }
 }

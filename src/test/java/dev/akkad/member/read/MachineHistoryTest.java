@@ -21,9 +21,13 @@ import dev.akkad.member.watch.HistoryReader;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.wire.WatchWire;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,12 +53,18 @@ final class MachineHistoryTest {
 
     private HistoryReader.Result read(EventSelection selection, long from, long to) throws Exception {
         CompletableFuture<HistoryReader.Result> result = new CompletableFuture<>();
+        history().read(new HistoryReader.Request(selection, from, to, 100, 1 << 20, pin), result::complete);
+        return result.get();
+    }
+
+    private HistoryReader history() throws Exception {
+        CompletableFuture<HistoryReader> result = new CompletableFuture<>();
         kit.spawn(Behaviors.setup(context -> {
             Supervision supervision = new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {});
             HistoryReader history = new MachineHistory(
                     member.forReaders(),
                     Readers.spawn(context, member.forReaders(), member.readerQueues(), supervision));
-            history.read(new HistoryReader.Request(selection, from, to, 100, 1 << 20, pin), result::complete);
+            result.complete(history);
             return Behaviors.empty();
         }));
         return result.get();
@@ -155,5 +165,60 @@ final class MachineHistoryTest {
 
         assertThat(read(WITH_PREVIOUS, 4, 14)).isInstanceOf(HistoryReader.Read.class);
         assertThat(pin.revision()).hasValue(3);
+    }
+
+    /** Quiet, sparse and busy ranges, from anywhere, and with more events than one scan has room for. */
+    @Test
+    void watchersThatReadTogetherEachGetExactlyTheirEvents() throws Exception {
+        Random random = new Random(1);
+        MachineKit machine = new MachineKit();
+        List<String> keys = new ArrayList<>(List.of("", ""));
+        for (int i = 0; i < 11_000; i++) {
+            keys.add("k" + (random.nextInt(100) == 0 ? random.nextInt(9) : random.nextInt(2)) + random.nextInt(10));
+            machine.done(MachineKit.put(keys.get(i + 2), "v".repeat(500)));
+        }
+        member.machineState().publishMachine(machine.machine);
+        HistoryReader history = history();
+
+        Map<CompletableFuture<List<Long>>, List<Long>> expected = new HashMap<>();
+        for (int i = 0; i < 100; i++) {
+            String prefix = "k" + i % 10;
+            long from = 2L + random.nextInt(keys.size() - 2);
+            EventSelection selection = new EventSelection(KeyRange.prefixed(Bytes.utf8(prefix)), false, false, false);
+            expected.put(
+                    revisions(history, selection, from, keys.size(), new ArrayList<>()),
+                    LongStream.range(from, keys.size())
+                            .filter(at -> keys.get((int) at).startsWith(prefix))
+                            .boxed()
+                            .toList());
+        }
+
+        for (var watcher : expected.entrySet()) {
+            assertThat(watcher.getKey().get()).isEqualTo(watcher.getValue());
+        }
+        assertThat(((HistoryReader.Read) read(2, keys.size())).nextRevision())
+                .as("a scan would have ended sooner")
+                .isEqualTo(keys.size());
+    }
+
+    private CompletableFuture<List<Long>> revisions(
+            HistoryReader history, EventSelection selection, long from, long to, List<Long> found) {
+        if (from == to) {
+            return CompletableFuture.completedFuture(found);
+        }
+        CompletableFuture<HistoryReader.Result> result = new CompletableFuture<>();
+        history.read(
+                new HistoryReader.Request(
+                        selection,
+                        from,
+                        to,
+                        1000,
+                        1 << 19,
+                        member.inFlight().pins.pin()),
+                result::complete);
+        return result.thenApply(HistoryReader.Read.class::cast).thenCompose(read -> {
+            read.events().forEach(event -> found.add(event.event().revision().main()));
+            return revisions(history, selection, read.nextRevision(), to, found);
+        });
     }
 }

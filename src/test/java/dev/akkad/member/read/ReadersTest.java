@@ -29,8 +29,12 @@ final class ReadersTest {
     private final TestInbox<Reader.Command> points = TestInbox.create();
     private final TestInbox<Reader.Command> lists = TestInbox.create();
     private final PendingRequests pending = new PendingRequests(QueueLimits.forLog(0));
-    private final Readers readers =
-            new Readers(List.of(lane(points)), List.of(lane(lists)), lane(TestInbox.<Reader.Command>create()), pending);
+    private final Readers readers = new Readers(
+            List.of(lane(points)),
+            List.of(lane(lists)),
+            lane(TestInbox.<Reader.Command>create()),
+            lane(TestInbox.<Reader.Command>create()),
+            pending);
 
     private static ReaderQueue lane(TestInbox<Reader.Command> reader) {
         ReaderQueue lane = new ReaderQueue();

@@ -31,6 +31,7 @@ final class VerdictsTest {
     private final List<ClusterView.Election> elections = new ArrayList<>();
     private StandbyState.Mode mode = StandbyState.Mode.SERVING;
     private LastBackup backup = LastBackup.NONE;
+    private boolean hasAutopilot;
     private boolean isPaused;
     private final SortedMap<Long, Long> otherHistories = new TreeMap<>();
     private long compactRevision;
@@ -84,6 +85,7 @@ final class VerdictsTest {
                 mode,
                 compactRevision,
                 backup,
+                hasAutopilot,
                 isPaused,
                 Lineage.of(0xa1, 0),
                 otherHistories));
@@ -198,6 +200,15 @@ final class VerdictsTest {
         says(Kind.HEALTHY, "2 of 2 voting members; tolerates no failure.");
         m2.heardAt = NOW - 5000;
         says(Kind.NO_MAJORITY, "m1 hears only m3", "2 of the 2");
+    }
+
+    @Test
+    void aMemberThatStillJoinsIsNotHealthy() {
+        hasAutopilot = true;
+        m3.set("role", "learner");
+        says(Kind.NOT_SERVING, "m3 takes no writes", "until autopilot promotes it");
+        m3.set("replica", true);
+        says(Kind.HEALTHY, "m2 is the leader");
     }
 
     @Test
@@ -344,5 +355,13 @@ final class VerdictsTest {
         m1.set("enforcesHeap", true);
         m2.isVoter = false;
         says(Kind.HEAP_NEARLY_FULL, "No write is refused");
+    }
+
+    @Test
+    void loginsThatWaitAreNamed() {
+        m2.set("loginWaitMillis", 4000);
+        says(Kind.HEALTHY, "3 of 3");
+        m2.set("loginWaitMillis", 7000);
+        says(Kind.LOGINS_WAIT, "The oldest at m2 has waited 7 s");
     }
 }

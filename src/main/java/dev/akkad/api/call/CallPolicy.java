@@ -1,0 +1,69 @@
+package dev.akkad.api.call;
+
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.wire.GrpcCode;
+import dev.akkad.wire.GrpcError;
+import dev.akkad.wire.GrpcErrors;
+
+/**
+ * What the client port does with a method besides running it. Each method must name one, and no switch has a default.
+ */
+public enum CallPolicy {
+    RANGE,
+    PUT,
+    DELETE,
+    TXN,
+    COMPACT,
+    LEASE_GRANT,
+    LEASE_READ,
+    LOCK,
+    CAMPAIGN,
+    PROCLAIM,
+    LEADER,
+    OBSERVE,
+    /** Gives something up, and so is never limited. */
+    RELEASE,
+    /** Its handler limits each watch. */
+    WATCH,
+    /** Never limited. */
+    KEEP_ALIVE,
+    /** Never limited, because each stream of a client with a password needs one. */
+    LOGIN,
+    /** Also health checks. Never limited. */
+    ADMINISTRATION;
+
+    /** Whether it may change keys or leases. */
+    public boolean writes() {
+        return switch (this) {
+            case PUT, DELETE, TXN, COMPACT, LEASE_GRANT, LOCK, CAMPAIGN, PROCLAIM, RELEASE -> true;
+            case RANGE, LEASE_READ, LEADER, OBSERVE, WATCH, KEEP_ALIVE, LOGIN, ADMINISTRATION -> false;
+        };
+    }
+
+    /** Clients give up a watch, a session or the wait for a lock after any code but UNAVAILABLE. */
+    GrpcError statusOf(EtcdError error) {
+        boolean isOverload = error == EtcdError.TOO_MANY_REQUESTS;
+        boolean isRetried = switch (this) {
+            case RANGE, OBSERVE, WATCH, KEEP_ALIVE -> isOverload;
+            case LOGIN ->
+                isOverload
+                        || error != EtcdError.NO_LEADER
+                                && (error.code() == EtcdError.Code.UNAVAILABLE
+                                        || error.code() == EtcdError.Code.DEADLINE_EXCEEDED);
+            case PUT,
+                    DELETE,
+                    TXN,
+                    COMPACT,
+                    LEASE_GRANT,
+                    LEASE_READ,
+                    LOCK,
+                    CAMPAIGN,
+                    PROCLAIM,
+                    LEADER,
+                    RELEASE,
+                    ADMINISTRATION -> false;
+        };
+        // Go's client drops the code of a text that it knows.
+        return isRetried ? new GrpcError(GrpcCode.UNAVAILABLE, error.text() + "; try again") : GrpcErrors.of(error);
+    }
+}

@@ -1,0 +1,113 @@
+package dev.akkad.backup.undo;
+
+import dev.akkad.backup.Catalog;
+import dev.akkad.backup.History;
+import dev.akkad.backup.KeyChanges;
+import dev.akkad.backup.Name;
+import dev.akkad.backup.Replay;
+import dev.akkad.backup.Repository;
+import dev.akkad.backup.storage.Storage;
+import dev.akkad.backup.storage.Targets;
+import dev.akkad.cli.command.keys.HistoryCommands;
+import dev.akkad.cli.daemon.CommandWorkspace;
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.cli.parser.Values;
+import dev.akkad.cli.session.Colours;
+import dev.akkad.cli.session.Session;
+import dev.akkad.cli.session.Visible;
+import dev.akkad.wire.pb.mvccpb.KeyValue;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The action of {@code akkadctl history}. With {@code --from} it reads a backup, and needs no cluster. */
+public final class StoredHistory implements KeyChanges.Listener {
+    private final Session session;
+    private final CommandWorkspace workspace;
+    private long values;
+    private boolean hasFound;
+
+    private StoredHistory(Session session, CommandWorkspace workspace) {
+        this.session = session;
+        this.workspace = workspace;
+    }
+
+    public static void run(Session session) throws Failure, IOException, InterruptedException {
+        Values flags = session.flags();
+        if (!flags.isGiven("from")) {
+            HistoryCommands.history(session);
+            return;
+        }
+        session.requireWords(1, "history command needs one argument as key");
+        try (CommandWorkspace workspace =
+                new CommandWorkspace(session.io(), CommandWorkspace.workDirectory(flags), () -> "")) {
+            StoredHistory printer = new StoredHistory(session, workspace);
+            if (Past.namesSnapshot(flags)) {
+                try (History history = Past.openSnapshot(flags, workspace)) {
+                    new KeyChanges(session.bytes(0), printer).in(history, hasKey -> {});
+                }
+            } else {
+                printer.readBackup(flags);
+            }
+            if (!printer.hasFound) {
+                throw new Failure(Failure.ERROR, "no key " + session.word(0) + " in " + flags.text("from"));
+            }
+        }
+    }
+
+    private void readBackup(Values flags) throws Failure, IOException {
+        try (Storage storage = Targets.open(flags.text("from"), flags, workspace::log)) {
+            Repository repository = Repository.forReading(storage, flags);
+            Catalog catalog = repository.restorableCatalog();
+            List<Long> generations = flags.isGiven("generation")
+                    ? List.of(flags.number("generation"))
+                    : catalog.all().descendingSet().stream()
+                            .map(Name::generation)
+                            .distinct()
+                            .toList();
+            for (long generation : generations) {
+                if (generations.size() > 1 && wantsMore()) {
+                    print("generation " + generation + ":");
+                }
+                new KeyChanges(session.bytes(0), this).in(new Replay(repository, catalog, workspace), generation);
+            }
+            repository.warningOfUnencrypted().ifPresent(workspace::log);
+        }
+    }
+
+    @Override
+    public void onChange(long revision, @Nullable KeyValue value, Optional<Instant> time) {
+        hasFound = true;
+        Colours colours = new Colours(session.io());
+        String what = value == null
+                ? ", deleted"
+                : " (version " + value.getVersion() + ")" + (value.getVersion() == 1 ? ", created" : "");
+        print(colours.bold("revision " + revision)
+                + what
+                + time.map(at -> " at " + at).orElse(""));
+        if (value != null) {
+            values++;
+            Visible.lines(session.io(), value.getValue()).forEach(line -> print(colours.green("+ " + line)));
+        }
+    }
+
+    @Override
+    public void onSnapshot(Name snapshot, boolean hasKey) {
+        print("the snapshot of revision " + snapshot.revision() + " at " + snapshot.time()
+                + (hasKey ? " has" : " lacks") + " the key");
+    }
+
+    @Override
+    public boolean wantsMore() {
+        long limit = session.flags().number("limit");
+        return (limit <= 0 || values < limit) && !session.io().out().checkError();
+    }
+
+    private void print(String line) {
+        workspace.close(); // erases the bar
+        session.io().out().println(line);
+        session.io().out().flush();
+    }
+}
