@@ -17,6 +17,8 @@ type operation func(c *client, ctx context.Context, key string) (int64, error)
 const workloadNames = "put, range, srange (serializable), list (all keys), mixed (put or range), txn (compare and put), " +
 	"watch (put, then await the events), fill (put every key once), gateway (put as JSON over HTTP), " +
 	"count (all keys, once), first (the first --keys keys, once), hashkv, snapshot, defragment (each once), " +
+	"grant (a lease), streams (open --total watch streams), members (puts, gets and events at each connection, at --rate), " +
+	"crowd (--clients return to the first endpoint, which the caller restarts), " +
 	"fan-out (--total puts to --watchers of one key) or kubernetes (pods and secrets, at an API server)"
 
 var workloads = map[string]operation{
@@ -27,6 +29,7 @@ var workloads = map[string]operation{
 	"mixed":   (*client).putOrRange,
 	"txn":     (*client).compareAndPut,
 	"watch":   (*client).putAndAwaitEvents,
+	"grant":   (*client).grant,
 	"gateway": (*client).putThroughGateway,
 }
 
@@ -35,6 +38,10 @@ var scripts = map[string]func(*load, context.Context) (window func() error, err 
 	"fill":       func(l *load, _ context.Context) (func() error, error) { return l.putEveryKey, nil },
 	"fan-out":    (*load).prepareFanOut,
 	"kubernetes": (*load).prepareKubernetes,
+	"members":    (*load).prepareMembers,
+	"crowd":      (*load).prepareCrowd,
+	"bystander":  once((*load).standBy),
+	"streams":    once((*load).openStreams),
 	"count":      once((*load).countAll),
 	"first":      once((*load).listFirst),
 	"hashkv":     once((*load).hashKV),

@@ -3,6 +3,9 @@
 //
 // It prints JSON lines: {"window":"begins"} and {"window":"ends"} around the measurement, then a report. The exit code
 // is 1 if any call failed, also during the warm-up, and 2 for an invalid command line.
+//
+// `load slow-disk COMMAND...` instead runs a server with delayed syncs; see runOnSlowDisk.
+// `load remote ...` makes the calls that it reads from standard input; see serveRemote.
 package main
 
 import (
@@ -48,6 +51,10 @@ type options struct {
 func main() {
 	// Memory is cheaper than the processors, which the members need.
 	debug.SetGCPercent(200)
+	if len(os.Args) == 6 && os.Args[1] == "remote" {
+		serveRemote(os.Args[2], os.Args[3], os.Args[4], os.Args[5])
+		return
+	}
 	os.Exit(execute(os.Args[1:], os.Stdout, os.Stderr))
 }
 
@@ -120,8 +127,14 @@ func (o options) check() error {
 	if workloads[o.workload] == nil && scripts[o.workload] == nil {
 		return fmt.Errorf("--workload: %s (expected: %s)", o.workload, workloadNames)
 	}
-	if o.workload == "fan-out" && o.total == 0 {
-		return errors.New("fan-out needs --total")
+	if (o.workload == "fan-out" || o.workload == "streams") && o.total == 0 {
+		return errors.New(o.workload + " needs --total")
+	}
+	if o.workload == "members" && o.rate == 0 {
+		return errors.New("members needs --rate")
+	}
+	if (o.workload == "crowd" || o.workload == "bystander") && (len(o.endpoints) != 2 || o.connections != 2 || !o.usesTLS()) {
+		return errors.New("crowd needs two endpoints, --connections 2 and root's certificate")
 	}
 	if o.workload == "kubernetes" && (o.fill || o.compactEvery > 0 || o.during != "") {
 		return errors.New("kubernetes does not reach the store: --fill, --compact-every and --during are not for it")

@@ -60,7 +60,7 @@ final class MixCalls {
         return watches.begin(MixRequests.watches(revision + 1));
     }
 
-    /** One operation, drawn by the shares that docs/BENCHMARKS.md lists. */
+    /** One operation, drawn by the shares that docs/reference/benchmarks.md lists. */
     CompletableFuture<?> any(Connection connection, long nowNanos) {
         if (nowNanos - compactionNanos >= 0) {
             compactionNanos = nowNanos + COMPACTION_NANOS;

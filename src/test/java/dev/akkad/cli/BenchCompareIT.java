@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The comparison that fills docs/BENCHMARKS.md, at a small scale. */
+/** The comparison that fills docs/reference/benchmarks.md, at a small scale. */
 @Group.Bench
 class BenchCompareIT {
     private static final String ROWS = "put100,range10,restart1000";

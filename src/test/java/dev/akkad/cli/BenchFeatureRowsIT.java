@@ -103,6 +103,34 @@ final class BenchFeatureRowsIT {
                 .containsPattern(line(row, "99th percentile beside a flood of limited puts, ms", POSITIVE, NONE));
     }
 
+    /** Its hundred clients with a password log in two hundred times at once. */
+    @Test
+    void aCrowdReturnsWithoutLosingAWatchOrALease() {
+        String out = succeeds("--rows=crowd --rounds=1 --crowd=1000 --servers=akkad");
+
+        for (String figure :
+                List.of("watches that ended", "leases that were lost", "another client's calls that failed")) {
+            assertThat(out).containsPattern(line("`crowd`", "1000 clients: " + figure, "0", NONE));
+        }
+    }
+
+    @Test
+    void sessions() {
+        assertThat(succeeds("--rows=sessions --rounds=1 --crowd=20"))
+                .containsPattern(line("`sessions`", "warm: watch streams opened a second", POSITIVE, POSITIVE))
+                .containsPattern(line("`sessions`", "warm: leases granted a second", POSITIVE, POSITIVE));
+    }
+
+    @Test
+    void slowDisksDelayBothServers() {
+        String out = succeeds("--rows=slow-disks --rounds=1 --seconds=0.5 --warmup-seconds=1");
+
+        String atLeastTen = "[1-9][0-9][0-9.]*";
+        assertThat(out)
+                .containsPattern(line(
+                        "`slow-disks`", "10 ms everywhere: put at the leader, median, ms", atLeastTen, atLeastTen));
+    }
+
     @Test
     void aWrongHashFailsItsRowButNotTheNext(@TempDir Path programs) throws IOException {
         Files.createSymbolicLink(programs.resolve("akkad"), AKKAD);

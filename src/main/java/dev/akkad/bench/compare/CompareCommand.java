@@ -122,6 +122,7 @@ public final class CompareCommand {
                     Flag.integer("objects", MixLoad.OBJECTS, "objects of apiserver"),
                     Flag.fraction(
                             "short-seconds", "20", "length of one measurement of fixed-rate and of the large rows"),
+                    Flag.integer("crowd", 10_000, "clients of the row crowd, and streams of the row sessions"),
                     Flag.integer(
                             "stored-keys",
                             1_000_000,

@@ -80,6 +80,7 @@ final class FlagRules {
     private void refuseIgnored() {
         boolean numbered = rows.has(NUMBERED);
         allow("kubernetes", rows.hasAny("kubernetes", "kubernetes-old"), "the rows kubernetes and kubernetes-old");
+        allow("crowd", rows.hasAny("crowd", "sessions"), "the rows crowd and sessions");
         allow("baseline", rows.hasAny("audit"), "the row audit");
         allow("until-snapshot", rows.hasAny("backup"), "the row backup");
         allow("short-seconds large-gib", storage, "storage rows");
@@ -104,6 +105,7 @@ final class FlagRules {
         for (String size : flags.text("members").split(",", -1)) {
             expect(size.matches("[1-9]"), "members", size, "1 to 9");
         }
+        LoadSettings.atLeast("--crowd", flags.count("crowd"), 1);
         LoadSettings.atLeast("--rounds", flags.count("rounds"), 1);
         LoadSettings.atLeast("--stored-keys", flags.count("stored-keys"), storage ? STORED_KEYS_MIN : SCALE_KEYS_MIN);
         LoadSettings.checkRate("--rate", flags.fraction("rate"));

@@ -67,7 +67,9 @@ public final class ReplicasCommand {
         List<String> memberFlags =
                 List.of("--max-learners=" + flags.count("replicas"), "--strict-reconfig-check=false");
         Cluster cluster = Cluster.start(
-                new Product("akkad", program, memberFlags, ""), flags.count("members"), locations.createDirectory());
+                new Product("akkad", program, memberFlags, "", List.of()),
+                flags.count("members"),
+                locations.createDirectory());
         try {
             while (replicas.size() < flags.count("replicas")) {
                 replicas.add(cluster.addReplica());

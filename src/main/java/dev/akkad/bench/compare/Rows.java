@@ -11,6 +11,7 @@ import dev.akkad.bench.compare.load.Load;
 import dev.akkad.bench.compare.rows.AuditRow;
 import dev.akkad.bench.compare.rows.BackupRow;
 import dev.akkad.bench.compare.rows.ClientRows;
+import dev.akkad.bench.compare.rows.CrowdRows;
 import dev.akkad.bench.compare.rows.FloodRow;
 import dev.akkad.bench.compare.rows.FollowRows;
 import dev.akkad.bench.compare.rows.KubernetesRows;
@@ -19,6 +20,7 @@ import dev.akkad.bench.compare.rows.NumberedRows;
 import dev.akkad.bench.compare.rows.Overview;
 import dev.akkad.bench.compare.rows.RestoreRow;
 import dev.akkad.bench.compare.rows.ScaleRows;
+import dev.akkad.bench.compare.rows.SlowDiskRow;
 import dev.akkad.bench.compare.rows.StorageRows;
 import dev.akkad.bench.compare.trial.Trial;
 import java.util.Collections;
@@ -51,7 +53,10 @@ record Rows(List<Row> list) {
                     feature("follow-into-etcd", FollowRows::intoEtcd, "members seconds keys"),
                     feature("follow-delete", FollowRows::delete, "members servers stored-keys"),
                     feature("audit", AuditRow::run, "servers rounds seconds warmup-seconds compact-seconds keys"),
-                    feature("flood", FloodRow::run, "servers rounds seconds warmup-seconds rate keys"))
+                    feature("flood", FloodRow::run, "servers rounds seconds warmup-seconds rate keys"),
+                    feature("crowd", CrowdRows::crowd, "servers rounds"),
+                    feature("sessions", CrowdRows::sessions, "servers rounds"),
+                    feature("slow-disks", SlowDiskRow::run, "servers rounds seconds warmup-seconds rate keys"))
             .flatMap(List::stream)
             .toList());
 

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The Go load as the rows without a number use it: 300 clients of one cluster's leader, and values of one size. */
 public final class GoClients {
@@ -84,6 +85,14 @@ public final class GoClients {
         public Run with(String flag, Object value) {
             flags.add("--" + flag + "=" + value);
             return this;
+        }
+
+        /** With one connection to each of these members, in place of those to the leader. */
+        public Run at(List<Integer> members) {
+            return with("connections", members.size())
+                    .with(
+                            "endpoints",
+                            members.stream().map(cluster.clientUrls()::get).collect(Collectors.joining(",")));
         }
 
         public Run warmUp(double seconds) {

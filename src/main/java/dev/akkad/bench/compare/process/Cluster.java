@@ -59,8 +59,7 @@ public final class Cluster {
     /** @param tls whether clients and peers use TLS, with certificates on both sides */
     public static Cluster start(Product product, int members, Path directory, boolean tls)
             throws IOException, InterruptedException {
-        return start(
-                product, members, directory, tls ? Certificate.make(Cleanup.createDirectories(directory), HOST) : null);
+        return start(product, members, directory, tls ? new NamedClients(directory, List.of()).members() : null);
     }
 
     public static Cluster start(Product product, int members, Path directory, @Nullable Certificate certificate)
@@ -101,7 +100,7 @@ public final class Cluster {
         startNanos = System.nanoTime();
         startTime = Instant.now();
         for (int i = 0; i < clientPorts.size(); i++) {
-            launch(command(i));
+            processes.add(launch(i, command(i)));
         }
         try (Loops loops = new Loops(1)) {
             for (int i = 0; i < processes.size(); i++) {
@@ -111,11 +110,11 @@ public final class Cluster {
         readySeconds = (System.nanoTime() - startNanos) / 1e9;
     }
 
-    private void launch(List<String> command) throws IOException, InterruptedException {
+    private Process launch(int member, List<String> command) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(Redirect.appendTo(log(processes.size()).toFile()));
+                .redirectOutput(Redirect.appendTo(log(member).toFile()));
         // The launcher has already built akkad; a rebuild would disturb the measurement.
         builder.environment().put("AKKAD_NO_BUILD", "1");
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
@@ -123,7 +122,7 @@ public final class Cluster {
             // The user's options come last, and so prevail.
             builder.environment().merge("AKKAD_JAVA_OPTS", product.javaOptions(), (given, ours) -> ours + " " + given);
         }
-        processes.add(Cleanup.start(builder));
+        return Cleanup.start(builder);
     }
 
     /**
@@ -143,7 +142,7 @@ public final class Cluster {
             List<String> command = command(learner);
             command.add("--initial-cluster-state=existing");
             long begin = System.nanoTime();
-            launch(command);
+            processes.add(launch(learner, command));
             while (!Members.hasApplied(loops, endpoints().get(learner), index)) {
                 if (System.nanoTime() - begin > secondsMax * 1e9 || !ended().isEmpty()) {
                     throw new BenchException("the learner has not caught up: " + lastLine(learner));
@@ -172,7 +171,7 @@ public final class Cluster {
         List<String> command = command(replica);
         command.addAll(List.of("--initial-cluster-state=existing", "--replica"));
         startNanos = System.nanoTime();
-        launch(command);
+        processes.add(launch(replica, command));
         try (Loops loops = new Loops(1)) {
             awaitReady(loops, replica);
         }
@@ -202,6 +201,7 @@ public final class Cluster {
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client,
                 "--listen-peer-urls=" + url(peerPorts.get(member))));
+        command.addAll(0, product.wrapper());
         command.addAll(identity(member));
         command.addAll(product.flags());
         if (certificate != null) {
@@ -337,6 +337,20 @@ public final class Cluster {
     public void killAndRestart() throws IOException, InterruptedException {
         processes.forEach(Process::destroyForcibly);
         restart();
+    }
+
+    /** Kills one member and starts it again, without waiting for it. */
+    public void killAndLaunch(int member) throws IOException, InterruptedException {
+        processes.get(member).destroyForcibly().waitFor();
+        processes.set(member, launch(member, command(member)));
+    }
+
+    /** The places of the members in {@link #endpoints}, beginning with the leader's. */
+    public List<Integer> leaderFirst() throws IOException, InterruptedException {
+        int leader = endpoints().indexOf(Members.leader(endpoints()));
+        return IntStream.range(0, processes.size())
+                .mapToObj(i -> (leader + i) % processes.size())
+                .toList();
     }
 
     /** Stops the processes with SIGTERM, then SIGKILL, and keeps the directories. */

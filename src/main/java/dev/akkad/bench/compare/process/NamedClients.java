@@ -1,44 +1,71 @@
 package dev.akkad.bench.compare.process;
 
-import dev.akkad.tls.SelfSigned;
-import dev.akkad.tls.TlsFiles;
+import dev.akkad.bench.BenchException;
+import dev.akkad.cli.parser.PrivateFile;
+import dev.akkad.pki.Authority;
+import dev.akkad.pki.KeyedCertificate;
+import dev.akkad.tls.ClientTls;
+import dev.akkad.tls.TlsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Stream;
 
-/** Mutual TLS for clients that a member tells apart by their certificates' names, as {@code --client-limits} does. */
+/** Mutual TLS under one authority, for the members and for clients that they tell apart by name. */
 public final class NamedClients {
-    private final Path directory;
-    private final TlsFiles server;
-    private final Map<String, TlsFiles> clients = new LinkedHashMap<>();
+    private static final Duration LIFETIME = Duration.ofDays(365);
+    private static final String MEMBER = "member";
 
-    public NamedClients(Path directory, List<String> names) throws IOException {
-        SecureRandom random = new SecureRandom();
-        this.directory = directory;
-        this.server = SelfSigned.files(directory, List.of(Cluster.HOST), Instant.now(), 1, random);
+    private final Path directory;
+
+    public NamedClients(Path directory, List<String> names) throws IOException, InterruptedException {
+        this.directory = Cleanup.createDirectories(directory);
+        Authority authority = Authority.create("benchmark");
+        Files.writeString(authority(), authority.own().certificatePem());
+        save(MEMBER, authority.issue(MEMBER, Authority.Use.BOTH, List.of(Cluster.HOST), LIFETIME));
         for (String name : names) {
-            clients.put(name, SelfSigned.clientFiles(directory.resolve(name), name, Instant.now(), random));
+            save(name, authority.issue(name, Authority.Use.CLIENT, List.of(), LIFETIME));
         }
     }
 
-    /** For the members. There is no authority: they trust each client's own certificate. */
+    private void save(String name, KeyedCertificate issued) throws IOException {
+        Files.writeString(certificate(name), issued.certificatePem());
+        PrivateFile.create(key(name)).close();
+        Files.writeString(key(name), issued.keyPem());
+    }
+
     public Certificate members() throws IOException {
-        StringBuilder trusted = new StringBuilder(Files.readString(server.certificate()));
-        for (TlsFiles client : clients.values()) {
-            trusted.append(Files.readString(client.certificate()));
+        List<String> flags = Stream.of("--", "--peer-")
+                .flatMap(port -> Stream.of(
+                        port + "cert-file=" + certificate(MEMBER),
+                        port + "key-file=" + key(MEMBER),
+                        port + "trusted-ca-file=" + authority(),
+                        port + "client-cert-auth=true"))
+                .toList();
+        try {
+            return new Certificate(flags, ClientTls.context(authority(), certificate(MEMBER), key(MEMBER), false));
+        } catch (TlsException e) {
+            throw new BenchException("cannot use the certificate: " + e.getMessage(), e);
         }
-        return Certificate.of(server, Files.writeString(directory.resolve("trusted.pem"), trusted));
     }
 
     /** The flags of one client, by name. akkadctl and the Go load take the same. */
     public Map<String, Path> flags(String name) {
-        TlsFiles client = Objects.requireNonNull(clients.get(name), name);
-        return Map.of("cacert", server.certificate(), "cert", client.certificate(), "key", client.key());
+        return Map.of("cacert", authority(), "cert", certificate(name), "key", key(name));
+    }
+
+    private Path authority() {
+        return directory.resolve("ca.pem");
+    }
+
+    private Path certificate(String name) {
+        return directory.resolve(name + ".pem");
+    }
+
+    private Path key(String name) {
+        return directory.resolve(name + ".key");
     }
 }

@@ -10,10 +10,11 @@ import java.util.stream.Stream;
  * @param program takes etcd's flags
  * @param flags beyond those that name a member and its addresses
  * @param javaOptions for akkad's JVM
+ * @param wrapper a command that replaces itself with the program
  */
-public record Product(String name, Path program, List<String> flags, String javaOptions) {
+public record Product(String name, Path program, List<String> flags, String javaOptions, List<String> wrapper) {
     public Product(String name, Path program) {
-        this(name, program, List.of(), "");
+        this(name, program, List.of(), "", List.of());
     }
 
     public Product withQuota(long bytes) {
@@ -22,11 +23,15 @@ public record Product(String name, Path program, List<String> flags, String java
 
     public Product withFlag(String flag) {
         return new Product(
-                name, program, Stream.concat(flags.stream(), Stream.of(flag)).toList(), javaOptions);
+                name, program, Stream.concat(flags.stream(), Stream.of(flag)).toList(), javaOptions, wrapper);
     }
 
     public Product withJavaOptions(String options) {
-        return new Product(name, program, flags, options);
+        return new Product(name, program, flags, options, wrapper);
+    }
+
+    public Product under(List<String> command) {
+        return new Product(name, program, flags, javaOptions, command);
     }
 
     public boolean isAkkad() {
