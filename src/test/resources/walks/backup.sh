@@ -1,4 +1,4 @@
-# The secure cluster that docs/BACKUP.md, undo.md and restore.md assume, laid out as in docs/SECURITY.md.
+# The secure cluster that docs/operate/backup.md, undo.md and restore.md assume.
 # Needs hosts.sh.
 # shellcheck shell=bash
 unset -f akkad akkadctl # these pages' commands run as written, and must work at the first attempt

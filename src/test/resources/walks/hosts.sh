@@ -1,4 +1,4 @@
-# Lets one shell play the three hosts of docs/OPERATIONS.md, so that its pages need no loops and no job control.
+# Lets one shell play the three hosts of the manual, so that its pages need no loops and no job control.
 export PATH="$PWD/bin:$PWD/.cache/tools/bin:$PATH"
 cd "$(mktemp -d)"
 

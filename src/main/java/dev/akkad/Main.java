@@ -2,6 +2,7 @@ package dev.akkad;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.akkad.api.http.HandWrittenProbes;
 import dev.akkad.cli.BenchProgram;
 import dev.akkad.cli.DiscoveryClient;
 import dev.akkad.cli.HelpProgram;
@@ -28,6 +29,7 @@ public final class Main {
 
     public static void main(String[] arguments) throws InterruptedException {
         LogProvider.install();
+        HandWrittenProbes.acceptBareLineFeeds();
         List<String> all = Typed.arguments(arguments);
         String program = all.isEmpty() ? "" : all.get(0);
         if (program.equals("bench")) {

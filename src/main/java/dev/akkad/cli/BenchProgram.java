@@ -18,7 +18,7 @@ public final class BenchProgram {
 
     static final Command<Invocation> COMMAND = Command.group(
             "bench",
-            "Benchmarks for any etcd v3 endpoint; see docs/BENCHMARKS.md",
+            "Benchmarks for any etcd v3 endpoint; see docs/reference/benchmarks.md",
             Stream.concat(LoadCommands.ALL.stream(), Stream.of(ReplicasCommand.COMMAND, CompareCommand.COMMAND))
                     .toList());
 

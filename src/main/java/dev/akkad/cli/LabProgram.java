@@ -14,7 +14,9 @@ public final class LabProgram {
     public static final int USAGE = 2;
 
     static final Command<Invocation> COMMAND = Command.group(
-            "lab", "Injects faults into a member that was started with --lab; see docs/SIMULATION.md", LabCommands.ALL);
+            "lab",
+            "Injects faults into a member that was started with --lab; see docs/develop/simulation.md",
+            LabCommands.ALL);
 
     private LabProgram() {}
 

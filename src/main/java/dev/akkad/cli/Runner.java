@@ -19,7 +19,18 @@ import java.util.Set;
 public final class Runner {
     /** Commands that wait by design, or draw their own progress. All others show the elapsed time when slow. */
     private static final Set<String> WITHOUT_TICKER = Set.of(
-            "watch", "lock", "elect", "keep-alive", "make-mirror", "txn", "save", "restore", "import", "export", "run");
+            "watch",
+            "lock",
+            "elect",
+            "keep-alive",
+            "make-mirror",
+            "txn",
+            "save",
+            "restore",
+            "recover",
+            "import",
+            "export",
+            "run");
 
     private Runner() {}
 

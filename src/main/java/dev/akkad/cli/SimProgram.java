@@ -54,7 +54,7 @@ public final class SimProgram {
     static final Command<Invocation> COMMAND = Command.<Invocation>of(
                     "sim",
                     "",
-                    "Runs the members' own actors in a simulated world; see docs/SIMULATION.md",
+                    "Runs the members' own actors in a simulated world; see docs/develop/simulation.md",
                     call -> call.end(new SimProgram(call).simulate()),
                     Flag.integer("seed", 0, "run this seed"),
                     Flag.text("seeds", "", "run each seed of a range, such as 1..500"),

@@ -20,10 +20,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The commands, flags and exit codes on {@code docs/CLI.md} are those of the programs. */
+/** The commands, flags and exit codes on {@code docs/reference/command-line.md} are those of the programs. */
 final class CliPageTest {
     private static List<String> onThePage(String regex) throws IOException {
-        String page = Files.readString(Path.of("docs/CLI.md"));
+        String page = Files.readString(Path.of("docs/reference/command-line.md"));
         return Pattern.compile(regex, Pattern.MULTILINE)
                 .matcher(page)
                 .results()

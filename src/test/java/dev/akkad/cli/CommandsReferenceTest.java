@@ -8,6 +8,7 @@ import dev.akkad.ReferencePage;
 import dev.akkad.cli.command.CommandTree;
 import dev.akkad.cli.parser.Command;
 import dev.akkad.cli.parser.Flag;
+import dev.akkad.cli.session.BackupFlags;
 import dev.akkad.cli.session.GlobalFlags;
 import dev.akkad.cli.utl.UtlTree;
 import java.io.IOException;
@@ -32,6 +33,11 @@ final class CommandsReferenceTest {
         assertCurrent(UtlTree.of("akkadutl"), UtlTree.GLOBALS);
     }
 
+    @Test
+    void theFlagsForS3AreCurrent() throws IOException {
+        ReferencePage.COMMANDS.assertCurrent("S3", flags(BackupFlags.STORAGE.stream()));
+    }
+
     private static void assertCurrent(Command<?> program, List<Flag> globals) throws IOException {
         StringBuilder text = new StringBuilder(contents(program.name(), program));
         text.append(sharedFlags(globals));
@@ -47,8 +53,10 @@ final class CommandsReferenceTest {
         if (command.children().isEmpty()) {
             text.append("Usage: " + code((title + " " + command.synopsis()).strip()) + "\n\n");
             // akkad local repeats the flags of a member, which have a page of their own.
-            text.append(flags(
-                    command.flags().stream().filter(flag -> !program.flags().contains(flag))));
+            List<Flag> storage = command.flags().containsAll(BackupFlags.STORAGE) ? BackupFlags.STORAGE : List.of();
+            text.append(flags(command.flags().stream()
+                    .filter(flag -> !program.flags().contains(flag) && !storage.contains(flag))));
+            text.append(storage.isEmpty() ? "" : "It takes [the flags for S3](#flags-for-s3).\n\n");
         } else {
             text.append(contents(title, command)).append(sharedFlags(command.flags()));
         }

@@ -25,6 +25,19 @@ public final class Values {
         given.merge(flag.name(), value, (old, fresh) -> flag.kind() == Flag.Kind.LIST ? old + "," + fresh : fresh);
     }
 
+    /** Gives a flag a value from a file, unless it has one.
+     *
+     * @throws IllegalArgumentException if the command has no such flag, or the value does not suit it
+     */
+    public void offer(String name, String value) {
+        Flag flag = known.get(name);
+        if (flag == null) {
+            throw new IllegalArgumentException("there is no such flag");
+        }
+        Parser.check(flag, value);
+        given.putIfAbsent(name, value);
+    }
+
     public boolean isGiven(String name) {
         return given.containsKey(name);
     }

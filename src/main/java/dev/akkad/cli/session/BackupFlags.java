@@ -10,6 +10,7 @@ public final class BackupFlags {
             Flag.text("s3-region", "", "region of the bucket (default: AWS_REGION)"),
             Flag.text("s3-addressing", "", "path or virtual (default: path with --s3-endpoint, else virtual)"),
             Flag.text("s3-cacert", "", "file with the storage's private CA (default: AWS_CA_BUNDLE)"),
+            Flag.text("s3-credentials", "", "file in the form of ~/.aws/credentials, whose default profile is used"),
             Flag.text("s3-sse", "", "server-side encryption of new objects: AES256, aws:kms or aws:kms:dsse"),
             Flag.text("s3-kms-key-id", "", "KMS key for server-side encryption; implies --s3-sse=aws:kms"));
 

@@ -5,7 +5,11 @@ import dev.akkad.cli.parser.Values;
 import dev.akkad.client.Login;
 import dev.akkad.client.Secret;
 import dev.akkad.input.FileText;
+import dev.akkad.input.Typed;
+import dev.akkad.input.TypedPaths;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Optional;
 
 /** Reads credentials from the flags, their files and the terminal. */
 final class Logins {
@@ -14,12 +18,26 @@ final class Logins {
     static Login global(Values values, Passwords passwords) throws Failure {
         Secret token = secret(values, "auth-jwt-token");
         if (token.current().isEmpty()) {
-            return user(values, "", passwords, "Password: ");
+            Login given = user(values, "", passwords, "Password: ");
+            return given.user().isEmpty() ? keptRootLogin().orElse(given) : given;
         }
         if (!values.text("user").isEmpty()) {
             throw Failure.arguments("--user and --auth-jwt-token cannot be set at the same time, choose one");
         }
         return Login.ofToken(token);
+    }
+
+    /** In the chart's pods. A rollback takes their login away, and leaves authentication on. */
+    private static Optional<Login> keptRootLogin() throws Failure {
+        String file = Typed.environment().getOrDefault("AKKAD_ROOT_PASSWORD_FILE", "");
+        if (file.isEmpty() || !Files.exists(TypedPaths.of(file))) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Login.of("root", Secret.inFile(TypedPaths.of(file))));
+        } catch (IOException e) {
+            throw new Failure(Failure.BAD_CONNECTION, "AKKAD_ROOT_PASSWORD_FILE: " + FileText.of(e));
+        }
     }
 
     static Login destination(Values values, Passwords passwords) throws Failure {

@@ -18,8 +18,11 @@ import dev.akkad.client.WatchStream;
 import dev.akkad.input.GoParse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +44,7 @@ public final class Session implements AutoCloseable {
 
     public Session(Io io, Map<String, String> environment, Parsed<Session> line) {
         this.io = io;
-        this.environment = Map.copyOf(environment);
+        this.environment = new HashMap<>(environment);
         this.line = line;
     }
 
@@ -100,6 +103,12 @@ public final class Session implements AutoCloseable {
             loops = Loops.light("akkadctl");
         }
         return loops;
+    }
+
+    /** For flags that a file has set. The shell's variables may lead to another cluster. */
+    public void ignoreVariablesOf(Set<String> flags) {
+        flags.forEach(flag -> environment.remove(
+                GlobalFlags.VARIABLES + flag.replace('-', '_').toUpperCase(Locale.ROOT)));
     }
 
     private void readEnvironment() throws Failure {

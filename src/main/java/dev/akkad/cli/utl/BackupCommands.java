@@ -61,6 +61,13 @@ final class BackupCommands {
                             .examples(
                                     "backup keys /mnt/backup --identity new.key",
                                     "exits 1 while another key is needed"),
+                    Command.<Job>of(
+                                    "holds",
+                                    "<target>",
+                                    "Prints \"nothing\" for an unused target, and otherwise what it holds",
+                                    BackupCommands::holds)
+                            .with(BackupFlags.STORAGE)
+                            .examples("backup holds backup.yml", "as members ask before they found a cluster"),
                     BackupRestore.COMMAND,
                     Command.<Job>of(
                                     "prune",
@@ -111,8 +118,11 @@ final class BackupCommands {
 
     static <T> T read(Job job, int words, Reading<T> reading) throws Failure, IOException {
         requireWords(job, words);
-        try (Storage storage =
-                        Targets.open(job.words().get(0), job.flags(), job.io().err()::println);
+        return read(job, job.words().get(0), reading);
+    }
+
+    static <T> T read(Job job, String target, Reading<T> reading) throws Failure, IOException {
+        try (Storage storage = Targets.open(target, job.flags(), job.io().err()::println);
                 CommandWorkspace workspace =
                         new CommandWorkspace(job.io(), CommandWorkspace.workDirectory(job.flags()), () -> "")) {
             Repository repository = job.flags().isGiven("identity")
@@ -121,6 +131,22 @@ final class BackupCommands {
             T result = reading.read(new Replay(repository, repository.restorableCatalog(), workspace));
             repository.warningOfUnencrypted().ifPresent(workspace::log);
             return result;
+        }
+    }
+
+    private static void holds(Job job) throws Failure, IOException {
+        requireWords(job, 1);
+        try (Storage storage =
+                Targets.open(job.words().get(0), job.flags(), job.io().err()::println)) {
+            Catalog catalog = new Repository(storage).catalog();
+            job.io()
+                    .out()
+                    .println(catalog.newest(Name.Kind.SNAPSHOT)
+                            .map(snapshot -> "a cluster, with a snapshot of " + snapshot.time())
+                            .orElse(
+                                    catalog.all().isEmpty()
+                                            ? "nothing"
+                                            : "the remains of a cluster, without a snapshot"));
         }
     }
 

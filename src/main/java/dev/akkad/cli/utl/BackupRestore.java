@@ -18,6 +18,7 @@ import dev.akkad.cli.session.SnapshotTarget;
 import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.lineage.Lineage;
+import dev.akkad.server.Recovery;
 import dev.akkad.server.Restore;
 import dev.akkad.server.RestoredMember;
 import dev.akkad.server.config.ServerSettings;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /** {@code akkadutl backup restore}: into a snapshot file, or into the data directory of one member. */
@@ -186,8 +188,21 @@ final class BackupRestore {
         return report(bump());
     }
 
-    private Points.Point toDirectory(Path directory, RestoredMember member) throws Failure, IOException {
-        long bump = bump();
+    static Points.Point recover(Job job, Replay replay, Recovery recovery) throws Failure, IOException {
+        BackupRestore restore = new BackupRestore(job, replay);
+        try {
+            restore.fill(recovery.prepare(), recovery.alone(), restore.bump(), revision -> {});
+            RecoveryClaim.make(replay, recovery.settings().name(), job.flags().text("instead-of"));
+            recovery.publish();
+        } finally {
+            recovery.cleanUp();
+        }
+        job.io().out().println("recovered revision " + restore.point.revision() + "; " + restore.contents);
+        return restore.point;
+    }
+
+    private void fill(Path directory, RestoredMember member, long bump, LongConsumer restored)
+            throws Failure, IOException {
         restore(true, history -> {
             try (ScratchFile file = new ScratchFile(replay.workspace().directory());
                     RestoreBars bars = new RestoreBars(job.io(), System::nanoTime)) {
@@ -197,11 +212,20 @@ final class BackupRestore {
                                 true,
                                 new RestoreArea.Options(bump, false, parent()))
                         .into(SnapshotFile.open(file.channel()), directory, member, bars);
-                job.io()
-                        .out()
-                        .println("restored " + directory + " at revision " + revision + " for " + member.identity());
+                restored.accept(revision);
             }
         });
+    }
+
+    private Points.Point toDirectory(Path directory, RestoredMember member) throws Failure, IOException {
+        long bump = bump();
+        fill(
+                directory,
+                member,
+                bump,
+                revision -> job.io()
+                        .out()
+                        .println("restored " + directory + " at revision " + revision + " for " + member.identity()));
         Ownership.advice(directory).ifPresent(job.io().err()::println);
         if (member.members().size() > 1) {
             job.io().err().println("the other members must restore the same: give them --state " + state(bump));

@@ -4,14 +4,13 @@ import dev.akkad.backup.Name;
 import dev.akkad.backup.Origin;
 import dev.akkad.backup.Replay;
 import dev.akkad.backup.Repository;
+import dev.akkad.backup.StoredData;
 import dev.akkad.backup.TargetRecord;
 import dev.akkad.cli.parser.Command;
 import dev.akkad.cli.parser.Failure;
 import dev.akkad.cli.session.BackupFlags;
 import dev.akkad.input.FileText;
-import dev.akkad.machine.storage.LineageRecords;
-import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.mvcc.Keyspace;
+import dev.akkad.lineage.Position;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.OfflineStore;
 import dev.akkad.store.directory.RebuildFiles;
@@ -58,16 +57,10 @@ final class LineageCommands {
             return;
         }
         try (OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory))) {
-            MachineStore store = offline.store();
-            long[] revision = {Keyspace.EMPTY_REVISION};
-            store.scanRevisions(0, Long.MAX_VALUE, (at, isTombstone, encoded) -> {
-                revision[0] = at.main();
-                return true;
-            });
+            Position stored = StoredData.positionOf(offline.storeWithoutValues());
             job.io()
                     .out()
-                    .println(
-                            LineageRecords.stored(store).sentence() + " The store holds revision " + revision[0] + ".");
+                    .println(stored.lineage().sentence() + " The store holds revision " + stored.revision() + ".");
         }
         new RebuildFiles(directory)
                 .supersession()

@@ -27,6 +27,12 @@ public final class UtlTree {
                 program,
                 "An administrative command line tool for etcd v3 and akkad.",
                 List.of(
+                        SetupCommands.INIT,
+                        SetupCommands.INSTALL,
+                        SetupCommands.ISSUE,
+                        SetupCommands.ADD_MEMBER,
+                        SetupCommands.RENEW,
+                        RecoverCommand.COMMAND,
                         snapshot(),
                         BackupCommands.BACKUP,
                         LineageCommands.LINEAGE,

@@ -114,7 +114,7 @@ final class MemberChecks {
         }
         if (hashes.stream().map(HashKVResponse::getHash).distinct().count() > 1) {
             throw new Failure(Failure.ERROR, "the other members' hashes differ, so a new one could copy corrupt data")
-                    .withHint("akkadctl: see docs/operations/corruption.md");
+                    .withHint("akkadctl: see docs/repair/corruption.md");
         }
         return true;
     }

@@ -5,8 +5,10 @@ import dev.akkad.cli.parser.Command;
 import dev.akkad.cli.parser.Failure;
 import dev.akkad.cli.parser.Flag;
 import dev.akkad.cli.session.Arguments;
+import dev.akkad.cli.session.BackupFlags;
 import dev.akkad.cli.session.Colours;
 import dev.akkad.cli.session.Io;
+import dev.akkad.cli.session.LazyAction;
 import dev.akkad.cli.session.Pages;
 import dev.akkad.cli.session.Session;
 import dev.akkad.cli.session.Visible;
@@ -31,9 +33,18 @@ public final class HistoryCommands {
                     "history",
                     "[options] <key>",
                     "Shows the changes of a key, newest first",
-                    HistoryCommands::history,
-                    Flag.integer("limit", 0, "maximum number of values"))
-            .examples("history foo", "across deletions, back to the last compaction");
+                    new LazyAction("dev.akkad.backup.undo.StoredHistory", "run"),
+                    Flag.integer("limit", 0, "maximum number of values"),
+                    Flag.text("from", "", "read a backup or snapshot file, and not the cluster"),
+                    BackupFlags.GENERATION,
+                    BackupFlags.IDENTITY,
+                    BackupFlags.WORK_DIR)
+            .with(BackupFlags.STORAGE)
+            .examples(
+                    "history foo",
+                    "across deletions, back to the last compaction",
+                    "history foo --from s3://bucket/prod",
+                    "with times, as far back as the backup goes");
 
     public static final Command<Session> DIFF = Command.<Session>of(
                     "diff",
@@ -45,7 +56,8 @@ public final class HistoryCommands {
 
     private HistoryCommands() {}
 
-    private static void history(Session session) throws Failure, InterruptedException {
+    /** Reads the cluster. */
+    public static void history(Session session) throws Failure, InterruptedException {
         session.requireWords(1, "history command needs one argument as key");
         ByteString key = session.bytes(0);
         long limit = session.flags().number("limit");

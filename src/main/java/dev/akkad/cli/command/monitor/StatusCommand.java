@@ -138,7 +138,7 @@ public final class StatusCommand {
         List<String> listed =
                 verdict.getFindingsList().stream().map(Finding::getKind).toList();
         answers.forEach((address, answer) -> {
-            if (!answer.getCluster().isEmpty() && !answer.getCluster().equals(verdict.getCluster())) {
+            if (isForeign(answer, verdict)) {
                 reasons.add(address.text() + " belongs to another cluster, " + answer.getCluster());
             } else if (!isGood(answer)) {
                 answer.getFindingsList().stream()
@@ -155,6 +155,12 @@ public final class StatusCommand {
                 .setTitle("Endpoint fails")
                 .setHeadline("An endpoint does not serve this cluster, or reports a fault of its own.")
                 .addAllBecause(reasons);
+        if (!verdict.getJudge().isEmpty() && answers.values().stream().anyMatch(answer -> isForeign(answer, verdict))) {
+            // The verdict may be that of the old members, so the advice takes no side.
+            finding.addAdviceBuilder()
+                    .setText("Check the endpoints. After a recovery, either side may have the data from before it:"
+                            + " see docs/repair/recover.md.");
+        }
         return (isGood(verdict) ? verdict.toBuilder().clearFindings() : verdict.toBuilder())
                 .addFindings(finding)
                 .build();
@@ -162,5 +168,9 @@ public final class StatusCommand {
 
     private static boolean isGood(VerdictResponse verdict) {
         return verdict.getFindings(0).getSeverity().equals("good");
+    }
+
+    private static boolean isForeign(VerdictResponse answer, VerdictResponse verdict) {
+        return !answer.getCluster().isEmpty() && !answer.getCluster().equals(verdict.getCluster());
     }
 }

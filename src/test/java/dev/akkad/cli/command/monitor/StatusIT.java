@@ -276,6 +276,10 @@ final class StatusIT {
             cluster.launch(0);
             at(cluster.endpoints());
             awaitStatus(FAILING, "Starting: This member answers no client yet");
+            try (TestCluster other = create(1).started()) {
+                at(environment.get("ETCDCTL_ENDPOINTS") + "," + other.member(0).endpoint());
+                assertThat(awaitStatus(WARNING, "belongs to another cluster")).contains("Check the endpoints");
+            }
         }
     }
 

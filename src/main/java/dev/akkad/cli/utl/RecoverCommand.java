@@ -1,0 +1,95 @@
+package dev.akkad.cli.utl;
+
+import dev.akkad.backup.Origin;
+import dev.akkad.backup.Points;
+import dev.akkad.cli.parser.Command;
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.cli.parser.Flag;
+import dev.akkad.cli.session.BackupFlags;
+import dev.akkad.input.FileText;
+import dev.akkad.server.Recovery;
+import dev.akkad.server.config.BackupLocation;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.flags.StartupException;
+import dev.akkad.server.log.Logging;
+import dev.akkad.store.directory.Ownership;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** {@code akkadutl recover}: brings a whole cluster back through one of its members. */
+final class RecoverCommand {
+    static final Command<Job> COMMAND = Command.<Job>of(
+                    "recover",
+                    "--config-file <a member's file> --identity <the backup's key>",
+                    "Recovers a cluster from its backup, on one member that the others then join",
+                    RecoverCommand::run,
+                    Flag.text("config-file", "", "Required. The member's settings, with autopilot and backup-file"),
+                    Flag.bool("compare", "only say whether this stopped member or the backup has more"),
+                    Flag.text("instead-of", "", "the member of an earlier recovery, whose data are gone again"),
+                    BackupFlags.IDENTITY,
+                    BackupFlags.WORK_DIR)
+            .with(BackupRestore.POINT)
+            .with(BackupFlags.STORAGE)
+            .examples(
+                    "recover --config-file akkad.yml --identity backup.key",
+                    "after all disks were lost",
+                    "recover --config-file akkad.yml --compare",
+                    "after a majority of them were lost");
+
+    private RecoverCommand() {}
+
+    private static void run(Job job) throws Failure, IOException {
+        if (!job.words().isEmpty()) {
+            throw Failure.arguments("recover takes no arguments; name the member's file with --config-file");
+        }
+        Logging.setLevel("warn"); // it borrows a member's TLS, which logs its choices
+        try {
+            run(job, ServerSettings.of(List.of("--config-file=" + job.required("config-file")), Map.of()));
+        } catch (StartupException e) {
+            throw Failure.arguments(e.text());
+        }
+    }
+
+    private static void run(Job job, ServerSettings member) throws Failure, IOException {
+        BackupLocation backup = member.backup();
+        if (backup == null || !member.reconfiguration().autopilot().enabled()) {
+            throw Failure.arguments("recover needs the settings backup-file and autopilot")
+                    .withHint("akkadutl: without them, run backup restore for each member");
+        }
+        Recovery recovery = new Recovery(member);
+        if (job.flags().isSet("compare")) {
+            if (!recovery.hasData()) {
+                throw new Failure(Failure.ERROR, member.dataDir() + " holds no data to compare");
+            }
+            Survivor survivor = Survivor.read(job, member.dataDir());
+            job.io()
+                    .out()
+                    .println(BackupCommands.<String>read(job, backup.file().toString(), replay -> {
+                        Points.Point end = BackupRestore.point(job.flags(), replay);
+                        return survivor.comparedWith(
+                                Origin.of(replay.repository().header(end.snapshot()))
+                                        .at(end.revision()));
+                    }));
+            return;
+        }
+        try {
+            recovery.requireNoOtherMember();
+        } catch (IOException e) {
+            throw new Failure(Failure.ERROR, FileText.of(e))
+                    .withHint("akkadutl: a member may have more than the backup;"
+                            + " stop it, and run recover --compare there");
+        }
+        if (recovery.hasData()) {
+            throw new Failure(Failure.ERROR, member.dataDir() + " still holds data")
+                    .withHint("akkadutl: --compare says whether the backup has more;"
+                            + " to recover, move that directory away");
+        }
+        BackupCommands.read(job, backup.file().toString(), replay -> BackupRestore.recover(job, replay, recovery));
+        Ownership.advice(member.dataDir()).ifPresent(job.io().err()::println);
+        job.io()
+                .out()
+                .println("Start the members that do not run yet, the others without data. They join " + member.name()
+                        + ".");
+    }
+}

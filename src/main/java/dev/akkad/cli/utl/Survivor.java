@@ -1,0 +1,50 @@
+package dev.akkad.cli.utl;
+
+import dev.akkad.backup.StoredData;
+import dev.akkad.lineage.Position;
+import dev.akkad.lineage.Relation;
+import dev.akkad.store.OfflineStore;
+import dev.akkad.store.directory.DataDirLockedException;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** What a stopped member has.
+ *
+ * @param unstored commands that only its journal has; a forcing applies them, and each makes at most one revision
+ */
+record Survivor(Position stored, int unstored) {
+    private static final String FORCE = "Start it once with force-new-cluster: true, and then without.";
+    private static final String RECOVER = "Move its data directory away, start it, and recover.";
+
+    static Survivor read(Job job, Path directory) throws IOException {
+        try (OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory))) {
+            return new Survivor(
+                    StoredData.positionOf(offline.storeWithoutValues()), StoredData.unstoredCommands(offline));
+        } catch (DataDirLockedException e) {
+            throw new IOException("the member is running; stop it first", e);
+        }
+    }
+
+    String comparedWith(Position backup) {
+        Position most = new Position(0, stored.lineage(), stored.revision() + unstored);
+        String verdict = switch (stored.relationTo(backup)) {
+            case SAME -> "The member has all that the backup has. " + FORCE;
+            case DESCENDED -> "The member has more. " + FORCE;
+            case BEHIND ->
+                most.relationTo(backup) == Relation.BEHIND
+                        ? "The backup has more. " + RECOVER
+                        : "The member may have as much. With the backup paused: " + FORCE
+                                + " Recover instead if its revision then stays below the backup's.";
+            case DIVERGED, UNRELATED, UNKNOWN ->
+                "They are not known to be of one history, so you must choose. The member: "
+                        + stored.lineage().sentence() + " The backup: "
+                        + backup.lineage().sentence();
+        };
+        return "The member has revision %d%s, and the backup has revision %d.%n%s"
+                .formatted(
+                        stored.revision(),
+                        unstored == 0 ? "" : " and up to " + unstored + " more in its journal",
+                        backup.revision(),
+                        verdict);
+    }
+}

@@ -1,0 +1,219 @@
+package dev.akkad.pki;
+
+import dev.akkad.tls.KeyFiles;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.interfaces.RSAKey;
+import java.security.spec.ECGenParameterSpec;
+import java.security.spec.RSAKeyGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Date;
+import java.util.List;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.bc.BcX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
+
+/** A certificate authority whose certificates have the same kind of key as itself: P-256, or RSA. */
+public record Authority(KeyedCertificate own) {
+    public static final Duration LIFETIME = Duration.ofDays(3_650);
+
+    /** For hosts whose clock is behind. */
+    private static final Duration BACKDATING = Duration.ofHours(1);
+
+    private static final int SERIAL_BITS = 127;
+    private static final int RSA_BITS = 2048;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    public enum Use {
+        SERVER,
+        CLIENT,
+        BOTH
+    }
+
+    public static Authority create(String name) throws IOException {
+        return create(name, "EC", LIFETIME);
+    }
+
+    /** @param algorithm EC or RSA */
+    public static Authority create(String name, String algorithm, Duration lifetime) throws IOException {
+        KeyPair keys = newKeys(algorithm);
+        X509v3CertificateBuilder draft = draft(subject(name), subject(name), publicPart(keys), lifetime)
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign))
+                .addExtension(
+                        Extension.subjectKeyIdentifier,
+                        false,
+                        new BcX509ExtensionUtils().createSubjectKeyIdentifier(publicPart(keys)));
+        return new Authority(new KeyedCertificate(signed(draft, keys.getPrivate()), keys.getPrivate()));
+    }
+
+    public static Authority read(Path certificate, Path key) throws IOException {
+        return of(KeyedCertificate.certificateIn(certificate), Files.readAllBytes(key), key.toString());
+    }
+
+    /** @param source names where the two PEM texts are from */
+    public static Authority parse(String certificate, String key, String source) throws IOException {
+        return of(KeyedCertificate.certificateIn(certificate, source), key.getBytes(StandardCharsets.UTF_8), source);
+    }
+
+    private static Authority of(X509CertificateHolder certificate, byte[] key, String source) throws IOException {
+        try {
+            String algorithm = new JcaX509CertificateConverter()
+                    .getCertificate(certificate)
+                    .getPublicKey()
+                    .getAlgorithm();
+            return new Authority(new KeyedCertificate(certificate, KeyFiles.privateKey(key, algorithm)));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot use " + source + ": " + e.getMessage(), e);
+        }
+    }
+
+    public Instant expiry() {
+        return own.certificate().getNotAfter().toInstant();
+    }
+
+    /** @param hosts names and addresses; a client needs none */
+    public KeyedCertificate issue(String name, Use use, List<String> hosts, Duration lifetime) throws IOException {
+        KeyPair keys = newKeys(own.key().getAlgorithm());
+        KeyPurposeId[] purposes = switch (use) {
+            case SERVER -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth};
+            case CLIENT -> new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth};
+            case BOTH -> new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+        };
+        X509v3CertificateBuilder draft = draft(subject(name), publicPart(keys), lifetime)
+                .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+                .addExtension(
+                        Extension.keyUsage,
+                        true,
+                        new KeyUsage(KeyUsage.digitalSignature
+                                | (own.key() instanceof RSAKey ? KeyUsage.keyEncipherment : 0)))
+                .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+        SubjectKeyIdentifier identifier =
+                SubjectKeyIdentifier.fromExtensions(own.certificate().getExtensions());
+        if (identifier != null) {
+            draft.addExtension(
+                    Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(identifier.getKeyIdentifier()));
+        }
+        if (!hosts.isEmpty()) {
+            draft.addExtension(
+                    Extension.subjectAlternativeName,
+                    false,
+                    new GeneralNames(hosts.stream()
+                            .distinct()
+                            .map(host -> new GeneralName(
+                                    IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
+                            .toArray(GeneralName[]::new)));
+        }
+        return new KeyedCertificate(signed(draft, own.key()), keys.getPrivate());
+    }
+
+    /** The same certificate with new dates, in PEM. It keeps its key, so that replacing one file is enough. */
+    public String renew(Path file, Duration lifetime) throws IOException {
+        X509CertificateHolder old = KeyedCertificate.certificateIn(file);
+        if (!hasSigned(old)) {
+            throw new IOException(file + " was not issued by this cluster's authority");
+        }
+        X509v3CertificateBuilder draft = draft(old.getSubject(), old.getSubjectPublicKeyInfo(), lifetime);
+        for (ASN1ObjectIdentifier extension : old.getExtensions().getExtensionOIDs()) {
+            draft.addExtension(old.getExtension(extension));
+        }
+        return KeyedCertificate.pem("CERTIFICATE", signed(draft, own.key()).getEncoded());
+    }
+
+    public static Instant expiryOf(Path certificate) throws IOException {
+        return KeyedCertificate.certificateIn(certificate).getNotAfter().toInstant();
+    }
+
+    private boolean hasSigned(X509CertificateHolder certificate) {
+        try {
+            JcaX509CertificateConverter converter = new JcaX509CertificateConverter();
+            converter
+                    .getCertificate(certificate)
+                    .verify(converter.getCertificate(own.certificate()).getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    private X509v3CertificateBuilder draft(X500Name subject, SubjectPublicKeyInfo key, Duration lifetime)
+            throws IOException {
+        Instant end = expiry();
+        if (Instant.now().plus(lifetime).isAfter(end)) {
+            throw new IOException("the authority expires at " + end + ", before the certificate would");
+        }
+        return draft(own.certificate().getSubject(), subject, key, lifetime);
+    }
+
+    private static X509v3CertificateBuilder draft(
+            X500Name issuer, X500Name subject, SubjectPublicKeyInfo key, Duration lifetime) {
+        Instant now = Instant.now();
+        Duration early = Collections.min(List.of(BACKDATING, lifetime.dividedBy(10))); // or it would be due at once
+        return new X509v3CertificateBuilder(
+                issuer,
+                new BigInteger(SERIAL_BITS, RANDOM),
+                Date.from(now.minus(early)),
+                Date.from(now.plus(lifetime)),
+                subject,
+                key);
+    }
+
+    private static X509CertificateHolder signed(X509v3CertificateBuilder draft, PrivateKey key) throws IOException {
+        try {
+            return draft.build(new JcaContentSignerBuilder(key instanceof RSAKey ? "SHA256withRSA" : "SHA256withECDSA")
+                    .build(key));
+        } catch (OperatorCreationException e) {
+            throw new IOException("cannot sign a certificate: " + e.getMessage(), e);
+        }
+    }
+
+    private static X500Name subject(String name) {
+        return new X500NameBuilder().addRDN(BCStyle.CN, name).build();
+    }
+
+    private static SubjectPublicKeyInfo publicPart(KeyPair keys) {
+        return SubjectPublicKeyInfo.getInstance(keys.getPublic().getEncoded());
+    }
+
+    private static KeyPair newKeys(String algorithm) throws IOException {
+        try {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+            generator.initialize(
+                    algorithm.equals("RSA")
+                            ? new RSAKeyGenParameterSpec(RSA_BITS, RSAKeyGenParameterSpec.F4)
+                            : new ECGenParameterSpec("secp256r1"),
+                    RANDOM);
+            return generator.generateKeyPair();
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot make a key: " + e.getMessage(), e);
+        }
+    }
+}
