@@ -2,7 +2,7 @@
 # Three members in a Kubernetes cluster, without Helm and without TLS: kubectl apply -f deploy/kubernetes/akkad.yaml
 # Build the image from deploy/docker/Dockerfile, and put its name in your registry in place of each akkad:VERSION.
 # If the cluster runs already and you have scaled it, set `replicas` to its size first.
-# Clients use http://akkad-client:2379. See docs/HELM.md.
+# Clients use http://akkad-client:2379. See docs/deploy/helm.md.
 ---
 # A DNS name for each pod, ready or not: members must find each other before a majority of them can be ready.
 apiVersion: v1
@@ -59,8 +59,8 @@ spec:
         prometheus.io/port: "2381"
     spec:
       serviceAccountName: akkad
-      # The pre-stop hook of a member that is scaled away waits up to 45 s for its removal.
-      terminationGracePeriodSeconds: 60
+      # The pre-stop hook waits while an update would cost the majority.
+      terminationGracePeriodSeconds: 600
       # A Service named etcd would otherwise set variables that look like flags.
       enableServiceLinks: false
       securityContext:
@@ -119,6 +119,7 @@ spec:
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - {name: AKKAD_STATEFULSET, value: akkad}
             - {name: AKKAD_JAVA_OPTS, value: "-Xmx128m -XX:TieredStopAtLevel=1"}
+            - {name: AKKAD_REPORTS, value: akkad-volumes}
             - {name: MEMBER_JAVA_OPTS, value: "-Xmx1g"}
           resources:
             limits:
@@ -180,12 +181,14 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 300
+            terminationGracePeriodSeconds: 60
           # Checks only this member: a restart would not restore a lost majority.
           livenessProbe:
             httpGet: {path: /livez, port: metrics}
             periodSeconds: 10
             timeoutSeconds: 10
             failureThreshold: 6
+            terminationGracePeriodSeconds: 60
           readinessProbe:
             httpGet: {path: /readyz, port: metrics}
             periodSeconds: 5
@@ -194,7 +197,7 @@ spec:
             preStop:
               exec:
                 # Without the member's options, such as its heap or the port of an agent.
-                command: [env, AKKAD_JAVA_OPTS=-Xmx64m, akkadctl, kubernetes, stop]
+                command: [env, "AKKAD_JAVA_OPTS=-Xmx64m -XX:TieredStopAtLevel=1", akkadctl, kubernetes, stop, --patience=9m]
           volumeMounts:
             - {name: data, mountPath: /var/lib/akkad}
             - {name: tmp, mountPath: /tmp}
@@ -261,12 +264,12 @@ metadata:
   labels:
     app.kubernetes.io/name: akkad-controller
 ---
-# What the controller and the init containers know of the cluster. It outlives the release, as the volumes do: it is what
-# keeps a cluster that has lost them from founding an empty one.
+# Where the init containers report what their volumes hold. The controller creates akkad-state itself, so that no
+# upgrade replaces it.
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: akkad-state
+  name: akkad-volumes
   labels:
     app.kubernetes.io/name: akkad
 ---
@@ -277,8 +280,13 @@ metadata:
   labels:
     app.kubernetes.io/name: akkad
 rules:
-  - {apiGroups: [""], resources: [configmaps], resourceNames: [akkad-state], verbs: [get, update]}
+  - {apiGroups: [""], resources: [configmaps], resourceNames: [akkad-state, akkad-volumes], verbs: [get]}
   - {apiGroups: [apps], resources: [statefulsets], resourceNames: [akkad, akkad-replica], verbs: [get]}
+  - {apiGroups: [""], resources: [configmaps], resourceNames: [akkad-volumes], verbs: [update]}
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get]
+    resourceNames: [akkad-0, akkad-1, akkad-2, akkad-3, akkad-4]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -287,9 +295,10 @@ metadata:
   labels:
     app.kubernetes.io/name: akkad-controller
 rules:
-  - {apiGroups: [""], resources: [configmaps], resourceNames: [akkad-state], verbs: [get, update]}
+  - {apiGroups: [""], resources: [configmaps], resourceNames: [akkad-state, akkad-volumes], verbs: [get]}
   - {apiGroups: [apps], resources: [statefulsets], resourceNames: [akkad, akkad-replica], verbs: [get]}
-  - {apiGroups: [""], resources: [events], verbs: [create]}
+  - {apiGroups: [""], resources: [configmaps], resourceNames: [akkad-state], verbs: [update]}
+  - {apiGroups: [""], resources: [configmaps, events], verbs: [create]}
   - {apiGroups: [""], resources: [pods], verbs: [list]}
   - apiGroups: [""]
     resources: [pods]
@@ -356,12 +365,18 @@ spec:
               - ALL
             readOnlyRootFilesystem: true
           command: [akkadctl, kubernetes, control]
+          envFrom:
+            - secretRef: {name: "akkad-backup", optional: true}
           env:
             - name: POD_NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - {name: AKKAD_STATEFULSET, value: akkad}
             - name: ETCDCTL_ENDPOINTS
               value: http://akkad-0.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-1.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-2.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-3.akkad.$(POD_NAMESPACE).svc:2379,http://akkad-4.akkad.$(POD_NAMESPACE).svc:2379
+            - {name: AKKAD_REPORTS, value: akkad-volumes}
+            - {name: AKKAD_LABELS, value: '{"app.kubernetes.io/name":"akkad"}'}
+            - name: BACKUP_FLAGS
+              value: ""
             - {name: AKKAD_JAVA_OPTS, value: "-Xmx96m -XX:TieredStopAtLevel=1"}
           resources:
             limits:

@@ -1,4 +1,4 @@
-# docs/HELM.md explains the tasks. Only image.repository must be set.
+# docs/deploy/helm.md explains the tasks. Only image.repository must be set.
 
 image:
   # Of an image built from deploy/docker/Dockerfile.
@@ -13,6 +13,10 @@ fullnameOverride: ""
 
 # The voters. Three survive one failure, and five, which is the most, survive two. It may be changed at any time.
 replicaCount: 3
+
+# OnDelete is the safe choice: the controller updates a ready voter only while one is spare, however long that takes.
+# Under RollingUpdate such a voter waits for at most nine minutes, but `kubectl rollout status statefulset` works.
+updateStrategy: RollingUpdate
 
 # Members that serve every call and never vote. They have the voters' settings, and a Service NAME-replica-client.
 readReplicas:
@@ -66,7 +70,7 @@ audit:
   enabled: false
   level: changes
 
-# The rules of docs/CLIENTS.md, such as {client: batch, calls-per-second: 200}.
+# The rules of docs/operate/audit-and-limits.md, such as {client: batch, calls-per-second: 200}.
 # The pods restart for the first rule, and read later changes while they run.
 limits: []
 
@@ -102,7 +106,8 @@ backup:
   # Merged into the pod's spec, such as nodeSelector or tolerations.
   podSpec: {}
 
-# Admits and removes members, and orders a restore. While it is down, the members that have data run as ever.
+# Admits, updates and removes members, and orders a restore. While it is down, members with current data run as ever.
+# These settings are also those of the Job NAME-secrets and the Deployment NAME-rollout.
 controller:
   resources:
     requests: {cpu: 50m, memory: 192Mi}
@@ -132,7 +137,7 @@ podDisruptionBudget:
 
 # The members of the release use the account NAME, the controller NAME-controller, and the backup NAME-backup.
 serviceAccount:
-  # For the members and the backup, as to give them a cloud role for the bucket.
+  # For all three, as to give them a cloud role for the bucket.
   annotations: {}
 
 # For every pod. These satisfy the restricted pod security profile.

@@ -1,5 +1,5 @@
 # A continuous, encrypted backup of the store that kubeadm runs on the control-plane nodes, etcd or akkad.
-# See docs/BACKUP.md. Enter the image's name below, then:
+# See docs/operate/backup.md. Enter the image's name below, then:
 #   kubectl --namespace kube-system create secret generic akkad-backup --from-env-file backup.env
 #   kubectl apply -f deploy/kubernetes/akkad-backup-kubeadm.yaml
 # backup.env sets BACKUP_TARGET=s3://BUCKET/PREFIX, BACKUP_RECIPIENT=age1..., AWS_REGION, AWS_ACCESS_KEY_ID and

@@ -1,4 +1,4 @@
-# A continuous backup of the cluster in akkad.yaml. See docs/BACKUP.md. Enter the image's name below, then:
+# A continuous backup of the cluster in akkad.yaml. See docs/operate/backup.md. Enter the image's name below, then:
 #   kubectl create secret generic akkad-backup --from-env-file backup.env
 #   kubectl apply -f deploy/kubernetes/akkad-backup.yaml
 # backup.env sets BACKUP_TARGET=s3://BUCKET/PREFIX, AWS_REGION and, unless the service account has a role,

@@ -18,7 +18,7 @@ list_sources() (
 remove_version() {
   local version file object
   version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' pom.xml)
-  git ls-files -- '*pom.xml' '*gradle.properties' docs/EMBEDDING.md | while IFS= read -r file; do
+  git ls-files -- '*pom.xml' '*gradle.properties' docs/develop/embedding.md | while IFS= read -r file; do
     object=$(sed -E "s/(^  <version>|akkad\.version[>=])${version//./\\.}/\1/" "$file" | git hash-object -w --stdin)
     git update-index --cacheinfo "100644,$object,$file"
   done

@@ -16,6 +16,7 @@ function scan(file,    line, words, i) {
   while ((getline line < file) > 0) {
     if (line ~ /^ *(\/\/|\/\*|\*)/) continue
     if (line ~ /docs[\/"]|\.md"/) reads_manual = 1
+    if (line ~ /Manual\.linkedFiles/) follows_links = 1
     # The annotation of a group may have the name of a class, as Manual does.
     gsub(/@(interface |Group\.)[A-Za-z0-9]+/, "", line)
     for (i = split(line, words, /[^A-Za-z0-9_]+/); i > 0; i--) {
@@ -27,7 +28,9 @@ function scan(file,    line, words, i) {
 
 function is_input(file) {
   if (file ~ /^src\/test\/java\//) return file in needed
-  if (file ~ /^(docs\/|[^\/]*\.md$)/) return reads_manual
+  # A release changes these last, and no group reads more of them than their links.
+  if (file ~ /^([^\/]*\.md$|docs\/images\/|docs\/reference\/benchmarks\.md$)/) return follows_links
+  if (file ~ /^docs\//) return reads_manual
   return file !~ /^(\.ci\/|\.github\/|src\/test\/groups$|src\/test\/tools\/lint$)/
 }
 

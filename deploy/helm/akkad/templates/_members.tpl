@@ -129,15 +129,7 @@
     - --enable-auth
     {{- end }}
     {{- if $backup.enabled }}
-    {{- include "akkad.storageArgs" $ | replace "\n" "\n    " }}
-    {{- range $backup.extraArgs }}
-    {{- if hasPrefix "--s3-" . }}
-    - {{ quote . }}
-    {{- end }}
-    {{- end }}
-    {{- if not $.Values.plainManifests }}
-    - --has-backup
-    {{- end }}
+    {{- include "akkad.readBackupArgs" $ | replace "\n" "\n    " }}
     {{- end }}
     {{- if $backup.identitySecret }}
     - --identity=/etc/akkad/identity/identity
@@ -153,6 +145,7 @@
       valueFrom: {fieldRef: {fieldPath: metadata.uid}}
     {{- include "akkad.memberEnv" . | nindent 4 }}
     - {name: AKKAD_JAVA_OPTS, value: "-Xmx128m -XX:TieredStopAtLevel=1"}
+    - {name: AKKAD_REPORTS, value: {{ include "akkad.fullname" $ }}-volumes}
     - {name: MEMBER_JAVA_OPTS, value: {{ quote $.Values.javaOptions }}}
     {{- if $backup.enabled }}
     {{- include "akkad.targetEnv" $ | replace "\n" "\n    " }}
@@ -190,12 +183,14 @@
     periodSeconds: 2
     timeoutSeconds: 5
     failureThreshold: 300
+    terminationGracePeriodSeconds: 60
   # Checks only this member: a restart would not restore a lost majority.
   livenessProbe:
     httpGet: {path: /livez, port: metrics}
     periodSeconds: 10
     timeoutSeconds: 10
     failureThreshold: 6
+    terminationGracePeriodSeconds: 60
   readinessProbe:
     httpGet: {path: /readyz, port: metrics}
     periodSeconds: 5
@@ -204,7 +199,49 @@
     preStop:
       exec:
         # Without the member's options, such as its heap or the port of an agent.
-        command: [env, AKKAD_JAVA_OPTS=-Xmx64m, akkadctl, kubernetes, stop]
+        command: [env, "AKKAD_JAVA_OPTS=-Xmx64m -XX:TieredStopAtLevel=1", akkadctl, kubernetes, stop, --patience=9m]
   volumeMounts:
     {{- include "akkad.memberMounts" $ | nindent 4 }}
+{{- end -}}
+
+{{- define "akkad.memberPod" -}}
+{{- $ := index . 0 -}}
+{{- $part := index . 1 -}}
+metadata:
+  labels:
+    {{- include "akkad.selector" (list $ $part) | nindent 4 }}
+    {{- with $.Values.podLabels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+  annotations:
+    kubectl.kubernetes.io/default-container: akkad
+    prometheus.io/scrape: "true"
+    prometheus.io/port: "2381"
+    {{- with $.Values.podAnnotations }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+spec:
+  serviceAccountName: {{ include "akkad.fullname" $ }}
+  # The pre-stop hook waits while an update would cost the majority.
+  terminationGracePeriodSeconds: 600
+  {{- include "akkad.pod" $ | nindent 2 }}
+  affinity:
+    podAntiAffinity:
+      {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (include "akkad.selector" (list $ $part) | fromYaml)) }}
+      {{- if eq $.Values.antiAffinity "required" }}
+      requiredDuringSchedulingIgnoredDuringExecution: {{- toYaml (list $term) | nindent 8 }}
+      {{- else }}
+      preferredDuringSchedulingIgnoredDuringExecution: {{- toYaml (list (dict "weight" 100 "podAffinityTerm" $term)) | nindent 8 }}
+      {{- end }}
+  {{- range $field, $value := pick $.Values "nodeSelector" "tolerations" "topologySpreadConstraints" "priorityClassName" }}
+  {{- if $value }}
+  {{ $field }}: {{- toYaml $value | nindent 4 }}
+  {{- end }}
+  {{- end }}
+  initContainers:
+    {{- include "akkad.prepareContainer" (list $ $part) | nindent 4 }}
+  containers:
+    {{- include "akkad.memberContainer" (list $ $part) | nindent 4 }}
+  volumes:
+    {{- include "akkad.memberVolumes" $ | nindent 4 }}
 {{- end -}}

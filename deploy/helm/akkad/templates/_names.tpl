@@ -5,8 +5,8 @@
 {{- end -}}
 
 {{/*
-The templates below take a list of the root context and a part: "" for the voters, or "-replica", "-controller" or
-"-backup". The part is in the label `name`, because that was the only label of the earliest manifests' selectors.
+The templates below take a list of the root context and a part: "" for the voters, or such as "-replica" or
+"-controller". The part is in the label `name`, because that was the only label of the earliest manifests' selectors.
 */}}
 {{- define "akkad.selector" -}}
 {{- $ := index . 0 -}}

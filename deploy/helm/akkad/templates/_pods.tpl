@@ -31,7 +31,20 @@ securityContext: {{- toYaml .Values.securityContext | nindent 2 }}
 {{- if .Values.auth.enabled }}
 - {name: ETCDCTL_USER, value: root}
 - {name: ETCDCTL_PASSWORD_FILE, value: /etc/akkad/password/password}
+{{- else if include "akkad.mountsPassword" . }}
+# A rollback to these values leaves authentication on. akkadctl then finds the password here.
+- {name: AKKAD_ROOT_PASSWORD_FILE, value: /etc/akkad/password/password}
 {{- end }}
+{{- end -}}
+
+{{/* The backup of another cluster must not send it there unasked. */}}
+{{- define "akkad.mountsPassword" -}}
+{{- if or .Values.auth.enabled (not (or .Values.plainManifests .Values.backup.endpoints)) }}true{{ end -}}
+{{- end -}}
+
+{{/* For the objects that a pod creates. */}}
+{{- define "akkad.labelsEnv" -}}
+- {name: AKKAD_LABELS, value: {{ include "akkad.selector" (list . "") | fromYaml | toJson | squote }}}
 {{- end -}}
 
 {{- define "akkad.toolMounts" -}}
@@ -39,7 +52,7 @@ securityContext: {{- toYaml .Values.securityContext | nindent 2 }}
 {{- if .Values.tls.client.enabled }}
 - {name: root, mountPath: /etc/akkad/root, readOnly: true}
 {{- end }}
-{{- if .Values.auth.enabled }}
+{{- if include "akkad.mountsPassword" . }}
 - {name: password, mountPath: /etc/akkad/password, readOnly: true}
 {{- end }}
 {{- end -}}
@@ -50,8 +63,9 @@ securityContext: {{- toYaml .Values.securityContext | nindent 2 }}
 {{- if .Values.tls.client.enabled }}
 {{ include "akkad.secretVolume" (list "root" (.Values.tls.client.existingRootSecret | default (printf "%s-root" $name))) }}
 {{- end }}
-{{- if .Values.auth.enabled }}
-{{ include "akkad.secretVolume" (list "password" (.Values.auth.existingSecret | default (printf "%s-root-password" $name))) }}
+{{- if include "akkad.mountsPassword" . }}
+{{- $secret := .Values.auth.existingSecret | default (printf "%s-root-password" $name) }}
+- {name: password, secret: {secretName: {{ quote $secret }}, defaultMode: 288, optional: {{ not .Values.auth.enabled }}}}
 {{- end }}
 {{- end -}}
 
@@ -66,6 +80,19 @@ securityContext: {{- toYaml .Values.securityContext | nindent 2 }}
 {{- end }}
 {{- if .Values.backup.s3.caSecret }}
 - --s3-cacert=/etc/akkad/storage/ca.crt
+{{- end }}
+{{- end -}}
+
+{{/* For the init containers and the controller. */}}
+{{- define "akkad.readBackupArgs" -}}
+{{- include "akkad.storageArgs" . }}
+{{- range .Values.backup.extraArgs }}
+{{- if hasPrefix "--s3-" . }}
+- {{ quote . }}
+{{- end }}
+{{- end }}
+{{- if not .Values.plainManifests }}
+- --has-backup=true
 {{- end }}
 {{- end -}}
 

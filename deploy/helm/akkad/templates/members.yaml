@@ -6,6 +6,7 @@
 {{- if ne (has "--peer-client-cert-auth" (first .spec.template.spec.containers).args) $.Values.tls.peer.enabled }}
 {{- fail "tls.peer.enabled cannot be switched in a running cluster, because it is part of the members' addresses" }}
 {{- end }}
+{{- include "akkad.requireSpareVoter" (list $ .) }}
 {{- end }}
 {{- range $part, $count := dict "" .Values.replicaCount "-replica" .Values.readReplicas.count }}
 {{- if or (not $part) $count }}
@@ -40,53 +41,38 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   {{- include "akkad.metadata" (list $ $part "") | nindent 2 }}
+  {{- if not $.Values.plainManifests }}
+  annotations:
+    checksum/pods: {{ include "akkad.memberPod" (list $ $part) | sha256sum | quote }}
+    {{- if include "akkad.isOnDelete" $ }}
+    checksum/rollout: {{ include "akkad.checksum" $ | quote }}
+    updated-by: controller
+    {{- end }}
+  {{- end }}
 spec:
   serviceName: {{ $name }}{{ $part }}
   replicas: {{ $count }}
   # No pod is ready until a majority runs, so they must start together. Updates still go one by one.
   podManagementPolicy: Parallel
   minReadySeconds: 5
+  {{- if include "akkad.isOnDelete" $ }}
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
+  {{- else if not $.Values.plainManifests }}
+  {{- $live := lookup "apps/v1" "StatefulSet" $.Release.Namespace (print $name $part) }}
+  {{- if or (ne (dig "spec" "updateStrategy" "type" "" $live) "OnDelete") (dig "metadata" "annotations" "updated-by" "" $live) }}
+  # Server-side apply can switch to OnDelete only if it owns these fields. What an operator has set by hand stays.
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate: {partition: {{ dig "spec" "updateStrategy" "rollingUpdate" "partition" 0 $live }}}
+  {{- else }}
+  updateStrategy: {type: OnDelete}
+  {{- end }}
+  {{- end }}
   selector:
     matchLabels:
       {{- include "akkad.selector" (list $ $part) | nindent 6 }}
   template:
-    metadata:
-      labels:
-        {{- include "akkad.selector" (list $ $part) | nindent 8 }}
-        {{- with $.Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
-      annotations:
-        kubectl.kubernetes.io/default-container: akkad
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "2381"
-        {{- with $.Values.podAnnotations }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
-    spec:
-      serviceAccountName: {{ $name }}
-      # The pre-stop hook of a member that is scaled away waits up to 45 s for its removal.
-      terminationGracePeriodSeconds: 60
-      {{- include "akkad.pod" $ | nindent 6 }}
-      affinity:
-        podAntiAffinity:
-          {{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (include "akkad.selector" (list $ $part) | fromYaml)) }}
-          {{- if eq $.Values.antiAffinity "required" }}
-          requiredDuringSchedulingIgnoredDuringExecution: {{- toYaml (list $term) | nindent 12 }}
-          {{- else }}
-          preferredDuringSchedulingIgnoredDuringExecution: {{- toYaml (list (dict "weight" 100 "podAffinityTerm" $term)) | nindent 12 }}
-          {{- end }}
-      {{- range $field, $value := pick $.Values "nodeSelector" "tolerations" "topologySpreadConstraints" "priorityClassName" }}
-      {{- if $value }}
-      {{ $field }}: {{- toYaml $value | nindent 8 }}
-      {{- end }}
-      {{- end }}
-      initContainers:
-        {{- include "akkad.prepareContainer" (list $ $part) | nindent 8 }}
-      containers:
-        {{- include "akkad.memberContainer" (list $ $part) | nindent 8 }}
-      volumes:
-        {{- include "akkad.memberVolumes" $ | nindent 8 }}
+    {{- include "akkad.memberPod" (list $ $part) | nindent 4 }}
   volumeClaimTemplates:
     - metadata:
         name: data

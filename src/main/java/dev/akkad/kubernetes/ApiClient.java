@@ -28,6 +28,10 @@ public final class ApiClient {
             this.status = status;
         }
 
+        boolean isDenial() {
+            return status == HttpsURLConnection.HTTP_UNAUTHORIZED || status == HttpsURLConnection.HTTP_FORBIDDEN;
+        }
+
         public int status() {
             return status;
         }

@@ -5,8 +5,10 @@ import dev.akkad.backup.Name;
 import dev.akkad.backup.Origin;
 import dev.akkad.backup.Points;
 import dev.akkad.backup.Repository;
+import dev.akkad.lineage.Position;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** What a seed restores. Without an operator's order, that is only the recent state of the cluster that was lost. */
 record BackupChoice(long generation, long revision, long bump) {
@@ -30,8 +32,19 @@ record BackupChoice(long generation, long revision, long bump) {
             throw new IOException("the backup ends with revision %d, and the cluster had reached %d"
                     .formatted(point.revision(), state.latestRevision()));
         }
+        if (order.isAutomatic()) {
+            requireNoRival(Origin.of(repository.header(point.snapshot())).at(point.revision()), points.ends(), state);
+        }
         long highest = Math.max(new Points(repository, catalog, 0).highest(), state.latestRevision());
         return new BackupChoice(point.snapshot().generation(), point.revision(), highest - point.revision() + BUMP);
+    }
+
+    private static void requireNoRival(Position chosen, List<Points.End> ends, ClusterState state) throws IOException {
+        Optional<Points.End> rival = new DataRule(state, new BackupView(ends, "")).rivalOf(chosen);
+        if (rival.isPresent()) {
+            throw new IOException("the backup's generation %d has other data: %s"
+                    .formatted(rival.get().generation(), BackupView.describe(rival.get())));
+        }
     }
 
     private static long generationOf(long history, Repository repository, Catalog catalog) throws IOException {

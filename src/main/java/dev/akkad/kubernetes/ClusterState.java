@@ -1,7 +1,11 @@
 package dev.akkad.kubernetes;
 
+import dev.akkad.base.Bytes;
+import dev.akkad.lineage.Lineage;
+import dev.akkad.lineage.Position;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -9,23 +13,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * What must outlive all volumes: the data of the ConfigMap {@code NAME-state}. Every change is a compare-and-swap of
- * the whole, so whoever changes it has seen all that the others have written. Unknown keys are kept.
+ * What must outlive all volumes: the data of the ConfigMap {@code NAME-state}, which only the controller's account may
+ * write. Every change is a compare-and-swap of the whole. Unknown keys are kept.
  *
  * <pre>
- * status         for people
- * epoch          of the last order that was carried out; a volume of an earlier epoch must not start
- * has-run        present once a member was ready, or a volume had data
- * history        the history id, when the cluster last served
- * unseen*        since when members are ready although the controller cannot read the cluster, and if that has lasted
- * revision*      two samples of its revision, which a backup must reach
- * member.POD     the id of its member, when the cluster last served
- * removed.POD    the id of its last member that was removed
- * empty.POD      the uid of a pod that has no data, and whose init container waits
- * admitted.POD   the uid of such a pod, from when it may join until it is ready
- * order.*        an {@link Order}, the uids of the pods that must stop before it, and why it has failed
+ * status, choices  for people
+ * epoch            of the last order that was carried out
+ * begun, seed      when that was, and the uid of the seed's pod
+ * has-run          present once a member was ready, or a volume had data
+ * history*         the history's id and lineage, when the cluster last served
+ * uid              of this ConfigMap at that time; a restored copy has another
+ * unseen*          since when the controller cannot read ready members, and if that has lasted
+ * revision*        two samples of its revision, which a backup must reach
+ * member.POD       the id of its member, when the cluster last served
+ * removed.POD      the id of its last member that was removed
+ * admitted.POD     the uid of a pod that may join empty, until it is ready
+ * dismissed        the histories and epochs that an operator has decided against
+ * order.*          an {@link Order}, the uids of the pods that must stop before it, and why it has failed
+ * forcing          a pod whose data a forcing may have changed
+ * withdrawn        present while the controller must give no order
  * </pre>
  */
 final class ClusterState {
@@ -46,17 +56,30 @@ final class ClusterState {
     private static final String SAMPLED = "revision-next-time";
     private static final String MEMBER = "member.";
     private static final String REMOVED = "removed.";
-    private static final String EMPTY = "empty.";
+    private static final String CHOICES = "choices";
+    private static final String BEGUN = "begun";
+    private static final String SEED = "seed";
+    private static final String UID = "uid";
+    private static final String DISMISSED = "dismissed";
+    private static final String FORCING = "forcing";
+    private static final String WITHDRAWN = "withdrawn";
+    private static final String LINEAGE = HISTORY + "-lineage";
     private static final String ADMITTED = "admitted.";
     private static final String ORDER = "order.";
     private static final String STOPPING = ORDER + "stopping";
     private static final String PROBLEM = ORDER + "problem";
     private static final String PROBLEM_UID = ORDER + "problem-uid";
     private static final String PROBLEM_SINCE = ORDER + "problem-since";
+    private static final String DISMISSES = ORDER + "dismisses";
+    private static final int DISMISSED_MAX = 1_000;
 
     private final SortedMap<String, String> data;
 
-    ClusterState(Map<String, String> data) {
+    private final String uid;
+
+    /** @param uid of the ConfigMap */
+    ClusterState(Map<String, String> data, String uid) {
+        this.uid = uid;
         this.data = new TreeMap<>(data);
     }
 
@@ -70,6 +93,34 @@ final class ClusterState {
 
     void setStatus(String status) {
         data.put(STATUS, status);
+    }
+
+    void setChoices(String choices) {
+        forget(CHOICES);
+        if (!choices.isEmpty()) {
+            data.put(CHOICES, choices);
+        }
+    }
+
+    /** For a ConfigMap that replaces a deleted one at once, and so is no old copy. */
+    ClusterState recreated() {
+        ClusterState next = new ClusterState(data, "");
+        next.forget(UID);
+        return next;
+    }
+
+    boolean isCopy() {
+        return !data.getOrDefault(UID, uid).equals(uid);
+    }
+
+    /** In seconds. An epoch is the time of its order. */
+    long begun() {
+        return Math.max(number(BEGUN), epoch());
+    }
+
+    /** Whether this pod has just begun the cluster. */
+    boolean isSeed(String podUid) {
+        return podUid.equals(text(SEED));
     }
 
     long epoch() {
@@ -104,8 +155,13 @@ final class ClusterState {
 
     // What the cluster said when it last served.
 
-    /** @param history 0 = it has none yet */
-    void recordServing(long history, long revision, Map<String, Long> members, Instant now) {
+    void recordServing(Position position, Map<String, Long> members, Instant now) {
+        long history = position.lineage().id();
+        long revision = Math.max(position.revision(), history == history() ? latestRevision() : 0);
+        data.put(UID, uid);
+        data.put(
+                LINEAGE,
+                Base64.getEncoder().encodeToString(position.lineage().encode().unsafeArray()));
         if (history != 0 && history != history()) {
             forget(REVISION, REMOVED); // a restore gives its members the ids of the founders
             data.put(HISTORY, Long.toHexString(history));
@@ -116,7 +172,7 @@ final class ClusterState {
                 }
             });
         }
-        forget(MEMBER, UNSEEN);
+        forget(MEMBER, UNSEEN, SEED, WITHDRAWN);
         members.forEach((pod, id) -> data.put(MEMBER + pod, Long.toHexString(id)));
 
         // An idle cluster causes no write.
@@ -136,6 +192,17 @@ final class ClusterState {
         return number(NEXT_REVISION);
     }
 
+    /** When the revision was last sampled, in seconds. */
+    long sampled() {
+        return number(SAMPLED);
+    }
+
+    /** The controller of an older release records only the id. */
+    Position served() {
+        Lineage lineage = Lineage.decode(Bytes.wrap(Base64.getDecoder().decode(text(LINEAGE))));
+        return new Position(0, lineage.id() == history() ? lineage : Lineage.of(history(), 0), latestRevision());
+    }
+
     /** The ids by pod. */
     SortedMap<String, Long> members() {
         SortedMap<String, Long> members = new TreeMap<>();
@@ -150,31 +217,49 @@ final class ClusterState {
 
     // Pods without data.
 
-    boolean isEmpty(String pod, String uid) {
-        return uid.equals(text(EMPTY + pod));
-    }
-
     boolean isAdmitted(String pod, String uid) {
         return uid.equals(text(ADMITTED + pod));
     }
 
-    void reportEmpty(String pod, String uid) {
-        data.put(EMPTY + pod, uid);
-    }
-
-    void withdrawReport(String pod) {
-        data.remove(EMPTY + pod);
-    }
-
     void admit(Pod pod) {
-        withdrawReport(pod.name());
+
         data.put(ADMITTED + pod.name(), pod.uid());
     }
 
-    /** Forgets the reports and admissions of all other pods. */
-    void retainReportsOf(Collection<String> uids) {
-        under(EMPTY).values().retainAll(uids);
+    /** Forgets the admissions of all other pods. */
+    void retainAdmissionsOf(Collection<String> uids) {
+
         under(ADMITTED).values().retainAll(uids);
+    }
+
+    // Data that an operator has decided against.
+
+    /** A sole voter keeps its history's id when it is forced, so the id alone does not tell. */
+    boolean isDismissed(Holding holding) {
+        return holding.epoch() != epoch()
+                && words(DISMISSED).contains(tag(holding))
+                && (holding.history() != history() || holding.epoch() < epoch());
+    }
+
+    void dismiss(Holding holding) {
+        dismiss(List.of(tag(holding)));
+    }
+
+    private void dismiss(List<String> tags) {
+        data.put(
+                DISMISSED,
+                Stream.concat(tags.stream(), words(DISMISSED).stream())
+                        .distinct()
+                        .limit(DISMISSED_MAX)
+                        .collect(Collectors.joining(",")));
+    }
+
+    private static String tag(Holding holding) {
+        return tag(holding.history(), holding.epoch());
+    }
+
+    private static String tag(long history, long epoch) {
+        return history == 0 ? "epoch-" + epoch : Long.toHexString(history);
     }
 
     // The order.
@@ -188,7 +273,10 @@ final class ClusterState {
                         Order.Source.valueOf(text(ORDER + "source").toUpperCase(Locale.ROOT)),
                         Boolean.parseBoolean(text(ORDER + "automatic")),
                         number(ORDER + "generation"),
-                        number(ORDER + REVISION)));
+                        number(ORDER + REVISION),
+                        data.getOrDefault(ORDER + "directory", Holding.IN_PLACE),
+                        Boolean.parseBoolean(text(ORDER + "replaces")),
+                        Boolean.parseBoolean(text(ORDER + "discards-newer"))));
     }
 
     /** By the clock, so that epochs still ascend if this ConfigMap was lost. */
@@ -196,9 +284,17 @@ final class ClusterState {
         return Math.max(now.getEpochSecond(), Math.max(epoch(), number(ORDER + EPOCH)) + 1);
     }
 
-    /** Replaces any other order. */
-    void place(Order order) {
-        dropOrder();
+    /**
+     * Replaces any other order.
+     *
+     * @param known the data that it decides against, once it is carried out
+     */
+    void place(Order order, List<Holding> known) {
+        forget(ORDER, WITHDRAWN);
+        data.put(DISMISSES, known.stream().map(ClusterState::tag).distinct().collect(Collectors.joining(",")));
+        data.put(ORDER + "directory", order.directory());
+        data.put(ORDER + "replaces", Boolean.toString(order.replaces()));
+        data.put(ORDER + "discards-newer", Boolean.toString(order.discardsNewer()));
         data.put(ORDER + EPOCH, Long.toString(order.epoch()));
         data.put(ORDER + "seed", order.seed());
         data.put(ORDER + "source", order.source().word());
@@ -211,10 +307,27 @@ final class ClusterState {
         forget(ORDER);
     }
 
+    void withdrawOrder() {
+        dropOrder();
+        data.put(WITHDRAWN, "true");
+    }
+
+    boolean isWithdrawn() {
+        return data.containsKey(WITHDRAWN);
+    }
+
+    /** Empty if there is none. Such a pod could serve alone, so an order must be carried out before any starts. */
+    String forcing() {
+        return text(FORCING);
+    }
+
+    void permitForcing(String pod) {
+        data.put(FORCING, pod);
+    }
+
     /** The uids of the pods that may still run a member; absent until the controller has seen the order. */
     Optional<List<String>> stopping() {
-        return Optional.ofNullable(data.get(STOPPING))
-                .map(uids -> uids.isEmpty() ? List.of() : List.of(uids.split(",", -1)));
+        return Optional.ofNullable(data.get(STOPPING)).map(present -> words(STOPPING));
     }
 
     void setStopping(List<String> uids) {
@@ -244,10 +357,19 @@ final class ClusterState {
     }
 
     /** The seed has carried out the order. */
-    void begin(Order order) {
-        forget(ORDER, MEMBER, REMOVED, ADMITTED, HISTORY, UNSEEN);
-        withdrawReport(order.seed());
+    void begin(Order order, String seedUid, Instant now) {
+        if (!order.isAutomatic()) {
+            dismiss(words(DISMISSES));
+            dismiss(List.of(tag(history(), epoch()), tag(0, epoch())));
+        }
+        forget(ORDER, MEMBER, REMOVED, ADMITTED, HISTORY, UNSEEN, FORCING, UID);
         data.put(EPOCH, Long.toString(order.epoch()));
+        data.put(BEGUN, Long.toString(now.getEpochSecond()));
+        data.put(SEED, seedUid);
+    }
+
+    private List<String> words(String key) {
+        return text(key).isEmpty() ? List.of() : List.of(text(key).split(",", -1));
     }
 
     private void forget(String... prefixes) {

@@ -1,11 +1,11 @@
 package dev.akkad.kubernetes;
 
+import dev.akkad.lineage.Position;
 import java.util.List;
 
 /** What a linearizable read of the cluster has found. */
 sealed interface ClusterView {
-    /** @param history 0 = it has no id yet */
-    record Serving(long history, long revision, List<Member> members) implements ClusterView {}
+    record Serving(Position position, List<Member> members) implements ClusterView {}
 
     /** No majority has answered. */
     record Silent(String reason) implements ClusterView {}

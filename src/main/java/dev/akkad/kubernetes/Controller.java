@@ -10,6 +10,8 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** {@code akkadctl kubernetes control}: observes the release, and takes the steps of {@link Rules}. */
 public final class Controller {
@@ -19,6 +21,7 @@ public final class Controller {
     private final Release release;
     private final Members members;
     private final PodLog log;
+    private final BackupAccess backup;
     private final boolean wantsAuthentication;
 
     /** The epoch in which this process has found or turned authentication on. */
@@ -26,10 +29,14 @@ public final class Controller {
 
     private String published = "";
 
+    /** The state as last stored, in case that somebody deletes it. */
+    private ClusterState remembered = new ClusterState(Map.of(), "");
+
     private Controller(Session session) throws Failure, IOException {
         this.release = Release.ofThisPod();
         this.members = new Members(session.newClient(session.client().copy()));
         this.log = new PodLog(session.io());
+        this.backup = new BackupAccess(session.flags(), log);
         this.wantsAuthentication = session.flags().isSet("enable-auth");
     }
 
@@ -49,33 +56,82 @@ public final class Controller {
 
     /** Returns whether there is nothing to do. */
     private boolean step() throws IOException, RpcException, InterruptedException {
-        Release.Stored stored = release.read();
-        ClusterState state = stored.state();
-        List<Pod> pods = release.pods();
-        boolean mayServe = state.order().isEmpty() && pods.stream().anyMatch(Pod::isRunning);
-        ClusterView view = mayServe ? members.look() : new ClusterView.Silent("no member runs");
-        Rules.Step step = new Rules(state, release.scale(), pods, Instant.now()).next(view);
-        if (!stored.save()) {
+        ConfigMap stored = release.read();
+        if (!stored.exists()) {
+            if (stored.save(remembered.recreated())) {
+                log.say("created the ConfigMap " + release.name() + "-state");
+            }
             return false;
         }
+        ClusterState state = stored.state();
+        Volumes volumes = release.volumes();
+        List<Pod> pods = volumes.pods();
+        boolean mayServe = state.stopping().isEmpty() && pods.stream().anyMatch(Pod::isRunning);
+        ClusterView view = mayServe ? members.look() : new ClusterView.Silent("no member runs");
+        Rules.Step step = new Rules(state, volumes, backup::look, Instant.now()).next(view);
+        Updates updates = new Updates(state, volumes.scale(), pods, release.peers()::isReady);
+        boolean isUpdating = pods.stream().anyMatch(pod -> pod.isOutdated() && !pod.isLost());
+        boolean delaysAuthentication =
+                isUpdating && wantsAuthentication && view instanceof ClusterView.Serving && isKnownToBeOpen();
+        state.setStatus(step.status()
+                + updates.progress()
+                + (delaysAuthentication ? "; authentication is off until then" : ""));
+        String choices = step.condition() == Rules.Condition.WAITING
+                ? new Choices(volumes, new DataRule(state, backup.glance()), view instanceof ClusterView.Serving)
+                        .text(volumes.holdings(state, release.peers()::revision))
+                : "";
+        state.setChoices(choices);
+        if (!stored.save(state)) {
+            return false;
+        }
+        remembered = state;
 
         try {
             take(step);
-            if (wantsAuthentication && view instanceof ClusterView.Serving && authenticatedEpoch != state.epoch()) {
-                if (members.enableAuthentication()) {
-                    log.say("turned authentication on");
-                }
-                authenticatedEpoch = state.epoch();
+            if (isUpdating) {
+                update();
+            } else if (view instanceof ClusterView.Serving) {
+                // Not sooner: an upgrade that fails may be rolled back, and authentication would stay on.
+                authenticate(state.epoch());
             }
         } finally {
-            publish(step);
+            publish(step.condition(), state.status());
         }
-        return step.condition() == Rules.Condition.HEALTHY && step.remove().isEmpty();
+        return step.condition() == Rules.Condition.HEALTHY && step.remove().isEmpty() && !isUpdating;
+    }
+
+    /** Looks again, because the look at the cluster may have taken long. */
+    private void update() throws IOException {
+        ClusterState state = release.read().state();
+        Volumes volumes = release.volumes();
+        Optional<Pod> next = new Updates(state, volumes.scale(), volumes.pods(), release.peers()::isReady)
+                .next(release.statefulSets().isUpdatedByController());
+        if (next.isPresent()) {
+            release.replace(next.get());
+            log.say("deleted the pod " + next.get().name() + ", to update it");
+        }
+    }
+
+    private boolean isKnownToBeOpen() throws InterruptedException {
+        try {
+            return members.lacksAuthentication();
+        } catch (RpcException e) {
+            return false; // only the status needs it, so the step goes on
+        }
+    }
+
+    private void authenticate(long epoch) throws RpcException, InterruptedException {
+        if (wantsAuthentication && authenticatedEpoch != epoch) {
+            if (members.enableAuthentication()) {
+                log.say("turned authentication on");
+            }
+            authenticatedEpoch = epoch;
+        }
     }
 
     private void take(Rules.Step step) throws IOException, RpcException, InterruptedException {
         for (Pod pod : step.restart()) {
-            release.delete(pod);
+            release.restart(pod);
             log.say("deleted the pod " + pod.name() + ", so that its volume is examined again");
         }
         if (step.remove().isPresent()) {
@@ -85,11 +141,11 @@ public final class Controller {
         }
     }
 
-    private void publish(Rules.Step step) throws IOException {
-        if (!step.status().equals(published)) {
-            published = step.status();
-            log.say(step.status());
-            release.publishEvent(step.condition(), step.status());
+    private void publish(Rules.Condition condition, String status) throws IOException {
+        if (!status.equals(published)) {
+            published = status;
+            log.say(status);
+            release.publishEvent(condition, status);
         }
     }
 }

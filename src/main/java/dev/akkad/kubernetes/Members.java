@@ -9,6 +9,7 @@ import dev.akkad.client.Rpc;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.AuthCalls;
 import dev.akkad.client.Rpcs.ClusterCalls;
+import dev.akkad.lineage.Position;
 import dev.akkad.wire.pb.etcdserverpb.AuthEnableRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleAddRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleListRequest;
@@ -20,6 +21,7 @@ import dev.akkad.wire.pb.etcdserverpb.AuthUserListRequest;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import dev.akkad.wire.pb.etcdserverpb.MemberListRequest;
 import dev.akkad.wire.pb.etcdserverpb.MemberRemoveRequest;
+import dev.akkad.wire.pb.etcdserverpb.MemberUpdateRequest;
 import java.time.Duration;
 import java.util.List;
 
@@ -38,7 +40,7 @@ record Members(Client client) {
                             .toList();
             Source source = new Source(client, TIMEOUT);
             return new ClusterView.Serving(
-                    source.lineage().id(), source.position().revision(), members);
+                    new Position(0, source.lineage(), source.position().revision()), members);
         } catch (RpcException e) {
             client.failOver(Deadline.after(TIMEOUT));
             return e.isTransient() || e.isFromLearner()
@@ -57,9 +59,21 @@ record Members(Client client) {
         call(ClusterCalls.REMOVE, MemberRemoveRequest.newBuilder().setID(member.id()));
     }
 
+    /** For a sole member whose data come from another address. */
+    void moveTo(String peerUrl) throws RpcException, InterruptedException {
+        long id = call(ClusterCalls.LIST, MemberListRequest.newBuilder())
+                .getHeader()
+                .getMemberId();
+        call(ClusterCalls.UPDATE, MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(peerUrl));
+    }
+
+    boolean lacksAuthentication() throws RpcException, InterruptedException {
+        return !call(AuthCalls.STATUS, AuthStatusRequest.newBuilder()).getEnabled();
+    }
+
     /** Gives root the password with which the client logs in. Returns false if authentication was on already. */
     boolean enableAuthentication() throws RpcException, InterruptedException {
-        if (call(AuthCalls.STATUS, AuthStatusRequest.newBuilder()).getEnabled()) {
+        if (!lacksAuthentication()) {
             return false;
         }
         String password = client.settings().login().password();

@@ -10,8 +10,20 @@ import java.util.Locale;
  * @param isAutomatic whether the controller gave it, and not an operator; the seed then refuses in any doubt
  * @param generation of the backup; 0 = not chosen
  * @param revision of the backup; 0 = the newest
+ * @param directory of the survivor's volume
+ * @param replaces whether it holds even if the cluster serves
+ * @param discardsNewer whether it holds even if the backup has more than the survivor
  */
-record Order(long epoch, String seed, Source source, boolean isAutomatic, long generation, long revision) {
+record Order(
+        long epoch,
+        String seed,
+        Source source,
+        boolean isAutomatic,
+        long generation,
+        long revision,
+        String directory,
+        boolean replaces,
+        boolean discardsNewer) {
     /** What the seed begins with. */
     enum Source {
         EMPTY,
@@ -23,11 +35,15 @@ record Order(long epoch, String seed, Source source, boolean isAutomatic, long g
         }
     }
 
+    static Order automatic(long epoch, String seed, Source source) {
+        return new Order(epoch, seed, source, true, 0, 0, Holding.IN_PLACE, false, false);
+    }
+
     String describe() {
         return switch (source) {
             case EMPTY -> seed + " is to found an empty cluster";
             case BACKUP -> seed + " is to restore the backup";
-            case SURVIVOR -> seed + " is to go on alone with its data";
+            case SURVIVOR -> seed + " is to go on alone with its " + directory;
         };
     }
 }

@@ -13,7 +13,7 @@ final class PodLog {
         this.io = io;
     }
 
-    void say(String line) {
+    synchronized void say(String line) {
         if (!line.equals(last)) {
             last = line;
             io.err().println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + line);

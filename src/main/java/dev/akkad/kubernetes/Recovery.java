@@ -1,5 +1,8 @@
 package dev.akkad.kubernetes;
 
+import dev.akkad.backup.Points;
+import dev.akkad.backup.Repository;
+import dev.akkad.backup.storage.Storage;
 import dev.akkad.cli.parser.Failure;
 import dev.akkad.cli.parser.Values;
 import dev.akkad.cli.session.Session;
@@ -9,6 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** {@code akkadctl kubernetes recover}: an operator's {@link Order}. */
 public final class Recovery {
@@ -17,73 +22,169 @@ public final class Recovery {
     /** Each is five seconds long, so that an election or one silent member does not pass for a lost majority. */
     private static final int LOOKS = 3;
 
-    private Recovery() {}
+    private final Session session;
+    private final Values flags;
+    private final Release release;
+    private final BackupAccess backup;
+    private final ClusterState state;
+    private final Volumes volumes;
+
+    private Recovery(Session session) throws Failure, IOException {
+        this.session = session;
+        this.flags = session.flags();
+        this.release = Release.ofThisPod();
+        this.backup = new BackupAccess(flags, new PodLog(session.io()));
+        this.state = release.read().state();
+        this.volumes = release.volumes();
+    }
 
     public static void run(Session session) throws Failure, IOException, InterruptedException {
-        session.requireWords(1, "kubernetes recover expects one argument: a surviving pod, backup or empty");
-        Release release = Release.ofThisPod();
-        Release.Stored stored = release.read();
-        List<Pod> pods = release.pods();
-        Order order = order(session.word(0), session.flags(), stored.state(), release.scale(), pods);
-        if (stored.state().order().isEmpty() && pods.stream().anyMatch(Pod::isRunning)) {
-            requireNoMajority(new Members(session.newClient(session.client().copy())));
-            requireNoneReady(release.pods());
+        if (session.words().isEmpty() && !session.flags().isSet("yes")) {
+            new Recovery(session).listChoices();
+            return;
         }
+        session.requireWords(1, "kubernetes recover expects one argument: a surviving pod, backup or empty");
+        new Recovery(session).recover();
+    }
 
-        String plan =
-                order.describe() + ". All members stop first; the others then keep their data aside, and join it.";
-        if (!session.flags().isSet("yes")) {
+    private void listChoices() {
+        boolean isServing = volumes.pods().stream()
+                .anyMatch(pod -> pod.isReady() && release.peers().isReady(pod.name()));
+        session.io()
+                .out()
+                .print(new Choices(volumes, new DataRule(state, backup.look()), isServing)
+                        .text(volumes.holdings(state, release.peers()::revision)));
+    }
+
+    private void recover() throws Failure, IOException, InterruptedException {
+        Order order = order(session.word(0));
+        if (!order.replaces()
+                && state.order().isEmpty()
+                && volumes.pods().stream().anyMatch(Pod::isRunning)) {
+            requireNoMajority(new Members(session.newClient(session.client().copy())));
+            requireNoneReady(release.volumes().pods());
+        }
+        Map<String, List<Holding>> holdings = volumes.holdings(state, release.peers()::revision);
+        String plan = order.describe() + ". All members stop first; the others then keep their data aside, and join it."
+                + switch (order.source()) {
+                    case EMPTY -> "";
+                    case BACKUP -> checkBackup(order, holdings);
+                    case SURVIVOR -> checkSurvivor(order, holdings);
+                };
+        if (!flags.isSet("yes")) {
             session.io().out().println(plan + "\nNothing was changed; to do it, add --yes");
             return;
         }
-        long epoch = stored.state().epoch();
-        boolean isPlaced = release.update(state -> {
-            if (state.epoch() == epoch) {
-                state.place(order);
+        release.update(current -> {
+            if (current.epoch() != state.epoch()) {
+                throw new Failure(Failure.ERROR, "the cluster was recovered just now; nothing was changed");
             }
-            return state.epoch() == epoch;
+            current.place(
+                    order, holdings.values().stream().flatMap(List::stream).toList());
         });
-        if (!isPlaced) {
-            throw new Failure(Failure.ERROR, "the cluster was recovered just now; nothing was changed");
-        }
         session.io().out().println(plan);
         session.flush();
-        await(order, release, session);
+        await(order);
     }
 
-    static Order order(String word, Values flags, ClusterState state, Scale scale, List<Pod> pods) throws Failure {
-        if (scale.voters() == 0) {
+    /**
+     * The seed may be able to read what this pod cannot, as by a cloud role. A serving cluster is not stopped on that
+     * hope.
+     */
+    private String checkBackup(Order order, Map<String, List<Holding>> holdings) throws Failure, IOException {
+        String problem = backup.isConfigured() ? backup.look().problem() : "none is configured";
+        if (!problem.isEmpty() && order.replaces()) {
+            throw new Failure(Failure.ERROR, "the backup cannot be read here: " + problem);
+        } else if (!problem.isEmpty()) {
+            return "\nThe backup cannot be read here: " + problem;
+        }
+        try (Storage storage = backup.open()) {
+            BackupChoice choice = BackupChoice.of(new Repository(storage), order, state);
+            return "\nThat is revision %d of generation %d.".formatted(choice.revision(), choice.generation())
+                    + beyond(choice.revision(), holdings, "");
+        }
+    }
+
+    private String checkSurvivor(Order order, Map<String, List<Holding>> holdings) throws Failure {
+        if (!holdings.containsKey(order.seed()) && !order.replaces()) {
+            return "\nThat pod does not exist now, so its data cannot be compared with the backup.";
+        }
+        Holding data = holdings.getOrDefault(order.seed(), List.of()).stream()
+                .filter(each -> each.directory().equals(order.directory()))
+                .findAny()
+                .orElseThrow(() -> new Failure(Failure.ERROR, order.seed() + " has no " + order.directory()));
+        if (order.replaces() && !data.isRead()) {
+            throw new Failure(Failure.ERROR, "those data of " + order.seed() + " could not be read");
+        }
+        BackupView view = backup.look();
+        Optional<Points.End> newer = new DataRule(state, view).newerThan(data);
+        if (newer.isPresent() && !order.discardsNewer()) {
+            throw new Failure(
+                            Failure.ERROR,
+                            "%s has %s, but the backup has %s"
+                                    .formatted(order.seed(), data.describe(), BackupView.describe(newer.get())))
+                    .withHint("akkadctl: recover from the backup, or add --discard-newer");
+        }
+        return "\nIt has " + data.describe() + "."
+                + (view.problem().isEmpty()
+                        ? ""
+                        : "\nThe backup cannot be read here, and may have more: " + view.problem())
+                + beyond(data.position().revision() + data.unstored(), holdings, order.seed());
+    }
+
+    private static String beyond(long revision, Map<String, List<Holding>> holdings, String survivor) {
+        StringBuilder text = new StringBuilder();
+        holdings.forEach((pod, held) -> held.stream()
+                .filter(data -> !pod.equals(survivor)
+                        && data.isInPlace()
+                        && (!data.isRead() || data.position().revision() > revision))
+                .forEach(
+                        data -> text.append("\nThis decides against " + pod + ", which has " + data.describe() + ".")));
+        return text.toString();
+    }
+
+    private Order order(String word) throws Failure {
+        List<String> voters = volumes.scale().voterPods();
+        if (voters.isEmpty()) {
             throw new Failure(Failure.ERROR, "the cluster is scaled to zero");
         }
-        long epoch = state.nextEpoch(Instant.now());
-        // A pod whose node is gone would never begin. It may still seem to run, but will hardly have just reported.
-        String first = pods.stream()
-                .filter(pod -> scale.voterPods().contains(pod.name()) && !pod.isDeleted())
-                .filter(pod -> pod.isPreparing() || pod.isRunning())
-                .min(Comparator.comparing((Pod pod) -> !state.isEmpty(pod.name(), pod.uid()))
-                        .thenComparing(Pod::name))
-                .map(Pod::name)
-                .orElse(scale.voterPods().get(0));
-        if (word.equals(Order.Source.BACKUP.word())) {
-            return new Order(epoch, first, Order.Source.BACKUP, false, flags.number("generation"), flags.number("rev"));
-        } else if (flags.isGiven("generation") || flags.isGiven("rev")) {
+        Order.Source source = switch (word) {
+            case "backup" -> Order.Source.BACKUP;
+            case "empty" -> Order.Source.EMPTY;
+            default -> Order.Source.SURVIVOR;
+        };
+        if (source != Order.Source.BACKUP && (flags.isGiven("generation") || flags.isGiven("rev"))) {
             throw Failure.arguments("--generation and --rev are for a recovery from the backup");
-        } else if (word.equals(Order.Source.EMPTY.word())) {
-            return new Order(epoch, first, Order.Source.EMPTY, false, 0, 0);
-        } else if (!scale.voterPods().contains(word)) {
-            throw Failure.arguments(
-                    word + " is neither backup, empty nor one of " + String.join(", ", scale.voterPods()));
-        } else if (pods.stream().anyMatch(pod -> pod.name().equals(word) && state.isEmpty(word, pod.uid()))) {
-            throw new Failure(Failure.ERROR, word + " has no data");
+        } else if (source != Order.Source.SURVIVOR && flags.isGiven("directory")) {
+            throw Failure.arguments("--directory is for a recovery from a pod");
+        } else if (source == Order.Source.SURVIVOR && !voters.contains(word)) {
+            throw Failure.arguments(word + " is neither backup, empty nor one of " + String.join(", ", voters));
         }
-        return new Order(epoch, word, Order.Source.SURVIVOR, false, 0, 0);
+        // A pod whose node is gone would never begin. It may still seem to run, but will hardly have just reported.
+        String first = volumes.pods().stream()
+                .filter(pod -> voters.contains(pod.name()) && !pod.isDeleted())
+                .filter(pod -> pod.isPreparing() || pod.isRunning())
+                .min(Comparator.comparing((Pod pod) -> !volumes.isEmpty(pod)).thenComparing(Pod::name))
+                .map(Pod::name)
+                .orElse(voters.get(0));
+        return new Order(
+                state.nextEpoch(Instant.now()),
+                source == Order.Source.SURVIVOR ? word : first,
+                source,
+                false,
+                flags.number("generation"),
+                flags.number("rev"),
+                flags.text("directory"),
+                flags.isSet("replace"),
+                flags.isSet("discard-newer"));
     }
 
     private static void requireNoMajority(Members members) throws Failure, InterruptedException {
         for (int i = 0; i < LOOKS; i++) {
             ClusterView view = members.look();
             if (view instanceof ClusterView.Serving) {
-                throw new Failure(Failure.ERROR, "the cluster has a majority, and needs no recovery");
+                throw new Failure(Failure.ERROR, "the cluster has a majority, and needs no recovery")
+                        .withHint("akkadctl: to replace its data all the same, add --replace");
             } else if (view instanceof ClusterView.Refusing refusing) {
                 throw new Failure(
                         Failure.ERROR, "cannot tell whether the cluster has a majority: " + refusing.reason());
@@ -101,24 +202,24 @@ public final class Recovery {
         }
     }
 
-    private static void await(Order order, Release release, Session session)
-            throws Failure, IOException, InterruptedException {
+    private void await(Order order) throws Failure, IOException, InterruptedException {
         PodLog log = new PodLog(session.io());
         Deadline deadline = Deadline.after(session.flags().duration("timeout"));
         while (!deadline.isOver()) {
             Deadline.after(PAUSE).await();
-            ClusterState state = release.read().state();
-            if (state.epoch() == order.epoch() && !state.members().isEmpty()) {
-                session.io().out().println("The cluster serves again: " + state.status());
+            ClusterState current = release.read().state();
+            if (current.epoch() == order.epoch() && !current.members().isEmpty()) {
+                session.io().out().println("The cluster serves again: " + current.status());
                 return;
-            } else if (!state.problem().isEmpty()) {
-                throw new Failure(Failure.ERROR, order.describe() + ", but " + state.problem())
-                        .withHint("akkadctl: the members wait until that is mended, or until you recover otherwise");
-            } else if (state.epoch() != order.epoch()
-                    && state.order().filter(order::equals).isEmpty()) {
-                throw new Failure(Failure.ERROR, "another recovery has replaced this one");
+            } else if (!current.problem().isEmpty()) {
+                throw new Failure(Failure.ERROR, order.describe() + ", but " + current.problem())
+                        .withHint("akkadctl: the members wait until that is mended,"
+                                + " or you recover otherwise or withdraw");
+            } else if (current.epoch() != order.epoch()
+                    && current.order().filter(order::equals).isEmpty()) {
+                throw new Failure(Failure.ERROR, "this order was withdrawn or replaced, or the majority has returned");
             }
-            log.say(state.status());
+            log.say(current.status());
         }
         throw new Failure(Failure.ERROR, "the controller has not seen the cluster serve yet; the recovery goes on");
     }

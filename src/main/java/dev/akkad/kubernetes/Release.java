@@ -5,190 +5,109 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.cli.parser.Failure;
 import dev.akkad.input.Typed;
-import dev.akkad.tls.ClientTls;
-import dev.akkad.tls.TlsException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 
-/** The objects of one Helm release at the API server. */
-final class Release {
-    private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
-    private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
+/**
+ * The objects of one Helm release at the API server.
+ *
+ * @param name of the voters' StatefulSet
+ */
+record Release(Namespace namespace, String name) {
     private static final int CONFLICTS_MAX = 20;
 
-    /** Shorter than usual: a member whose pod the controller deletes has no majority to hand anything over to. */
+    /** Shorter than usual: a member that stops for a recovery has no majority to hand anything over to. */
     private static final int GRACE_SECONDS = 10;
+
+    /** Longer than the pre-stop hook waits while its member is needed. */
+    private static final int UPDATE_GRACE_SECONDS = 600;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The state as of one read. */
-    final class Stored {
-        private final ObjectNode configMap;
-        private final Map<String, String> read = new HashMap<>();
-        private final ClusterState state;
-
-        private Stored(ObjectNode configMap) {
-            this.configMap = configMap;
-            configMap
-                    .path("data")
-                    .properties()
-                    .forEach(each -> read.put(each.getKey(), each.getValue().asText()));
-            this.state = new ClusterState(read);
-        }
-
-        ClusterState state() {
-            return state;
-        }
-
-        /** Returns false, and stores nothing, if somebody else has changed the state since it was read. */
-        boolean save() throws IOException {
-            if (state.data().equals(read)) {
-                return true;
-            }
-            configMap.set("data", JSON.valueToTree(state.data()));
-            try {
-                api.replace(statePath(), configMap.toString());
-                return true;
-            } catch (ApiClient.Refusal e) {
-                requireStatus(e, ApiClient.Refusal.CONFLICT);
-                return false;
-            }
-        }
+    @FunctionalInterface
+    interface Change {
+        void apply(ClusterState state) throws Failure;
     }
 
-    private final ApiClient api;
-    private final String namespace;
-    private final String name;
-
-    private Release(ApiClient api, String namespace, String name) {
-        this.api = api;
-        this.namespace = namespace;
-        this.name = name;
-    }
-
-    /** The release that this pod belongs to. */
     static Release ofThisPod() throws Failure, IOException {
-        String name = variable("AKKAD_STATEFULSET");
-        String host = variable("KUBERNETES_SERVICE_HOST");
-        String server =
-                "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + variable("KUBERNETES_SERVICE_PORT");
-        try {
-            ClientTls tls = new ClientTls(ACCOUNT.resolve("ca.crt"), null, null, false);
-            return new Release(
-                    new ApiClient(server, tls::sockets, Release::token, SILENCE_MAX),
-                    Files.readString(ACCOUNT.resolve("namespace")).strip(),
-                    name);
-        } catch (TlsException e) {
-            throw new Failure(Failure.BAD_CONNECTION, e.text());
-        }
+        String name = Namespace.variable("AKKAD_STATEFULSET");
+        return new Release(Namespace.ofThisPod(), name);
     }
 
-    static String variable(String name) throws Failure {
-        String value = Typed.environment().getOrDefault(name, "");
-        if (value.isEmpty()) {
-            throw new Failure(Failure.ERROR, name + " is not set")
-                    .withHint("akkadctl: this command runs in the pods of akkad's Helm chart; see docs/HELM.md");
-        }
-        return value;
+    ConfigMap read() throws IOException {
+        return ConfigMap.read(namespace, name + "-state");
     }
 
-    /** The kubelet renews it every hour. */
-    private static String token() {
-        try {
-            return Files.readString(ACCOUNT.resolve("token")).strip();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    /** Under the manifests of an older release, members may write only the state's. */
+    ConfigMap readReports() throws IOException {
+        return ConfigMap.read(namespace, Typed.environment().getOrDefault("AKKAD_REPORTS", name + "-state"));
     }
 
-    Stored read() throws IOException {
-        return new Stored((ObjectNode) JSON.readTree(api.get(statePath())));
-    }
-
-    /** Applies the change to the current state, and again after each conflict. Returns its last result. */
-    <T> T update(Function<ClusterState, T> change) throws IOException {
+    /** Applies the change to the current state, and again after each conflict. */
+    void update(Change change) throws Failure, IOException {
         for (int i = 0; i < CONFLICTS_MAX; i++) {
-            Stored stored = read();
-            T result = change.apply(stored.state());
-            if (stored.save()) {
-                return result;
+            ConfigMap stored = read();
+            ClusterState state = stored.state();
+            change.apply(state);
+            if (stored.save(state)) {
+                return;
             }
         }
         throw new IOException("the ConfigMap " + name + "-state keeps changing");
     }
 
-    private String statePath() {
-        return core("configmaps/" + name + "-state");
+    Peers peers() {
+        return new Peers(name);
     }
 
-    Scale scale() throws IOException {
-        return new Scale(name, size(name), size(name + Scale.REPLICA_SUFFIX));
-    }
-
-    /** 0 if it does not exist. */
-    private int size(String set) throws IOException {
-        try {
-            return statefulSet(set).at("/spec/replicas").asInt();
-        } catch (ApiClient.Refusal e) {
-            requireStatus(e, ApiClient.Refusal.NOT_FOUND);
-            return 0;
-        }
+    StatefulSets statefulSets() throws IOException {
+        return new StatefulSets(name, statefulSet(name), statefulSet(name + Scale.REPLICA_SUFFIX));
     }
 
     private JsonNode statefulSet(String set) throws IOException {
-        return JSON.readTree(api.get("/apis/apps/v1/namespaces/" + namespace + "/statefulsets/" + set));
+        return namespace.find("statefulsets/" + set);
     }
 
-    List<Pod> pods() throws IOException {
+    Volumes volumes() throws IOException {
+        Map<String, Report> reports = Report.allIn(readReports().data());
+        JsonNode items = namespace
+                .find("pods?labelSelector=app.kubernetes.io/name+in+(akkad,akkad-replica)")
+                .path("items");
+        StatefulSets sets = statefulSets(); // later, or a pod of the next template would seem outdated
         List<Pod> pods = new ArrayList<>();
-        String path = core("pods?labelSelector=app.kubernetes.io/name+in+(akkad,akkad-replica)");
-        for (JsonNode pod : JSON.readTree(api.get(path)).path("items")) {
+        for (JsonNode pod : items) {
             if (Scale.isPodOf(name, pod.at("/metadata/name").asText())) {
-                pods.add(pod(pod));
+                pods.add(sets.pod(pod));
+            }
+        }
+        return new Volumes(namespace.name(), sets.scale(), pods, reports);
+    }
+
+    /** By their names, because a member may list no pods. */
+    List<Pod> voters(StatefulSets sets) throws IOException {
+        List<Pod> pods = new ArrayList<>();
+        for (String pod : sets.scale().voterPods()) {
+            if (namespace.find("pods/" + pod) instanceof ObjectNode found) {
+                pods.add(sets.pod(found));
             }
         }
         return pods;
     }
 
-    private static Pod pod(JsonNode pod) {
-        JsonNode member = find(pod.at("/status/containerStatuses"), "name", "akkad");
-        return new Pod(
-                pod.at("/metadata/name").asText(),
-                pod.at("/metadata/uid").asText(),
-                pod.path("metadata").has("deletionTimestamp"),
-                find(pod.at("/status/initContainerStatuses"), "name", "prepare")
-                        .path("state")
-                        .has("running"),
-                member.path("state").has("running"),
-                // Unlike the container's status, this is also cleared when the node is lost.
-                find(pod.at("/status/conditions"), "type", "Ready")
-                        .path("status")
-                        .asText()
-                        .equals("True"),
-                member.at("/lastState/terminated/exitCode").asInt(-1) == 0);
+    void restart(Pod pod) throws IOException {
+        delete(pod, GRACE_SECONDS);
     }
 
-    private static JsonNode find(JsonNode list, String field, String value) {
-        for (JsonNode element : list) {
-            if (element.path(field).asText().equals(value)) {
-                return element;
-            }
-        }
-        return JSON.missingNode();
+    void replace(Pod pod) throws IOException {
+        delete(pod, pod.isRunning() ? UPDATE_GRACE_SECONDS : GRACE_SECONDS);
     }
 
-    void delete(Pod pod) throws IOException {
-        api.delete(core("pods/" + pod.name()), pod.uid(), GRACE_SECONDS);
+    private void delete(Pod pod, int graceSeconds) throws IOException {
+        namespace.api().delete(namespace.absolute("pods/" + pod.name()), pod.uid(), graceSeconds);
     }
 
     /** Shown by {@code kubectl describe statefulset}. */
@@ -205,19 +124,9 @@ final class Release {
         event.putObject("involvedObject")
                 .put("apiVersion", "apps/v1")
                 .put("kind", "StatefulSet")
-                .put("namespace", namespace)
+                .put("namespace", namespace.name())
                 .put("name", name)
                 .put("uid", statefulSet(name).at("/metadata/uid").asText());
-        api.create(core("events"), event.toString());
-    }
-
-    private String core(String resource) {
-        return "/api/v1/namespaces/" + namespace + "/" + resource;
-    }
-
-    private static void requireStatus(ApiClient.Refusal refusal, int expected) throws ApiClient.Refusal {
-        if (refusal.status() != expected) {
-            throw refusal;
-        }
+        namespace.api().create(namespace.absolute("events"), event.toString());
     }
 }

@@ -11,13 +11,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The controller's next step. Pure: it changes only the given state, which must be stored before anything is done.
  *
- * @param state read before all else, so that the pods and the cluster are seen later than every report in it
+ * @param state read before all else, and the reports before the pods
+ * @param backup is asked only where data wait
  */
-record Rules(ClusterState state, Scale scale, List<Pod> pods, Instant now) {
+record Rules(ClusterState state, Volumes volumes, Supplier<BackupView> backup, Instant now) {
     /** For how long a seed's pod tries again, before it is replaced. */
     static final Duration SEED_PATIENCE = Duration.ofMinutes(1);
 
@@ -48,14 +50,18 @@ record Rules(ClusterState state, Scale scale, List<Pod> pods, Instant now) {
     }
 
     Step next(ClusterView view) {
-        state.retainReportsOf(
+        state.retainAdmissionsOf(
                 where(pod -> !pod.isReady()).stream().map(Pod::uid).toList());
-        boolean isAnyReady = !where(pod -> pod.isReady() && !pod.isDeleted()).isEmpty();
-        if (isAnyReady) {
+        boolean isAnyReady = !where(Pod::isAvailable).isEmpty();
+        if (isAnyReady || !waitingData().isEmpty()) {
             state.markAsRun();
         }
         if (isAnyReady && !(view instanceof ClusterView.Serving)) {
             state.recordUnseen(now);
+        }
+
+        if (state.order().filter(order -> isVoid(order, view)).isPresent()) {
+            state.dropOrder();
         }
 
         Step step;
@@ -65,8 +71,8 @@ record Rules(ClusterState state, Scale scale, List<Pod> pods, Instant now) {
             step = keep(serving);
         } else if (view instanceof ClusterView.Refusing refusing) {
             step = keepUnseen(refusing.reason(), isAnyReady);
-        } else if (isAnyReady && state.hasServedUnseen()) {
-            step = keepUnseen(((ClusterView.Silent) view).reason(), true);
+        } else if (isAnyReady && state.hasServedUnseen() || isMajorityReady()) {
+            step = keepUnseen(((ClusterView.Silent) view).reason(), state.hasServedUnseen());
         } else {
             step = revive();
         }
@@ -74,16 +80,33 @@ record Rules(ClusterState state, Scale scale, List<Pod> pods, Instant now) {
         return step;
     }
 
+    /** A majority, or a volume, may have returned since the order was given. */
+    private boolean isVoid(Order order, ClusterView view) {
+        return state.forcing().isEmpty()
+                && (view instanceof ClusterView.Serving && !order.replaces()
+                        || order.isAutomatic() && hasDataThatCount());
+    }
+
+    private boolean isMajorityReady() {
+        return where(pod -> pod.isAvailable() && scale().isVoter(pod.name())).size()
+                > Math.max(
+                                scale().voters(),
+                                state.members().keySet().stream()
+                                        .filter(scale()::isVoter)
+                                        .count())
+                        / 2;
+    }
+
     private Step keep(ClusterView.Serving cluster) {
         Map<String, Long> members = new TreeMap<>();
         cluster.members().stream()
-                .filter(member -> Scale.isPodOf(scale.name(), member.pod()))
+                .filter(member -> Scale.isPodOf(scale().name(), member.pod()))
                 .forEach(member -> members.put(member.pod(), member.id()));
-        state.recordServing(cluster.history(), cluster.revision(), members, now);
-        admitEmptyPods();
+        state.recordServing(cluster.position(), members, now);
+        admitPods();
 
         List<ClusterView.Member> leaving = cluster.members().stream()
-                .filter(member -> scale.isScaledAway(member.pod()))
+                .filter(member -> scale().isScaledAway(member.pod()))
                 .sorted(Comparator.comparing(ClusterView.Member::pod).reversed())
                 .toList();
         // As when the size was changed twice in quick succession: its member exits at every start.
@@ -97,11 +120,11 @@ record Rules(ClusterState state, Scale scale, List<Pod> pods, Instant now) {
                 .filter(ClusterView.Member::isVoter)
                 .map(ClusterView.Member::pod)
                 .toList();
-        int ready = where(pod -> pod.isReady() && !pod.isDeleted() && voters.contains(pod.name()))
-                .size();
+        int ready =
+                where(pod -> pod.isAvailable() && voters.contains(pod.name())).size();
         int spare = ready - (voters.size() / 2 + 1);
-        List<String> joining = new ArrayList<>(scale.pods());
-        joining.removeIf(pod -> scale.voterPods().contains(pod) ? voters.contains(pod) : members.containsKey(pod));
+        List<String> joining = new ArrayList<>(scale().pods());
+        joining.removeIf(pod -> scale().voterPods().contains(pod) ? voters.contains(pod) : members.containsKey(pod));
         String status = "%d of %d voters are ready, so %s%s%s"
                 .formatted(
                         ready,
@@ -111,39 +134,67 @@ record Rules(ClusterState state, Scale scale, List<Pod> pods, Instant now) {
                         listed(
                                 "; leaving: ",
                                 leaving.stream().map(ClusterView.Member::pod).toList()));
+        String warning = warning(cluster);
+        Condition condition = spare > 0 ? Condition.HEALTHY : Condition.FRAGILE;
         return new Step(
-                spare > 0 ? Condition.HEALTHY : Condition.FRAGILE,
-                status,
+                warning.isEmpty() ? condition : Condition.WAITING,
+                status + warning,
                 removed,
                 leaving.stream().findFirst());
     }
 
+    private String warning(ClusterView.Serving cluster) {
+        List<String> warnings = new ArrayList<>(doubts());
+        if (state.history() != 0 && cluster.position().revision() < state.latestRevision()) {
+            warnings.add("the revision has gone back from " + state.latestRevision());
+        }
+        return warnings.isEmpty() ? "" : "; " + String.join("; ", warnings) + "; to decide, see " + advice();
+    }
+
     /** A lost volume must be replaced even while the controller's password or certificate is wrong. */
-    private Step keepUnseen(String reason, boolean isAnyReady) {
-        if (isAnyReady) {
-            admitEmptyPods();
+    private Step keepUnseen(String reason, boolean admits) {
+        if (admits) {
+            admitPods();
         }
         return Step.of(Condition.UNAVAILABLE, "the controller cannot read the cluster: " + reason);
     }
 
-    private void admitEmptyPods() {
-        where(pod -> isEmpty(pod) && isWanted(pod)).forEach(state::admit);
+    /** Those without data, and those whose data the serving cluster has replaced. */
+    private void admitPods() {
+        DataRule rule = new DataRule(state, BackupView.NONE);
+        where(pod -> isWanted(pod)
+                        && volumes.waiting(pod)
+                                .filter(report -> report.inPlace().stream()
+                                        .allMatch(data -> rule.judge(data).standing() == DataRule.Standing.OBSOLETE))
+                                .isPresent())
+                .forEach(state::admit);
     }
 
     /** Without a majority. */
     private Step revive() {
-        if (scale.voters() == 0) {
+        if (scale().voters() == 0) {
             return Step.of(Condition.STOPPED, "the cluster is scaled to zero, and keeps its members");
         }
         SortedSet<String> withData = withData();
-        if (withData.isEmpty()) {
+        if (withData.isEmpty() && (state.isWithdrawn() || hasDataThatCount())) {
+            return Step.of(
+                    Condition.WAITING,
+                    (state.isWithdrawn() ? "the order was withdrawn" : "data lie aside that the backup may lack")
+                            + "; to decide, see " + advice());
+        } else if (withData.isEmpty()) {
             Order.Source source = state.hasRun() ? Order.Source.BACKUP : Order.Source.EMPTY;
-            Order order = new Order(state.nextEpoch(now), scale.voterPods().get(0), source, true, 0, 0);
-            state.place(order);
+            Order order =
+                    Order.automatic(state.nextEpoch(now), scale().voterPods().get(0), source);
+            state.place(order, List.of());
             return carryOut(order);
         }
         List<String> empty = where(this::isEmpty).stream().map(Pod::name).toList();
-        if (!state.hasRun()) {
+        boolean isSeedStarting = !where(pod -> state.isSeed(pod.uid())).isEmpty();
+        if (!doubts().isEmpty() && !isSeedStarting) {
+            return Step.of(
+                    Condition.WAITING,
+                    "no majority answers; " + String.join("; ", doubts()) + "; to decide, see " + advice());
+        } else if (!state.hasRun()) {
             return Step.of(Condition.FOUNDING, listed("no cluster serves yet; waiting for ", List.copyOf(withData)));
         } else if (state.epoch() > 0 && state.members().isEmpty()) {
             return Step.of(Condition.FOUNDING, listed("the cluster begins; waiting for ", List.copyOf(withData)));
@@ -153,7 +204,7 @@ record Rules(ClusterState state, Scale scale, List<Pod> pods, Instant now) {
         List<Pod> admitted = where(pod -> isAdmitted(pod) && !pod.isDeleted());
         boolean areAllNew = admitted.stream().map(Pod::name).toList().containsAll(withData);
         List<String> absent =
-                state.members().keySet().stream().filter(scale::isScaledAway).toList();
+                state.members().keySet().stream().filter(scale()::isScaledAway).toList();
         String status = "no majority answers%s%s; if the data are lost for good, see %s"
                 .formatted(
                         listed("; without data: ", empty),
@@ -165,7 +216,7 @@ record Rules(ClusterState state, Scale scale, List<Pod> pods, Instant now) {
     /** The seed begins once no pod can run a member. Pods that come later see the order before they start one. */
     private Step carryOut(Order order) {
         List<Pod> stopping = state.stopping()
-                .map(uids -> where(pod -> uids.contains(pod.uid())))
+                .map(uids -> where(pod -> uids.contains(pod.uid()) || pod.isRunning()))
                 .orElseGet(() -> where(pod ->
                         !isEmpty(pod) || !order.isAutomatic() && pod.name().equals(order.seed())));
         state.setStopping(stopping.stream().map(Pod::uid).toList());
@@ -178,6 +229,11 @@ record Rules(ClusterState state, Scale scale, List<Pod> pods, Instant now) {
                     Optional.empty());
         }
         List<Pod> seed = where(pod -> pod.name().equals(order.seed()) && !pod.isDeleted());
+        if (seed.stream().anyMatch(pod -> hasCarriedOut(order, pod))) {
+            state.begin(order, seed.get(0).uid(), now);
+            return Step.of(Condition.FOUNDING, "the cluster begins; waiting for " + order.seed());
+        }
+        seed.forEach(pod -> volumes.waiting(pod).ifPresent(report -> follow(order, report)));
         if (!state.problem().isEmpty()) {
             // Only a new pod gets a corrected spec or variable, and no rollout reaches a seed that is not ready.
             return new Step(
@@ -190,28 +246,94 @@ record Rules(ClusterState state, Scale scale, List<Pod> pods, Instant now) {
         }
         return Step.of(
                 state.hasRun() ? Condition.RECOVERING : Condition.FOUNDING,
-                order.describe() + (seed.stream().anyMatch(Pod::isPreparing) ? "" : ", once its pod runs"));
+                order.describe()
+                        + (seed.stream().anyMatch(Pod::isPreparing) ? "" : ", once its pod runs")
+                        + (order.isAutomatic() ? listed("; waiting for ", List.copyOf(withData())) : ""));
+    }
+
+    private boolean hasCarriedOut(Order order, Pod seed) {
+        return volumes.waiting(seed)
+                        .filter(report -> report.attempt().equals(new Report.Attempt(order.epoch(), "")))
+                        .isPresent()
+                && (!order.isAutomatic() || withData().isEmpty());
+    }
+
+    private void follow(Order order, Report seed) {
+        String problem =
+                seed.attempt().epoch() == order.epoch() ? seed.attempt().problem() : "";
+        if (order.source() == Order.Source.SURVIVOR && !state.forcing().equals(order.seed())) {
+            problem = objection(order, seed);
+            if (problem.isEmpty()) {
+                state.permitForcing(order.seed());
+            }
+        }
+        if (problem.isEmpty()) {
+            state.clearProblem();
+        } else {
+            state.setProblem(problem, seed.uid(), now);
+        }
+    }
+
+    /** Why the survivor must not be forced, now that its volume is known; may be empty. */
+    private String objection(Order order, Report seed) {
+        Optional<Holding> data = seed.holdings().stream()
+                .filter(each -> each.directory().equals(order.directory()) && each.isRead())
+                .findAny();
+        if (data.isEmpty()) {
+            return "its volume has no readable " + order.directory();
+        }
+        return order.discardsNewer()
+                ? ""
+                : new DataRule(state, backup.get())
+                        .newerThan(data.get())
+                        .map(end -> "the backup has more: " + BackupView.describe(end))
+                        .orElse("");
+    }
+
+    private List<Holding> waitingData() {
+        return volumes.pods().stream()
+                .flatMap(pod -> volumes.waiting(pod).stream())
+                .flatMap(report -> report.holdings().stream())
+                .toList();
+    }
+
+    private boolean hasDataThatCount() {
+        return waitingData().stream().anyMatch(data -> new DataRule(state, backup.get()).forbidsAutomaticOrder(data));
+    }
+
+    private List<String> doubts() {
+        return where(pod -> !isAdmitted(pod)).stream()
+                .flatMap(pod -> volumes
+                        .waiting(pod)
+                        .filter(report -> !report.doubt().isEmpty())
+                        .map(report -> pod.name() + " " + report.doubt())
+                        .stream())
+                .toList();
     }
 
     private String advice() {
-        return "kubectl exec deployment/" + scale.name() + "-controller -- akkadctl kubernetes recover --help";
+        return volumes.command("recover");
+    }
+
+    private Scale scale() {
+        return volumes.scale();
     }
 
     /** The pods that may have data, whether or not they exist now. */
     private SortedSet<String> withData() {
-        SortedSet<String> names = new TreeSet<>(scale.pods());
+        SortedSet<String> names = new TreeSet<>(scale().pods());
         names.addAll(state.members().keySet());
-        pods.forEach(pod -> names.add(pod.name()));
+        volumes.pods().forEach(pod -> names.add(pod.name()));
         where(pod -> isEmpty(pod) && !pod.isDeleted()).forEach(pod -> names.remove(pod.name()));
         return names;
     }
 
     private boolean isWanted(Pod pod) {
-        return !pod.isDeleted() && scale.pods().contains(pod.name());
+        return !pod.isDeleted() && scale().pods().contains(pod.name());
     }
 
     private boolean isEmpty(Pod pod) {
-        return state.isEmpty(pod.name(), pod.uid());
+        return volumes.isEmpty(pod) && !isAdmitted(pod) && !state.isSeed(pod.uid());
     }
 
     private boolean isAdmitted(Pod pod) {
@@ -219,7 +341,7 @@ record Rules(ClusterState state, Scale scale, List<Pod> pods, Instant now) {
     }
 
     private List<Pod> where(Predicate<Pod> condition) {
-        return pods.stream().filter(condition).toList();
+        return volumes.pods().stream().filter(condition).toList();
     }
 
     private static String listed(String lead, List<String> names) {

@@ -23,6 +23,10 @@ record Scale(String name, int voters, int replicas) {
         return pods(name, voters).toList();
     }
 
+    boolean isVoter(String pod) {
+        return !pod.startsWith(name + REPLICA_SUFFIX + "-");
+    }
+
     List<String> pods() {
         return Stream.concat(pods(name, voters), pods(name + REPLICA_SUFFIX, replicas))
                 .toList();

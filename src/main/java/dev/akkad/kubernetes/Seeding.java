@@ -2,7 +2,6 @@ package dev.akkad.kubernetes;
 
 import dev.akkad.backup.Repository;
 import dev.akkad.backup.storage.Storage;
-import dev.akkad.backup.storage.Targets;
 import dev.akkad.cli.parser.Failure;
 import dev.akkad.cli.parser.Flag;
 import dev.akkad.cli.parser.Values;
@@ -17,9 +16,6 @@ import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.StartupException;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +32,6 @@ final class Seeding {
     private static final String JAVA_OPTIONS = "AKKAD_JAVA_OPTS";
     private static final Duration START_MAX = Duration.ofMinutes(10);
     private static final Duration POLL = Duration.ofMillis(200);
-    private static final int HEALTH_MILLIS_MAX = 10_000;
 
     private final Values flags;
     private final Client client;
@@ -44,10 +39,15 @@ final class Seeding {
     private final List<String> memberFlags;
     private final ServerSettings member;
 
-    /** Empty = there is no backup. */
-    private final String target = Typed.environment().getOrDefault("BACKUP_TARGET", "");
+    private final BackupAccess backup;
 
-    Seeding(Session session, PodLog log) throws Failure {
+    @FunctionalInterface
+    private interface Work {
+        void doWith(Members alone) throws RpcException, InterruptedException;
+    }
+
+    Seeding(Session session, BackupAccess backup, PodLog log) throws Failure {
+        this.backup = backup;
         this.flags = session.flags();
         this.client = session.newClient(session.client().at(List.of(Address.parse(PRIVATE_URL))));
         this.log = log;
@@ -57,6 +57,10 @@ final class Seeding {
         } catch (StartupException e) {
             throw Failure.arguments(e.text());
         }
+    }
+
+    String peerUrl() {
+        return member.peer().advertiseUrls().get(0).text();
     }
 
     Volume volume() {
@@ -69,30 +73,42 @@ final class Seeding {
         switch (order.source()) {
             case EMPTY -> found(order, directory);
             case BACKUP -> restore(order, state, directory);
-            case SURVIVOR -> {
-                if (!volume().hasData()) {
-                    throw new IOException("its volume has no data");
-                }
-                runMember(List.of("--force-new-cluster"), false);
-            }
+            case SURVIVOR -> force(order);
         }
         Volume.setEpoch(directory, order.epoch());
     }
 
+    private void force(Order order) throws IOException, InterruptedException {
+        volume().bringBack(order.directory(), order.epoch());
+        Holding data = volume().read(volume().holdings().stream()
+                .filter(Holding::isInPlace)
+                .findAny()
+                .orElseThrow());
+        runMember(List.of("--force-new-cluster"), alone -> {
+            if (data.isFromElsewhereThan(Peers.hostOf(peerUrl()))) {
+                alone.moveTo(peerUrl());
+            }
+        });
+    }
+
     private void found(Order order, Path directory) throws IOException, InterruptedException {
-        if (order.isAutomatic() && (flags.isSet("has-backup") || !target.isEmpty())) {
-            try (Storage storage = openBackup()) {
+        if (order.isAutomatic() && backup.isConfigured()) {
+            try (Storage storage = backup.open()) {
                 if (!new Repository(storage).catalog().all().isEmpty()) {
                     throw new IOException(storage + " holds a backup, so a cluster has run before");
                 }
             }
         }
-        runMember(alone(directory), flags.isSet("enable-auth"));
+        runMember(alone(directory), alone -> {
+            if (flags.isSet("enable-auth")) {
+                boolean unused = alone.enableAuthentication();
+            }
+        });
     }
 
     private void restore(Order order, ClusterState state, Path directory) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("akkadutl", "backup", "restore", target));
-        try (Storage storage = openBackup()) {
+        List<String> command = new ArrayList<>(List.of("akkadutl", "backup", "restore", backup.target()));
+        try (Storage storage = backup.open()) {
             command.addAll(
                     BackupChoice.of(new Repository(storage), order, state).flags());
         }
@@ -120,31 +136,16 @@ final class Seeding {
         }
     }
 
-    private Storage openBackup() throws IOException {
-        if (target.isEmpty()) {
-            throw new IOException(
-                    flags.isSet("has-backup")
-                            ? "the backup's secret has no BACKUP_TARGET, or is missing"
-                            : "no backup is configured");
-        }
-        try {
-            return Targets.open(target, flags, log::say);
-        } catch (Failure e) {
-            throw new IOException(e.text(), e);
-        }
-    }
-
     /** A later flag replaces an earlier one. */
     private List<String> alone(Path directory) {
         return List.of(
                 "--data-dir=" + directory,
                 "--initial-cluster-state=new",
-                "--initial-cluster=" + member.name() + "="
-                        + member.peer().advertiseUrls().get(0).text());
+                "--initial-cluster=" + member.name() + "=" + peerUrl());
     }
 
     /** Until it has a leader. */
-    private void runMember(List<String> more, boolean enablesAuthentication) throws IOException, InterruptedException {
+    private void runMember(List<String> more, Work work) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("akkad").inheritIO();
         builder.command().addAll(memberFlags);
         builder.command().addAll(more);
@@ -153,37 +154,21 @@ final class Seeding {
         Process process = builder.start();
         try {
             Deadline deadline = Deadline.after(START_MAX);
-            while (!isHealthy()) {
+            while (Peers.get(HEALTH).isEmpty()) {
                 if (!process.isAlive() || deadline.isOver()) {
                     throw new IOException("its member did not start; see the log of its init container");
                 }
                 Deadline.after(POLL).await();
             }
-            if (enablesAuthentication) {
-                boolean unused = new Members(client).enableAuthentication();
-            }
+            work.doWith(new Members(client));
         } catch (RpcException e) {
-            throw new IOException("authentication cannot be turned on: " + e.getMessage(), e);
+            throw new IOException("its member has refused a call: " + e.getMessage(), e);
         } finally {
             process.destroy();
             process.waitFor();
         }
         if (process.exitValue() != 0) {
             throw new IOException("its member exited with code " + process.exitValue());
-        }
-    }
-
-    private static boolean isHealthy() {
-        try {
-            var request = (HttpURLConnection) URI.create(HEALTH).toURL().openConnection(Proxy.NO_PROXY);
-            request.setReadTimeout(HEALTH_MILLIS_MAX);
-            try {
-                return request.getResponseCode() == HttpURLConnection.HTTP_OK;
-            } finally {
-                request.disconnect();
-            }
-        } catch (IOException notYet) {
-            return false;
         }
     }
 }

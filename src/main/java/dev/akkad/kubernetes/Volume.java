@@ -1,12 +1,25 @@
 package dev.akkad.kubernetes;
 
+import dev.akkad.backup.StoredData;
+import dev.akkad.base.Bytes;
+import dev.akkad.lineage.Lineage;
+import dev.akkad.lineage.Position;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.store.DataDir;
+import dev.akkad.store.OfflineStore;
 import dev.akkad.store.directory.RebuildFiles;
 import dev.akkad.store.level.Directories;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A member's volume. Each change is one rename, so the init container may be killed at any moment.
@@ -84,6 +97,78 @@ record Volume(Path data) {
             keepFromBefore(epoch);
         }
         Directories.rename(beside("next"), data);
+    }
+
+    /** The data in place, and those aside, without reading their stores. */
+    List<Holding> holdings() throws IOException {
+        List<Holding> holdings = new ArrayList<>();
+        String name = data.getFileName().toString();
+        for (Path directory :
+                Directories.named(data.resolveSibling("."), Pattern.quote(name) + "(?!\\.next$)([._-].*)?")) {
+            Volume held = new Volume(directory);
+            if (Files.isDirectory(directory) && held.hasData()) {
+                holdings.add(new Holding(
+                        Holding.IN_PLACE + directory.getFileName().toString().substring(name.length()),
+                        held.epoch(),
+                        held.memberId(),
+                        "",
+                        Position.of(Lineage.UNKNOWN),
+                        0,
+                        lastWrite(directory)));
+            }
+        }
+        return holdings;
+    }
+
+    private static Instant lastWrite(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return Instant.ofEpochMilli(files.map(Path::toFile)
+                    .filter(file -> file.isFile() && !file.getName().equals("lock"))
+                    .mapToLong(File::lastModified)
+                    .max()
+                    .orElse(0));
+        }
+    }
+
+    /** Adds what its store and its journal say. */
+    Holding read(Holding holding) throws IOException {
+        Path directory = pathOf(holding.directory());
+        if (!DataDir.isFounded(directory)) {
+            throw new IOException("it has no member's identity");
+        }
+        try (OfflineStore offline = new OfflineStore(directory)) {
+            MachineStore store = offline.storeWithoutValues();
+            Bytes own = store.get(MachineStore.Bucket.MEMBERS, Bytes.utf8(Long.toHexString(holding.member())));
+            return new Holding(
+                    holding.directory(),
+                    holding.epoch(),
+                    holding.member(),
+                    own == null
+                            ? ""
+                            : Peers.hostOf(MemberRecord.decode(own).peerUrls().get(0)),
+                    StoredData.positionOf(store),
+                    StoredData.unstoredCommands(offline),
+                    holding.time());
+        }
+    }
+
+    /** Puts data that lie aside in place. After a crash, the next call goes on. */
+    void bringBack(String directory, long epoch) throws IOException {
+        Path aside = pathOf(directory);
+        if (!aside.equals(data) && new Volume(aside).hasData()) {
+            setEpoch(aside, epoch);
+            if (Files.exists(data)) {
+                keepFromBefore(epoch);
+            }
+            Directories.rename(aside, data);
+        }
+        if (!hasData() || !aside.equals(data) && epoch() != epoch) {
+            throw new IOException("its volume has no " + directory);
+        }
+    }
+
+    private Path pathOf(String directory) {
+        return data.resolveSibling(data.getFileName() + directory.substring(Holding.IN_PLACE.length()));
     }
 
     private Path beside(String suffix) {

@@ -1,5 +1,10 @@
 package dev.akkad.kubernetes;
 
+import static dev.akkad.kubernetes.Examples.NOW;
+import static dev.akkad.kubernetes.Examples.OTHER;
+import static dev.akkad.kubernetes.Examples.OURS;
+import static dev.akkad.kubernetes.Examples.at;
+import static dev.akkad.kubernetes.Examples.order;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,14 +19,15 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BackupChoiceTest {
-    private static final long OURS = 0x11;
-    private static final long OTHER = 0x22;
-    private static final Order AUTOMATIC = new Order(1, "a-0", Order.Source.BACKUP, true, 0, 0);
-    private static final Order OPERATORS = new Order(1, "a-0", Order.Source.BACKUP, false, 0, 0);
 
-    private final ClusterState state = new ClusterState(Map.of());
+    private static final Order AUTOMATIC = Order.automatic(1, "a-0", Order.Source.BACKUP);
+    private static final Order OPERATORS = order("a-0", Order.Source.BACKUP);
+
+    private final ClusterState state = new ClusterState(Map.of(), "uid");
 
     @TempDir
     Path directory;
@@ -45,7 +51,7 @@ final class BackupChoiceTest {
         Instant time = Instant.EPOCH;
         for (long revision : revisions) {
             time = time.plus(ClusterState.SAMPLE_INTERVAL);
-            state.recordServing(OURS, revision, Map.of(), time);
+            state.recordServing(at(OURS, revision), Map.of(), time);
         }
     }
 
@@ -53,6 +59,7 @@ final class BackupChoiceTest {
     void theClustersOwnHistoryIsRestoredPastEveryRevisionThatAClientMayHaveSeen() throws IOException {
         store(1, OURS, 100);
         store(2, OTHER, 5_000);
+        state.begin(OPERATORS, "seed", NOW);
         sawRevisions(90, 120);
 
         assertThat(BackupChoice.of(repository(), AUTOMATIC, state))
@@ -77,5 +84,16 @@ final class BackupChoiceTest {
         assertThatThrownBy(() -> BackupChoice.of(repository(), AUTOMATIC, state))
                 .hasMessage("the backup ends with revision 100, and the cluster had reached 3000000000");
         assertThat(BackupChoice.of(repository(), OPERATORS, state).bump()).isGreaterThan(3_000_000_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {OURS, OTHER})
+    void aGenerationWithNewerOrForeignDataNeedsAnOperator(long history) throws IOException {
+        store(1, history, 5_000);
+        store(2, OURS, 100);
+        sawRevisions(90);
+
+        assertThatThrownBy(() -> BackupChoice.of(repository(), AUTOMATIC, state))
+                .hasMessageContaining("generation 1 has other data: revision 5000");
     }
 }

@@ -1,10 +1,16 @@
 package dev.akkad.kubernetes;
 
+import static dev.akkad.kubernetes.Examples.NOW;
+import static dev.akkad.kubernetes.Examples.OURS;
+import static dev.akkad.kubernetes.Examples.at;
+import static dev.akkad.kubernetes.Examples.data;
+import static dev.akkad.kubernetes.Examples.order;
+import static dev.akkad.kubernetes.Examples.pod;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.cli.session.Io;
-import dev.akkad.member.MemberIds;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.directory.Identity;
 import java.io.IOException;
@@ -20,10 +26,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class PreparationTest {
     private static final long MEMBER = 7;
-    private static final Order RESTORE = new Order(50, "a-0", Order.Source.BACKUP, false, 0, 0);
-    private static final Order ELSEWHERE = new Order(50, "a-1", Order.Source.SURVIVOR, false, 0, 0);
+    private static final Order RESTORE = order("a-0", Order.Source.BACKUP);
+    private static final Order ELSEWHERE = order("a-1", Order.Source.SURVIVOR);
 
-    private final ClusterState state = new ClusterState(Map.of());
+    private enum Next {
+        START,
+        WAIT,
+        SEED
+    }
+
+    private Peers.Presence others = Peers.Presence.NONE;
+    private final ClusterState state = new ClusterState(Map.of(), "uid");
 
     @TempDir
     Path directory;
@@ -32,10 +45,16 @@ final class PreparationTest {
         return new Volume(directory.resolve("data"));
     }
 
-    private Preparation.Next next() throws IOException {
+    private Next next() throws IOException {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
         PodLog log = new PodLog(new Io(InputStream.nullInputStream(), nowhere, nowhere, false));
-        return new Preparation(volume(), "a-0", "uid", log).next(state);
+        Preparation preparation = new Preparation(volume(), "a-0", "uid", "a-0.a", log);
+        Report report =
+                preparation.next(new StartRule(state, new Scale("a", 3, 0), Map.of(), others, () -> BackupView.NONE));
+        if (!report.isWaiting()) {
+            return Next.START;
+        }
+        return preparation.isToSeed(state) ? Next.SEED : Next.WAIT;
     }
 
     private static void found(Path data, long member) throws IOException {
@@ -46,30 +65,35 @@ final class PreparationTest {
 
     @Test
     void anEmptyVolumeWaitsUntilItIsAdmittedAndThenBelongsToTheEpoch() throws IOException {
-        state.begin(ELSEWHERE);
-        assertThat(next()).isEqualTo(Preparation.Next.WAIT);
-        assertThat(state.isEmpty("a-0", "uid")).isTrue();
+        state.begin(ELSEWHERE, "seed", NOW);
+        assertThat(next()).isEqualTo(Next.WAIT);
 
-        state.admit(new Pod("a-0", "uid", false, true, false, false, false));
-        assertThat(next()).isEqualTo(Preparation.Next.START);
+        state.admit(pod("a-0", "uid", Pod.Phase.PREPARING));
+        assertThat(next()).isEqualTo(Next.START);
 
         found(volume().data(), MEMBER);
-        assertThat(next()).isEqualTo(Preparation.Next.START);
+        assertThat(next()).isEqualTo(Next.START);
         assertThat(volume().memberId()).isEqualTo(MEMBER);
     }
 
     @Test
     void dataStayUntilTheRecoveryHasSucceededAndThenNeverStartAgain() throws IOException {
         found(volume().data(), MEMBER);
-        assertThat(next()).isEqualTo(Preparation.Next.START);
+        assertThat(next()).isEqualTo(Next.START);
 
-        state.place(ELSEWHERE);
+        state.place(ELSEWHERE, List.of());
         state.setStopping(List.of());
-        assertThat(next()).isEqualTo(Preparation.Next.WAIT);
+        assertThat(next()).isEqualTo(Next.WAIT);
         assertThat(volume().hasData()).isTrue();
 
-        state.begin(ELSEWHERE);
-        assertThat(next()).isEqualTo(Preparation.Next.WAIT);
+        state.begin(ELSEWHERE, "seed", NOW);
+        assertThat(next()).isEqualTo(Next.WAIT);
+        state.admit(pod("a-0", "uid", Pod.Phase.PREPARING));
+        assertThat(next()).as("no cluster serves").isEqualTo(Next.WAIT);
+        assertThat(volume().hasData()).isTrue();
+
+        others = Peers.Presence.SERVING;
+        assertThat(next()).isEqualTo(Next.START);
         assertThat(volume().hasData()).isFalse();
         assertThat(new Volume(directory.resolve("data.before-50")).memberId()).isEqualTo(MEMBER);
     }
@@ -79,63 +103,59 @@ final class PreparationTest {
         found(volume().data(), MEMBER);
         Volume.setEpoch(volume().data(), 50);
 
-        assertThat(next()).isEqualTo(Preparation.Next.START);
+        assertThat(next()).isEqualTo(Next.START);
     }
 
     @Test
     void onlyTheDataOfTheRemovedMemberAreSetAside() throws IOException {
         found(volume().data(), MEMBER);
         recordMembers(Map.of("a-0", MEMBER + 1), Map.of("a-0", MEMBER));
-        assertThat(next()).isEqualTo(Preparation.Next.START);
+        assertThat(next()).isEqualTo(Next.START);
 
         recordMembers(Map.of("a-0", MEMBER), Map.of());
-        assertThat(next()).isEqualTo(Preparation.Next.WAIT);
+        assertThat(next()).isEqualTo(Next.WAIT);
         assertThat(new Volume(directory.resolve("data.removed")).memberId()).isEqualTo(MEMBER);
     }
 
-    @Test
-    void aVolumeThatReturnsEndsARestoreThatNobodyAskedFor() throws IOException {
-        state.place(new Order(50, "a-1", Order.Source.BACKUP, true, 0, 0));
-        found(volume().data(), MEMBER);
-
-        assertThat(next()).isEqualTo(Preparation.Next.START);
-        assertThat(state.order()).isEmpty();
-        assertThat(state.hasRun()).isTrue();
-    }
-
-    @Test
-    void aMemberThatHasRejoinedWithoutItsInitContainerKeepsItsData() throws IOException {
-        long joiner = MemberIds.addedByAutopilot(List.of("http://a-0:2380"), 1);
-        found(volume().data(), joiner);
-        state.begin(ELSEWHERE);
-        recordMembers(Map.of(), Map.of("a-0", joiner));
-
-        assertThat(next()).isEqualTo(Preparation.Next.START);
-        assertThat(volume().epoch()).isEqualTo(ELSEWHERE.epoch());
-    }
-
     private void recordMembers(Map<String, Long> before, Map<String, Long> after) {
-        state.recordServing(1, 1, before, Instant.EPOCH);
-        state.recordServing(1, 1, after, Instant.EPOCH);
+        state.recordServing(at(OURS, 1), before, Instant.EPOCH);
+        state.recordServing(at(OURS, 1), after, Instant.EPOCH);
     }
 
     @Test
     void whatASeedHasBuiltIsUsedOnlyOnceItsEpochHasBegun() throws IOException {
         found(volume().data(), MEMBER);
-        state.place(RESTORE);
-        assertThat(next()).as("the others may still run").isEqualTo(Preparation.Next.WAIT);
+        state.place(RESTORE, List.of());
+        assertThat(next()).as("the others may still run").isEqualTo(Next.WAIT);
         state.setStopping(List.of());
-        assertThat(next()).isEqualTo(Preparation.Next.SEED);
+        assertThat(next()).isEqualTo(Next.SEED);
         Path built = volume().newNext();
         found(built, MEMBER + 1);
         Volume.setEpoch(built, RESTORE.epoch());
 
         state.dropOrder();
-        assertThat(next()).isEqualTo(Preparation.Next.START);
+        assertThat(next()).isEqualTo(Next.START);
         assertThat(volume().memberId()).isEqualTo(MEMBER);
 
-        state.begin(RESTORE);
-        assertThat(next()).isEqualTo(Preparation.Next.START);
+        state.begin(RESTORE, "seed", NOW);
+        assertThat(next()).isEqualTo(Next.START);
+        assertThat(volume().memberId()).isEqualTo(MEMBER + 1);
+        assertThat(new Volume(directory.resolve("data.before-50")).memberId()).isEqualTo(MEMBER);
+    }
+
+    @Test
+    void dataThatLieAsideAreReportedAndCanBeBroughtBackTwice() throws IOException {
+        found(volume().data(), MEMBER);
+        found(directory.resolve("data.before-9"), MEMBER + 1);
+        found(volume().newNext(), MEMBER + 2);
+        assertThat(volume().holdings())
+                .extracting(Holding::directory)
+                .containsExactlyInAnyOrder("data", "data.before-9");
+        assertThatThrownBy(() -> volume().bringBack("data.before-8", 50)).hasMessageContaining("has no data.before-8");
+
+        volume().bringBack("data.before-9", 50);
+        volume().bringBack("data.before-9", 50);
+
         assertThat(volume().memberId()).isEqualTo(MEMBER + 1);
         assertThat(new Volume(directory.resolve("data.before-50")).memberId()).isEqualTo(MEMBER);
     }

@@ -1,6 +1,14 @@
 package dev.akkad.kubernetes;
 
+import static dev.akkad.kubernetes.Examples.OTHER;
+import static dev.akkad.kubernetes.Examples.OURS;
+import static dev.akkad.kubernetes.Examples.at;
+import static dev.akkad.kubernetes.Examples.backup;
+import static dev.akkad.kubernetes.Examples.data;
+import static dev.akkad.kubernetes.Examples.order;
+import static dev.akkad.kubernetes.Examples.pod;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.util.List;
@@ -9,20 +17,33 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RulesTest {
-    private static final long HISTORY = 0x77;
+
     private static final ClusterView SILENT = new ClusterView.Silent("no connection");
 
-    private final ClusterState state = new ClusterState(Map.of());
+    private final ClusterState state = new ClusterState(Map.of(), "uid");
     private final Map<String, Pod> pods = new TreeMap<>();
     private Instant now = Instant.parse("2027-01-05T10:00:00Z");
     private int voters = 3;
     private int replicas;
     private int uids;
+    private final Map<String, String> reports = new TreeMap<>();
+    private BackupView backup = BackupView.NONE;
 
     private Rules.Step next(ClusterView view) {
-        return new Rules(state, new Scale("a", voters, replicas), List.copyOf(pods.values()), now).next(view);
+        return new Rules(
+                        state,
+                        new Volumes(
+                                "shop",
+                                new Scale("a", voters, replicas),
+                                List.copyOf(pods.values()),
+                                Report.allIn(reports)),
+                        () -> backup,
+                        now)
+                .next(view);
     }
 
     private static ClusterView serving(String... voters) {
@@ -31,21 +52,23 @@ final class RulesTest {
 
     private static ClusterView servingAt(long revision, String... voters) {
         return new ClusterView.Serving(
-                HISTORY,
-                revision,
+                at(OURS, revision),
                 Stream.of(voters)
                         .map(pod -> new ClusterView.Member(pod.hashCode(), pod, true))
                         .toList());
     }
 
     private Pod start(String name, boolean isReady) {
-        pods.put(name, new Pod(name, "uid" + uids++, false, !isReady, isReady, isReady, false));
+        pods.put(name, pod(name, "uid" + uids++, isReady ? Pod.Phase.READY : Pod.Phase.PREPARING));
         return pods.get(name);
     }
 
     private void startEmpty(String... names) {
-        Stream.of(names)
-                .forEach(name -> state.reportEmpty(name, start(name, false).uid()));
+        Stream.of(names).forEach(name -> report(start(name, false), Report.Attempt.NONE));
+    }
+
+    private void report(Pod pod, Report.Attempt attempt, Holding... holdings) {
+        new Report(pod.uid(), true, List.of(holdings), "", Report.NOT_BEHIND, attempt).writeTo(reports, pod.name());
     }
 
     private Rules.Step run(String... names) {
@@ -116,7 +139,7 @@ final class RulesTest {
     @Test
     void aSeedThatKeepsFailingGetsANewPodAndItsReasonStays() {
         aClusterThatHasRunIsRestoredAndNotFounded();
-        state.setProblem("the key is wrong", pods.get("a-0").uid(), now);
+        report(pods.get("a-0"), new Report.Attempt(state.order().orElseThrow().epoch(), "the key is wrong"));
         assertThat(next(SILENT).restart()).isEmpty();
 
         now = now.plus(Rules.SEED_PATIENCE);
@@ -190,7 +213,7 @@ final class RulesTest {
     @Test
     void aPodWhoseMemberWasRemovedUnderItIsStartedAnew() {
         run("a-0", "a-1", "a-2");
-        pods.put("a-2", new Pod("a-2", "old", false, false, false, false, true));
+        pods.put("a-2", new Pod("a-2", "old", Pod.Phase.EXITED, false, true, false));
 
         assertThat(next(serving("a-0", "a-1", "a-2")).restart()).isEmpty();
         assertThat(next(serving("a-0", "a-1")).restart()).containsExactly(pods.get("a-2"));
@@ -211,7 +234,7 @@ final class RulesTest {
     void aSeedBeginsOnlyWhenEveryPodFromBeforeTheOrderIsGone() {
         run("a-0", "a-1", "a-2");
         startEmpty("a-0");
-        state.place(new Order(5, "a-2", Order.Source.SURVIVOR, false, 0, 0));
+        state.place(order("a-2", Order.Source.SURVIVOR), List.of());
         assertThat(next(SILENT).restart()).extracting(Pod::name).containsExactly("a-1", "a-2");
 
         start("a-2", false);
@@ -239,5 +262,125 @@ final class RulesTest {
         next(servingAt(30, "a-0"));
 
         assertThat(state.data()).isEqualTo(idle);
+    }
+
+    @Test
+    void oneSlowAnswerSuggestsNoRecovery() {
+        run("a-0", "a-1", "a-2");
+
+        assertThat(next(SILENT).status()).doesNotContain("recover");
+    }
+
+    @Test
+    void forgedReportsOfRunningMembersOrderNothing() {
+        run("a-0", "a-1", "a-2");
+        pods.replaceAll((name, pod) -> pod(name, pod.uid(), Pod.Phase.RUNNING));
+        pods.values().forEach(pod -> report(pod, Report.Attempt.NONE));
+        reports.put("volume.a-9", "{");
+
+        assertThat(next(SILENT).restart()).isEmpty();
+        assertThat(ordered()).isEmpty();
+    }
+
+    @Test
+    void onlyAnOrderToReplaceStopsAServingCluster() {
+        state.place(order("a-0", Order.Source.EMPTY), List.of());
+        assertThat(run("a-0", "a-1", "a-2").restart()).isEmpty();
+        assertThat(ordered()).isEmpty();
+
+        state.place(new Order(50, "a-0", Order.Source.BACKUP, false, 0, 5, Holding.IN_PLACE, true, false), List.of());
+        assertThat(run("a-0", "a-1", "a-2").restart()).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "data.before-1, 0x11, 10, true",
+        "data.removed, 0x11, 9, true",
+        "data.before-1, 0x11, 11, false",
+        "data.before-1, 0x22, 2, false",
+        "data.before-1, 0, 0, false",
+        "data, 0x11, 9, false"
+    })
+    void theBackupIsRestoredUnaskedOnlyIfNoDataAreNewerOrForeign(
+            String directory, long history, long revision, boolean isOrdered) {
+        aClusterThatHasRunIsRestoredAndNotFounded();
+        backup = backup(at(OURS, 10));
+        report(start("a-2", false), Report.Attempt.NONE, data(directory, at(history, revision)));
+
+        next(SILENT);
+
+        assertThat(ordered().isPresent()).isEqualTo(isOrdered);
+    }
+
+    @Test
+    void dataThatAnOperatorHasDecidedAgainstNoLongerCount() {
+        Holding foreign = data("data.before-50", at(OTHER, 99));
+        state.place(order("a-0", Order.Source.EMPTY), List.of(foreign));
+        state.begin(state.order().orElseThrow(), "seed", now);
+        run("a-0", "a-1", "a-2");
+        startEmpty("a-0", "a-1");
+        report(start("a-2", false), Report.Attempt.NONE, foreign);
+
+        next(SILENT);
+
+        assertThat(ordered()).contains(Order.Source.BACKUP);
+    }
+
+    @Test
+    void aRestoreThatNobodyAskedForBeginsOnlyWhileEveryVolumeIsKnownToBeEmpty() {
+        aClusterThatHasRunIsRestoredAndNotFounded();
+        long epoch = state.order().orElseThrow().epoch();
+        report(pods.get("a-0"), new Report.Attempt(epoch, ""));
+        start("a-2", false);
+        assertThat(next(SILENT).status()).endsWith("waiting for a-2");
+
+        startEmpty("a-2");
+        next(SILENT);
+        assertThat(state.epoch()).isEqualTo(epoch);
+
+        next(SILENT);
+        assertThat(ordered()).as("the seed has not reported its new data yet").isEmpty();
+    }
+
+    @Test
+    void aWithdrawnOrderIsNotGivenAgain() throws Exception {
+        aClusterThatHasRunIsRestoredAndNotFounded();
+
+        Decisions.withdrawFrom(state);
+
+        assertThat(next(SILENT).condition()).isEqualTo(Rules.Condition.WAITING);
+        assertThat(ordered()).isEmpty();
+    }
+
+    @Test
+    void aForcingThatMayHaveBegunCannotBeWithdrawnEvenThroughAnotherOrder() {
+        state.place(order("a-0", Order.Source.SURVIVOR), List.of());
+        next(SILENT);
+        report(start("a-0", false), Report.Attempt.NONE, data("data", at(OURS, 10)));
+        next(SILENT);
+        state.place(order("a-1", Order.Source.BACKUP), List.of());
+
+        assertThatThrownBy(() -> Decisions.withdrawFrom(state)).hasMessageContaining("a-0 may have been forced");
+    }
+
+    @Test
+    void aRevisionThatFallsIsAWarningAndIsNotRecorded() {
+        run("a-0", "a-1", "a-2");
+        now = now.plus(ClusterState.SAMPLE_INTERVAL);
+
+        assertThat(next(servingAt(4, "a-0", "a-1", "a-2")).status()).contains("has gone back from 10");
+        assertThat(state.latestRevision()).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, the backup has more", "0, no readable data"})
+    void aSurvivorIsComparedAgainBeforeItIsForced(long revision, String problem) {
+        backup = backup(at(OURS, 10));
+        state.place(order("a-0", Order.Source.SURVIVOR), List.of());
+        next(SILENT);
+        report(start("a-0", false), Report.Attempt.NONE, data("data", at(OURS, revision)));
+
+        assertThat(next(SILENT).status()).contains(problem, " -n shop ");
+        assertThat(state.forcing()).isEmpty();
     }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Group.Kubernetes
 @SharesTheMachine
 final class ChartIT {
-    private static final String IMAGE = "image.repository=" + Image.REPOSITORY;
+    private static final String IMAGE = "image.repository=" + Images.REPOSITORY;
 
     @TempDir
     static Path directory;
@@ -73,9 +73,11 @@ final class ChartIT {
             tls.client.enabled=true,tls.client.extraDnsNames={store.example.org} | --client-cert-auth
             tls.client.enabled=true,tls.client.requireCertificate=false | https://akkad-client.store.svc:2379
             tls.client.enabled=true,tls.certManager.issuerRef.name=ca | commonName: root
+            tls.certManager.issuerRef.name=ca,tls.days=90 | renewBefore: 1824h
+            updateStrategy=OnDelete,enabled=true | name: akkad-rollout
             tls.peer.existingSecret=mine | secretName: "mine"
             tls.client.enabled=true,tls.client.existingSecret=a,tls.client.existingRootSecret=b | secretName: "b"
-            auth.enabled=true | name: akkad-root-password
+            auth.enabled=true | "akkad-root-password", defaultMode: 288, optional: false
             auth.enabled=true,auth.existingSecret=mine | secretName: "mine"
             page.enabled=true | --listen-page-url
             readReplicas.count=2 | name: akkad-replica-client
@@ -89,7 +91,7 @@ final class ChartIT {
             networkPolicy.clients[0].podSelector.matchLabels.app=web | akkad-controller, akkad-backup]
             nodeSelector.disk=ssd,tolerations[0].key=db,priorityClassName=a,podLabels.a=b,podAnnotations.c=d | disk: ssd
             extraArgs={--snapshot-count=9},extraEnv[0].name=A,extraEnv[0].value=b,javaOptions=-Xmx3g | count=9
-            imagePullSecrets[0].name=r,serviceAccount.annotations.role=s3,fullnameOverride=etcd | name: etcd-state
+            imagePullSecrets[0].name=r,serviceAccount.annotations.role=s3,fullnameOverride=etcd | [etcd-state]
             """)
     void eachSwitchIsLintedAndAcceptedByTheServer(String values, String expected) throws IOException {
         kube.helm("lint", "--strict", Kube.CHART, "--set", IMAGE + "," + values).ok();
@@ -97,7 +99,7 @@ final class ChartIT {
 
         assertThat(rendered).contains(expected);
         String manifest = rendered.substring(rendered.indexOf("---"), rendered.indexOf("\nNOTES:"));
-        for (JsonNode object : Kube.objects(manifest)) {
+        for (JsonNode object : Kube.objects(manifest.replace("\nMANIFEST:", ""))) {
             // helm's own dry run does not send the objects.
             kube.create(Kube.collectionOf(object) + "?dryRun=All&fieldValidation=Strict", object);
             if (object.at("/spec/template").has("spec")) {

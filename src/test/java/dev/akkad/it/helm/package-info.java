@@ -1,5 +1,5 @@
 /**
- * The Helm chart on a real control plane. {@link dev.akkad.it.helm.HelmIT} runs each scenario as a process in
- * namespaces of its own, where a {@link dev.akkad.it.helm.Kubelet} runs the pods from the image's files.
+ * The Helm chart. {@code ChartIT} needs only an API server. The other tests run on real kubelets ({@code Nodes}), and
+ * use only helm and kubectl, as an {@code Operator} does.
  */
 package dev.akkad.it.helm;

@@ -1,0 +1,112 @@
+package dev.akkad.kubernetes;
+
+import dev.akkad.backup.Catalog;
+import dev.akkad.backup.Name;
+import dev.akkad.backup.Points;
+import dev.akkad.backup.Repository;
+import dev.akkad.backup.storage.Storage;
+import dev.akkad.backup.storage.Targets;
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.cli.parser.Values;
+import dev.akkad.client.Deadline;
+import dev.akkad.input.FileText;
+import dev.akkad.input.Typed;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
+
+/** Reads the backup that {@code BACKUP_TARGET} names. That needs no private key. */
+final class BackupAccess {
+    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration FRESHNESS = Duration.ofSeconds(15);
+    private static final BackupView SILENT = new BackupView(List.of(), "its storage has not answered");
+
+    /** Empty = there is no backup. */
+    private final String target = Typed.environment().getOrDefault("BACKUP_TARGET", "");
+
+    private final Values flags;
+    private final PodLog log;
+    private Future<?> reading = CompletableFuture.completedFuture(this);
+    private Deadline patience = Deadline.NEVER;
+    private volatile Deadline freshness = Deadline.after(Duration.ZERO);
+    private volatile BackupView latest = SILENT;
+
+    /** The controller's flags are in {@code BACKUP_FLAGS}, a line each, where {@code kubectl exec} has them too. */
+    BackupAccess(Values flags, PodLog log) {
+        this.flags = flags;
+        this.log = log;
+        Pattern.compile("(?m)^--([^=\\n]+)=(.*)$")
+                .matcher(Typed.environment().getOrDefault("BACKUP_FLAGS", ""))
+                .results()
+                .forEach(flag -> flags.offer(flag.group(1), flag.group(2)));
+    }
+
+    String target() {
+        return target;
+    }
+
+    boolean isConfigured() {
+        return flags.isSet("has-backup") || !target.isEmpty();
+    }
+
+    Storage open() throws IOException {
+        if (target.isEmpty()) {
+            throw new IOException(
+                    isConfigured()
+                            ? "the backup's secret has no BACKUP_TARGET, or is missing"
+                            : "no backup is configured");
+        }
+        try {
+            return Targets.open(target, flags, log::say);
+        } catch (Failure e) {
+            throw new IOException(e.text(), e);
+        }
+    }
+
+    /** The last view, at once. It asks for a newer one. */
+    BackupView glance() {
+        if (reading.isDone() && freshness.isOver()) {
+            patience = Deadline.after(PATIENCE);
+            reading = CompletableFuture.runAsync(() -> {
+                latest = isConfigured() ? read() : BackupView.NONE;
+                freshness = Deadline.after(FRESHNESS);
+            });
+        }
+        return isConfigured() ? latest : BackupView.NONE;
+    }
+
+    /** A recent view. A storage that does not answer delays the caller only for a while. */
+    BackupView look() {
+        var unused = glance();
+        try {
+            reading.get(patience.atMost(PATIENCE.toMillis()), TimeUnit.MILLISECONDS);
+            return latest;
+        } catch (ExecutionException e) {
+            return new BackupView(List.of(), String.valueOf(e.getCause()));
+        } catch (TimeoutException e) {
+            return SILENT;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return SILENT;
+        }
+    }
+
+    private BackupView read() {
+        try (Storage storage = open()) {
+            Repository repository = new Repository(storage);
+            Catalog catalog = repository.catalog();
+            return catalog.all(Name.Kind.SNAPSHOT).isEmpty()
+                    ? BackupView.NONE
+                    : new BackupView(new Points(repository, catalog, 0).ends(), "");
+        } catch (IOException | UncheckedIOException e) {
+            return new BackupView(List.of(), FileText.of(e));
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dev.akkad.kubernetes;
+
+import dev.akkad.lineage.Position;
+import dev.akkad.lineage.Relation;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/**
+ * One data directory of a volume.
+ *
+ * @param directory its name; {@link #IN_PLACE} for the one that the member starts on
+ * @param member 0 = unknown
+ * @param host of its member's peer URL; empty = unknown
+ * @param position of its store; the revision is 0 if that was not read
+ * @param unstored commands that only its journal has, each of which makes at most one revision
+ * @param time when it was last written
+ */
+record Holding(String directory, long epoch, long member, String host, Position position, long unstored, Instant time) {
+    static final String IN_PLACE = "data";
+
+    boolean isInPlace() {
+        return directory.equals(IN_PLACE);
+    }
+
+    /** 0 = unknown. */
+    long history() {
+        return position.lineage().id();
+    }
+
+    boolean isRead() {
+        return position.revision() > 0;
+    }
+
+    /** As after a copy into another namespace. A longer form of one name is the same host. */
+    boolean isFromElsewhereThan(String own) {
+        return !host.isEmpty() && !(host + ".").startsWith(own + ".") && !own.startsWith(host + ".");
+    }
+
+    /** With the benefit of the doubt about its journal. */
+    Relation relationTo(Position other) {
+        return new Position(0, position.lineage(), position.revision() + unstored).relationTo(other);
+    }
+
+    String describe() {
+        return isRead()
+                ? "revision %d%s of history %x, %s"
+                        .formatted(
+                                position.revision(),
+                                unstored == 0 ? "" : " (up to " + unstored + " more in its journal)",
+                                history(),
+                                time.truncatedTo(ChronoUnit.SECONDS))
+                : "data that were not read, " + time.truncatedTo(ChronoUnit.SECONDS);
+    }
+}

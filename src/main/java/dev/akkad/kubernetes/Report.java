@@ -1,0 +1,108 @@
+package dev.akkad.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.base.Bytes;
+import dev.akkad.lineage.Lineage;
+import dev.akkad.lineage.Position;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * What an init container says of its volume, as JSON under the key {@code volume.POD}. Any member's token can write it,
+ * so it orders nothing.
+ *
+ * @param uid of the pod
+ * @param doubt why its data do not start; may be empty
+ * @param behindAt the {@link ClusterState#sampled} at which its data were behind; {@link #NOT_BEHIND} otherwise
+ */
+record Report(String uid, boolean isWaiting, List<Holding> holdings, String doubt, long behindAt, Attempt attempt) {
+    static final long NOT_BEHIND = -1;
+
+    private static final String KEY = "volume.";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** How a seed has fared with the order of this epoch. Without a problem, it has carried it out. */
+    record Attempt(long epoch, String problem) {
+        static final Attempt NONE = new Attempt(0, "");
+    }
+
+    Optional<Holding> inPlace() {
+        return holdings.stream().filter(Holding::isInPlace).findAny();
+    }
+
+    void writeTo(Map<String, String> data, String pod) {
+        ObjectNode json = JSON.createObjectNode()
+                .put("uid", uid)
+                .put("waiting", isWaiting)
+                .put("doubt", doubt)
+                .put("behindAt", behindAt)
+                .put("order", attempt.epoch())
+                .put("problem", attempt.problem());
+        for (Holding holding : holdings) {
+            json.withArray("/holdings")
+                    .addObject()
+                    .put("directory", holding.directory())
+                    .put("epoch", holding.epoch())
+                    .put("member", holding.member())
+                    .put("host", holding.host())
+                    .put("lineage", holding.position().lineage().encode().unsafeArray())
+                    .put("revision", holding.position().revision())
+                    .put("unstored", holding.unstored())
+                    .put("time", holding.time().toString());
+        }
+        data.put(KEY + pod, json.toString());
+    }
+
+    /** By pod. A pod whose report is malformed counts as one that has not reported. */
+    static Map<String, Report> allIn(Map<String, String> data) {
+        Map<String, Report> reports = new TreeMap<>();
+        data.forEach((key, text) -> {
+            if (key.startsWith(KEY)) {
+                parse(text).ifPresent(report -> reports.put(key.substring(KEY.length()), report));
+            }
+        });
+        return reports;
+    }
+
+    private static Optional<Report> parse(String text) {
+        try {
+            JsonNode json = JSON.readTree(text);
+            List<Holding> holdings = new ArrayList<>();
+            for (JsonNode each : json.path("holdings")) {
+                holdings.add(holding(each));
+            }
+            return Optional.of(new Report(
+                    json.path("uid").asText(),
+                    json.path("waiting").asBoolean(),
+                    holdings,
+                    json.path("doubt").asText(),
+                    json.path("behindAt").asLong(),
+                    new Attempt(
+                            json.path("order").asLong(), json.path("problem").asText())));
+        } catch (IOException | IllegalArgumentException | DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Holding holding(JsonNode json) {
+        Lineage lineage = Lineage.decode(
+                Bytes.wrap(Base64.getDecoder().decode(json.path("lineage").asText())));
+        return new Holding(
+                json.path("directory").asText(),
+                json.path("epoch").asLong(),
+                json.path("member").asLong(),
+                json.path("host").asText(),
+                new Position(0, lineage, json.path("revision").asLong()),
+                json.path("unstored").asLong(),
+                Instant.parse(json.path("time").asText()));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.akkad.kubernetes;
+
+import dev.akkad.cli.parser.Failure;
+import dev.akkad.cli.session.Session;
+import dev.akkad.client.Deadline;
+import dev.akkad.input.FileText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+
+/** {@code akkadctl kubernetes await}. Helm does not wait for a StatefulSet under {@code OnDelete}, but for this. */
+public final class Rollout {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private Rollout() {}
+
+    public static void run(Session session) throws Failure, IOException, InterruptedException {
+        session.requireWords(1, "kubernetes await expects one argument: the checksum of the rollout");
+        Release release = Release.ofThisPod();
+        PodLog log = new PodLog(session.io());
+        while (true) {
+            try {
+                if (release.statefulSets().isRolledOut(session.word(0))) {
+                    return;
+                }
+                log.say("waiting: " + release.read().state().status());
+            } catch (IOException | UncheckedIOException e) {
+                log.say("will try again: " + FileText.of(e));
+            }
+            Deadline.after(PAUSE).await();
+        }
+    }
+}

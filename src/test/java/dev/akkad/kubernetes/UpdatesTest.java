@@ -1,0 +1,79 @@
+package dev.akkad.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class UpdatesTest {
+    /** A pod is its phase, with + if it is updated, x if it is deleted, and ? if it does not answer. */
+    private static Updates updates(String description) {
+        List<String> words = List.of(description.split(" ", -1));
+        List<Pod> pods = new ArrayList<>();
+        Set<String> answering = new TreeSet<>();
+        for (String word : words) {
+            String name = "a-" + pods.size();
+            pods.add(new Pod(
+                    name,
+                    name,
+                    Pod.Phase.valueOf(word.replaceAll("[^A-Z]", "")),
+                    word.contains("x"),
+                    false,
+                    !word.contains("+")));
+            if (word.startsWith("READY") && !word.contains("?")) {
+                answering.add(name);
+            }
+        }
+        return new Updates(
+                new ClusterState(Map.of(), "uid"), new Scale("a", words.size(), 0), pods, answering::contains);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            READY READY READY                | a-2
+            READY READY READY+               | a-1
+            LOST READY READY                 | none
+            LOST READY READY READY READY     | a-4
+            READY? READY READY               | none
+            RUNNING READY READY              | a-0
+            RUNNINGx READY READY             | none
+            READY READY READYx               | none
+            READY READY EXITED+              | none
+            EXITED READY EXITED+             | none
+            RUNNING RUNNING EXITED+          | none
+            READY+ READY+ EXITED             | a-2
+            PENDING PENDING PENDING+         | a-1
+            PREPARING PREPARING PREPARING+   | a-1
+            READY READY READY READY PENDING+ | none
+            READY                            | a-0
+            READY READY+                     | a-0
+            READY? READY                     | none
+            """)
+    void theControllerTakesAReadyVoterOnlyWhileOneIsSpare(String pods, String next) {
+        assertThat(updates(pods).next(true).map(Pod::name).orElse("none")).isEqualTo(next);
+        assertThat(updates(pods).next(false).filter(Pod::isReady)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"READY READYx READYx", "READY+ READY+x READY+x"})
+    void ofTwoHooksThatWaitOnlyOneGoesOnAlsoAfterARollback(String pods) {
+        Updates updates = updates(pods);
+
+        assertThat(updates.pods())
+                .filteredOn(updates::isSpare)
+                .extracting(Pod::name)
+                .containsExactly("a-2");
+    }
+
+    @Test
+    void aSmallClusterIsWarned() {
+        assertThat(updates("READY READY+").progress()).endsWith("a-0; each voter's restart stops all writes");
+    }
+}
