@@ -1,0 +1,108 @@
+package dev.akkad.it.site;
+
+import dev.akkad.Eventually;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** Draws rounds of one or two incidents from a seed. The cluster must heal after each. */
+final class Incidents {
+    private static final int FAULT_SECONDS_MAX = 15;
+
+    private final Site site;
+    private final Operator operator;
+    private final Traffic traffic;
+    private final Faults faults;
+    private final Procedures procedures;
+    private final Random random;
+
+    Incidents(Site site, Operator operator, Traffic traffic, Catalog catalog, long seed) {
+        this.site = site;
+        this.operator = operator;
+        this.traffic = traffic;
+        faults = new Faults(site, traffic);
+        procedures = new Procedures(site, operator, traffic, catalog);
+        random = new Random(new SplittableRandom(seed).nextLong());
+    }
+
+    /**
+     * Plays each incident once.
+     *
+     * @param spared members whose processes must go on
+     * @param goesOn is asked after each round
+     */
+    void play(List<Incident> incidents, Set<Service> spared, BooleanSupplier goesOn) {
+        List<Incident> deck = new ArrayList<>(incidents);
+        Collections.shuffle(deck, random);
+        while (!deck.isEmpty()) {
+            Incident first = deck.remove(0);
+            Optional<Incident> second =
+                    deck.stream().filter(first::mayOverlap).findFirst().filter(any -> random.nextInt(3) > 0);
+            second.ifPresent(deck::remove);
+            playRound(Stream.concat(Stream.of(first), second.stream()).toList(), spared);
+            operator.settle();
+            traffic.awaitEach("writes", "reads", "watches", "locks");
+            site.services().forEach(Service::checkLog);
+            if (!goesOn.getAsBoolean()) {
+                return;
+            }
+        }
+    }
+
+    private void playRound(List<Incident> round, Set<Service> spared) {
+        List<Service> members = new ArrayList<>(site.members());
+        Collections.shuffle(members, random);
+        List<Thread> threads = new ArrayList<>();
+        for (Incident incident : round) {
+            Service victim = members.stream()
+                    .filter(member -> !incident.endsItsVictim() || !spared.contains(member))
+                    .findFirst()
+                    .orElseThrow();
+            members.remove(victim);
+            Duration delay = Duration.ofMillis(threads.isEmpty() ? 0 : random.nextInt(8000));
+            Duration duration = Duration.ofSeconds(random.nextInt(FAULT_SECONDS_MAX));
+            Faults.Draw draw = new Faults.Draw(victim, new Random(random.nextLong()), () -> {
+                Eventually.pass(duration);
+                if (round.size() == 1) {
+                    traffic.awaitAnyWrite();
+                }
+            });
+            threads.add(site.violations().start(incident.name(), () -> {
+                Eventually.pass(delay);
+                Violations.log("%s of %s, with %s and %s".formatted(incident, round, victim.name(), duration));
+                happen(incident, draw, round.size() == 1);
+            }));
+        }
+        Eventually.holds(
+                round + " ends",
+                Violations.LIMIT.multipliedBy(3),
+                () -> threads.stream().noneMatch(Thread::isAlive));
+    }
+
+    private void happen(Incident incident, Faults.Draw draw, boolean isAlone) {
+        switch (incident) {
+            case KILL -> faults.kill(draw);
+            case PAUSE -> faults.pause(draw);
+            case PARTITION -> faults.partition(draw);
+            case SLOW_DISK -> faults.slowDisk(draw);
+            case LOST_DISK -> faults.loseDisk(draw);
+            case OLD_VOLUME -> faults.returnOldVolume(draw);
+            case KILLED_BACKUP -> faults.killBackup(draw);
+            case RECONNECT -> procedures.reconnectClients();
+            case NEW_KEYS -> procedures.renewKeys();
+            case DELETE_AND_UNDO -> procedures.deleteAndUndo(draw.random().nextBoolean(), isAlone);
+            case COMPACTION -> procedures.compact();
+            case ROLLING_RESTART -> procedures.restartInTurn();
+            case TOTAL_LOSS -> procedures.loseAllAndRecover(faults, draw.victim());
+            case MISTAKES -> procedures.makeMistakes();
+            case REHEARSAL -> procedures.rehearseRestore();
+        }
+    }
+}

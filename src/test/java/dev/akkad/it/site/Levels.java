@@ -1,0 +1,68 @@
+package dev.akkad.it.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** The resources of one process over time. A leak raises their lowest values, whereas load raises only their peaks. */
+final class Levels {
+    /** The first third is the warm-up, and each of the others needs some quiet moment. */
+    private static final int SAMPLES_MIN = 9;
+
+    private enum Resource {
+        RESIDENT_KIB(20 << 10, "awk '/^RssAnon/ { print $2 }' /proc/$pid/status"),
+        THREADS(8, "ls /proc/$pid/task | wc -l"),
+        DESCRIPTORS(10, "ls /proc/$pid/fd | wc -l"),
+        // After those, because its collection frees what leaked objects hold.
+        LIVE_HEAP_KIB(
+                3 << 10, "\"$JAVA_HOME/bin/jcmd\" $pid GC.class_histogram | awk '/^Total/ { print int($3 / 1024) }'"),
+        FILES(60, "find $folder tmp -type f | wc -l"),
+        DISK_KIB(100 << 10, "du -sk $folder | cut -f 1");
+
+        private final long growthMax;
+        private final String script;
+
+        Resource(long growthMax, String script) {
+            this.growthMax = growthMax;
+            this.script = script;
+        }
+    }
+
+    private final Site site;
+    private final Service service;
+    private final String folder;
+    private final Map<Resource, List<Long>> samples = new EnumMap<>(Resource.class);
+
+    Levels(Site site, Service service, String folder) {
+        this.site = site;
+        this.service = service;
+        this.folder = folder;
+    }
+
+    void sample() {
+        String variables = "pid=%d folder=%s; ".formatted(service.pid().orElseThrow(), folder);
+        for (Resource resource : Resource.values()) {
+            samples.computeIfAbsent(resource, any -> new ArrayList<>())
+                    .add(Long.parseLong(site.run(variables + resource.script).ok()));
+        }
+    }
+
+    void check() {
+        Violations.log(service.name() + ": " + samples);
+        samples.forEach((resource, values) -> {
+            assertThat(values)
+                    .as("the samples, for which a run needs about 20 minutes")
+                    .hasSizeGreaterThanOrEqualTo(SAMPLES_MIN);
+            int third = values.size() / 3;
+            long growth = Collections.min(values.subList(2 * third, values.size()))
+                    - Collections.min(values.subList(third, 2 * third));
+            assertThat(growth)
+                    .as("the growth of %s of %s: %s", resource, service.name(), values)
+                    .isLessThanOrEqualTo(resource.growthMax);
+        });
+    }
+}

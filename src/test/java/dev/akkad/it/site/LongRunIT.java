@@ -1,0 +1,116 @@
+package dev.akkad.it.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.akkad.Group;
+import dev.akkad.Judges;
+import dev.akkad.bench.compare.load.GoProgram;
+import dev.akkad.it.cluster.Program;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Everything at once, as a site runs it. {@code docs/internals/long-run.md} explains the properties. */
+@Group.Site
+final class LongRunIT {
+    private static final long SEED = Long.getLong("akkad.site.seed", 1);
+    private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("akkad.site.minutes", 0));
+    private static final Path PACKAGE =
+            Program.CHECKOUT.resolve(System.getProperty("akkad.site.package", "target/akkad.deb"));
+    private static final List<Incident> INCIDENTS = Stream.of(Incident.values())
+            .filter(incident -> incident.name().matches(System.getProperty("akkad.site.incidents", ".*")))
+            .toList();
+
+    /** Each alone, so that a majority must serve during the partition, and the volume predates a recovery. */
+    private static final List<Incident> LAST = List.of(Incident.PARTITION, Incident.OLD_VOLUME, Incident.REHEARSAL);
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    @Test
+    @Timeout(value = 2, unit = TimeUnit.DAYS)
+    void theGuaranteesHoldThroughEveryIncident() throws Exception {
+        assumeFalse(Judges.isEtcd35(), "this test needs Go 1.26, for etcd's client");
+        assertThat(INCIDENTS).isNotEmpty();
+        Violations.log("seed " + SEED + ", in " + directory);
+        Catalog catalog = new Catalog(LENGTH.isZero() ? 500 : 5_000);
+        try (Site site = new Site(directory, GoProgram.find(Program.CHECKOUT, System.getenv(), Violations::log));
+                Traffic traffic = new Traffic(site, catalog)) {
+            // The optimizing compiler does not pay off in the short form.
+            site.prepare(PACKAGE, LENGTH.isZero() ? "-XX:TieredStopAtLevel=1" : "", SEED % 2 == 0);
+            site.services().forEach(Service::start);
+            Operator operator = new Operator(site);
+            operator.addUsers();
+            traffic.insist("the catalog is filled", catalog::fill);
+            traffic.start();
+            operator.settle();
+            Thread renewals = site.violations().start("renewals", () -> renewUntilInterrupted(operator));
+            try {
+                play(site, new Incidents(site, operator, traffic, catalog, SEED));
+                traffic.awaitEach("lists the catalog");
+
+            } finally {
+                renewals.interrupt();
+                renewals.join();
+            }
+            Violations.log(traffic.successes().toString());
+            site.services().forEach(Service::checkLog);
+            site.run("grep -q app/one/head prod/*/audit*.log").ok();
+            site.violations().check();
+        }
+    }
+
+    private static void renewUntilInterrupted(Operator operator) {
+        while (!Thread.interrupted()) {
+            CompletableFuture.runAsync(operator::renewCertificates).join();
+            LockSupport.parkNanos(Site.CERTIFICATE_LIFE.dividedBy(3).toNanos());
+        }
+    }
+
+    private static void play(Site site, Incidents incidents) {
+        if (LENGTH.isZero()) {
+            incidents.play(
+                    INCIDENTS.stream()
+                            .filter(incident -> !LAST.contains(incident))
+                            .toList(),
+                    Set.of(),
+                    () -> true);
+        } else {
+            long end = System.nanoTime() + LENGTH.toNanos();
+            playWithoutRestarts(site, incidents, end - LENGTH.toNanos() / 2);
+            incidents.play(INCIDENTS, Set.of(), () -> true);
+            while (System.nanoTime() < end) {
+                incidents.play(INCIDENTS, Set.of(), () -> System.nanoTime() < end);
+            }
+        }
+        LAST.stream()
+                .filter(INCIDENTS::contains)
+                .forEach(incident -> incidents.play(List.of(incident), Set.of(), () -> true));
+    }
+
+    /** A restart hides a leak, so one member and the backup run throughout the first half. */
+    private static void playWithoutRestarts(Site site, Incidents incidents, long end) {
+        Service spared = site.members().get(Math.floorMod(SEED, 3));
+        List<Levels> levels =
+                List.of(new Levels(site, spared, "prod/" + spared.name()), new Levels(site, site.backup(), "backups"));
+        List<Incident> deck =
+                INCIDENTS.stream().filter(incident -> !incident.endsOthers()).toList();
+        while (System.nanoTime() < end) {
+            incidents.play(deck, Set.of(spared), () -> {
+                levels.forEach(Levels::sample);
+                return System.nanoTime() < end;
+            });
+        }
+        levels.forEach(Levels::check);
+    }
+}
