@@ -24,7 +24,7 @@
     <!-- One fixed moment in every archive entry, so that the same sources give the same jar. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Not beyond 2.8.5: it is the newest release whose licence has turned into Apache 2.0 (see NOTICE). -->
+    <!-- Not beyond 2.8.5: it is the newest 2.8 release whose licence has turned into Apache 2.0 (see NOTICE). -->
     <akka.version>2.8.5</akka.version>
     <scala.binary.version>2.13</scala.binary.version>
     <scala.version>2.13.18</scala.version>
@@ -45,6 +45,7 @@
     <snakeyaml.version>2.7</snakeyaml.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jagged.version>1.0.0</jagged.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <conscrypt.version>2.9.0</conscrypt.version>
     <aws.version>2.59.7</aws.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
@@ -79,7 +80,7 @@
     <argLine>-XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
     <embed.files>${project.build.directory}/embed/akkad-embed</embed.files>
     <embed.classes>${project.build.outputDirectory}</embed.classes>
-    <!-- Under which name and address akkad-embed is published; see docs/EMBEDDING.md. -->
+    <!-- Under which name and address akkad-embed is published; see docs/develop/embedding.md. -->
     <akkad.embed.group>dev.akkad</akkad.embed.group>
     <akkad.url>https://akkad.dev</akkad.url>
     <akkad.git>${akkad.url}/akkad.git</akkad.git>
@@ -499,6 +500,14 @@
       <scope>provided</scope>
     </dependency>
 
+    <!-- certificates that the tools issue; in target/s3 too -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+      <scope>provided</scope>
+    </dependency>
+
     <!-- in target/tracing, which only a member with tracing loads -->
     <dependency>
       <groupId>io.opentelemetry</groupId>
@@ -799,7 +808,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeGroupIds>software.amazon,com.exceptionfactory,org.conscrypt</includeGroupIds>
+              <includeGroupIds>software.amazon,com.exceptionfactory,org.conscrypt,org.bouncycastle</includeGroupIds>
               <outputDirectory>${project.build.directory}/s3</outputDirectory>
               <!-- The class path names the whole directory, so a new version must replace the old one. -->
               <stripVersion>true</stripVersion>
@@ -1003,7 +1012,7 @@
                 <configuration>
                   <schemaVersion>1.6</schemaVersion>
                   <outputFormat>xml</outputFormat>
-                  <!-- For ASM. bom.xsl keeps only the libraries that are packed. -->
+                  <!-- For ASM and the tools. bom.xsl keeps only the libraries that are packed. -->
                   <includeProvidedScope>true</includeProvidedScope>
                   <includeBomSerialNumber>false</includeBomSerialNumber>
                   <skipAttach>true</skipAttach>
@@ -1189,7 +1198,7 @@
       </build>
     </profile>
     <profile>
-      <!-- `deploy` signs akkad-embed and puts it into the repository at this URL; see docs/EMBEDDING.md. -->
+      <!-- `deploy` signs akkad-embed and puts it into the repository at this URL; see docs/develop/embedding.md. -->
       <id>publish</id>
       <activation>
         <property>

@@ -1,4 +1,4 @@
-# Every group of src/test/groups as a job of its own, and the default tier on arm64. See docs/TESTING.md.
+# Every group of src/test/groups as a job of its own, and the default tier on arm64. See docs/internals/testing.md.
 name: check
 
 on:

@@ -9,7 +9,24 @@
     </filterchain>
   </loadfile>
 
-  <target name="stage">
+  <target name="bom">
+    <pathconvert property="jars" pathsep=" ">
+      <fileset dir="${work}" includes="lib/*.jar s3/*.jar tracing/*.jar" />
+      <!-- Its script is inside akkad.jar. -->
+      <file file="${org.mvnpm:diff:jar}" />
+      <flattenmapper />
+    </pathconvert>
+    <xslt in="${work}/bom.xml" out="${work}/bom.cdx.xml" style="src/build/bom.xsl" force="true">
+      <param name="packed" expression=" ${jars}" />
+      <param name="group" expression="${project.groupId}" />
+      <param name="name" expression="akkad" />
+      <param name="type" expression="application" />
+      <param name="version" expression="${version}" />
+    </xslt>
+    <xslt in="${work}/bom.cdx.xml" out="${work}/THIRD-PARTY.txt" style="src/build/licences.xsl" force="true" />
+  </target>
+
+  <target name="stage" depends="bom">
     <exec executable="${basedir}/src/build/stage" failonerror="true">
       <env key="AKKAD_TIMESTAMP" value="${project.build.outputTimestamp}" />
       <env key="JAVA_HOME" value="${java.home}" />

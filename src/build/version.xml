@@ -39,6 +39,11 @@
         <length string="${env.AKKAD_VERSION}" when="greater" length="0" />
       </and>
     </condition>
+    <loadfile property="akkad.build" srcfile="${basedir}/VERSION" quiet="true">
+      <filterchain>
+        <striplinebreaks />
+      </filterchain>
+    </loadfile>
     <condition property="akkad.build" value="${project.version}">
       <not>
         <contains string="${project.version}" substring="-SNAPSHOT" />

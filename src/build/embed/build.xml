@@ -36,6 +36,7 @@
     <zip destfile="${inside}/akkad.jar" compress="false" modificationtime="${moment}">
       <zipfileset src="${project.build.directory}/akkad.jar"
           excludes="dev/akkad/backup/** dev/akkad/bench/** dev/akkad/cli/daemon/** dev/akkad/follow/**
+            dev/akkad/pki/** dev/akkad/setup/**
             dev/akkad/wire/pb/backuppb/** dev/akkad/page/*.css dev/akkad/page/*.js dev/akkad/page/*.ts
             dev/akkad/page/lib/** dev/akkad/page/stories/** dev/akkad/server/tracing/**" />
     </zip>
@@ -90,11 +91,14 @@
 
   <target name="licences" depends="engine" unless="embed.local">
     <loadfile property="index" srcfile="${inside}/index.txt" />
-    <xslt in="${project.build.directory}/bom.xml" out="${inside}/bom.cdx.xml" style="src/build/embed/bom.xsl">
+    <xslt in="${project.build.directory}/bom.xml" out="${inside}/bom.cdx.xml" style="src/build/bom.xsl">
       <param name="packed" expression="${index}" />
+      <param name="name" expression="akkad-embed" />
+      <param name="type" expression="library" />
+      <param name="version" expression="${project.version}" />
       <param name="group" expression="${akkad.embed.group}" />
     </xslt>
-    <xslt in="${inside}/bom.cdx.xml" out="${inside}/THIRD-PARTY.txt" style="src/build/embed/licences.xsl" />
+    <xslt in="${inside}/bom.cdx.xml" out="${inside}/THIRD-PARTY.txt" style="src/build/licences.xsl" />
   </target>
 
   <target name="javadoc" depends="engine" unless="embed.local">
@@ -104,6 +108,7 @@
   <target name="pack" depends="licences, javadoc">
     <copy todir="${jar}/META-INF">
       <filelist dir="${basedir}" files="LICENSE NOTICE" />
+      <filelist dir="${basedir}/deploy" files="licences/asm.txt licences/protobuf.txt" />
     </copy>
     <copy todir="${jar}">
       <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/embed/**" />

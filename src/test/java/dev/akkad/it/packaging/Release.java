@@ -17,7 +17,7 @@ import java.util.Map;
  * An earlier release of akkad, to run beside this one: built from the history of this repository, once, and kept in the
  * user's cache directory, where later checkouts find it too.
  */
-enum Release {
+public enum Release {
     /** The first one. */
     FIRST("31d0aa7", """
             sed -i.as-it-was -e '/-Xplugin:ErrorProne/d' -e '/-Werror/d' pom.xml
@@ -69,7 +69,8 @@ enum Release {
         return home().resolve("target/akkad.deb");
     }
 
-    private Path home() {
+    /** Has its {@code bin}, and its jars in {@code target}. */
+    public Path home() {
         if (!Files.exists(directory())) {
             assertHistoryIsThere();
             try {

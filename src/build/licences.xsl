@@ -5,9 +5,9 @@
   <xsl:output method="text" />
 
   <xsl:template match="/">
-    <xsl:text>The libraries in this directory, with the licences that their POMs name.&#10;</xsl:text>
+    <xsl:text>The libraries in this package, with their licences.&#10;</xsl:text>
     <xsl:text>The jars of Akka and Scala are modified.&#10;</xsl:text>
-    <xsl:text>Akka 2.8.5 has turned into Apache 2.0 since: see META-INF/NOTICE.&#10;&#10;</xsl:text>
+    <xsl:text>Akka 2.8.5 has since become Apache 2.0: see NOTICE.&#10;&#10;</xsl:text>
     <xsl:for-each select="bom:bom/bom:components/bom:component">
       <xsl:sort select="bom:purl" />
       <xsl:value-of select="concat(bom:group, ':', bom:name, ':', bom:version)" />
