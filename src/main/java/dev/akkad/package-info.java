@@ -1,4 +1,6 @@
-/** The entry point: {@link dev.akkad.Main} picks the program to run. docs/ARCHITECTURE.md maps the packages. */
+/**
+ * The entry point: {@link dev.akkad.Main} picks the program to run. docs/internals/architecture.md maps the packages.
+ */
 @NullMarked
 package dev.akkad;
 

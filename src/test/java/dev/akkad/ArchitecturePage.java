@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** What docs/ARCHITECTURE.md says about the code. */
+/** What docs/internals/architecture.md says about the code. */
 record ArchitecturePage(String text) {
     private static final Pattern PACKAGE_ROW = Pattern.compile("(?m)^\\| (\\d+) \\| `([a-z0-9.]+)` \\|");
     private static final Pattern CODE_NAME = Pattern.compile("`(?!java)(?:[a-z]+\\.)*([A-Z][a-z]\\w*(?:\\.\\w+)?)`");
 
     static ArchitecturePage read() {
         try {
-            return new ArchitecturePage(Files.readString(Path.of("docs/ARCHITECTURE.md")));
+            return new ArchitecturePage(Files.readString(Path.of("docs/internals/architecture.md")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks the code against the table of packages in docs/ARCHITECTURE.md, and that page against the code. */
+/** Checks the code against the table of packages in docs/internals/architecture.md, and that page against the code. */
 @ArchTag("slow")
 @AnalyzeClasses(
         packages = {"dev.akkad", "akka.remote.artery.tcp", "org.iq80.leveldb.impl"},

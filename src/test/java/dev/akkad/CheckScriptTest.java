@@ -43,7 +43,7 @@ final class CheckScriptTest {
         for (String script : List.of("bin/akkad", "deploy/version", tools + "lint", tools + "fetch")) {
             checkout.write(script, "#!/bin/sh\n");
         }
-        for (String file : List.of(".mvn/a", "src/build/a", "src/test/resources/a", "docs/a.md")) {
+        for (String file : List.of(".mvn/a", "src/build/a", "src/test/resources/a", "docs/a.md", "CHANGELOG.md")) {
             checkout.write(file, "");
         }
         checkout.write("bin/java", "#!/bin/sh\necho java.specification.version = 17\n");
@@ -92,6 +92,7 @@ final class CheckScriptTest {
         assertThat(greenAfter("echo >>src/test/java/Clock.java")).containsExactly("two");
         assertThat(greenAfter("echo >>src/test/java/TwoIT.java")).containsExactly("one");
         assertThat(greenAfter("echo >>docs/a.md")).containsExactly("one");
+        assertThat(greenAfter("echo >>CHANGELOG.md")).containsExactly("one", "two");
         assertThat(greenAfter("echo >>pom.xml")).isEmpty();
         assertThat(greenAfter("touch src/main/New.java")).isEmpty();
     }

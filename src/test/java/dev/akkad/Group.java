@@ -129,11 +129,29 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Upgrade {}
 
+    @Tag("release")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Release {}
+
     @Tag("manual")
     @Tag("packaging")
     @Target({ElementType.TYPE, ElementType.METHOD})
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Manual {}
+
+    @Tag("production")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Production {}
+
+    @Tag("site")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Site {}
 
     @Tag("helm")
     @Tag("packaging")
@@ -146,6 +164,24 @@ public final class Group {
     @Target({ElementType.TYPE, ElementType.METHOD})
     @Retention(RetentionPolicy.RUNTIME)
     public @interface HelmRecovery {}
+
+    @Tag("helm-volumes")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface HelmVolumes {}
+
+    @Tag("helm-updates")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface HelmUpdates {}
+
+    @Tag("helm-tools")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface HelmTools {}
 
     @Tag("browser")
     @Tag("packaging")

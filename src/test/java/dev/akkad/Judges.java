@@ -143,6 +143,11 @@ public final class Judges {
         return find("kubernetes", "AKKAD_KUBERNETES", "kubernetes/bin", FROM_CONDA);
     }
 
+    /** The directory with kubectl, CoreDNS, containerd, runc and the network plugins. */
+    public static Path kubelets() {
+        return find("kubelets", "AKKAD_KUBELETS", "kubelets/bin", FROM_CONDA);
+    }
+
     /** The home of a JDK 25 or newer. */
     public static Path jdk25() {
         Path jdk = Jdks.newest();

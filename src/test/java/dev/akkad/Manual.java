@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The pages of the manual: README.md and everything under docs. */
 public final class Manual {
-    private static final Path OPERATIONS = Path.of("docs/OPERATIONS.md");
+
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
 
@@ -18,15 +18,6 @@ public final class Manual {
 
     static List<Path> pages() {
         return Stream.concat(Stream.of(Path.of("README.md")), files("docs", ".md").stream())
-                .toList();
-    }
-
-    /** The operator's index, then the pages under docs/operations that it lists, in its order. */
-    public static List<Path> operations() {
-        Stream<String> tasks = links(OPERATIONS).stream()
-                .filter(link -> link.startsWith("operations/") && link.endsWith(".md"))
-                .distinct();
-        return Stream.concat(Stream.of(OPERATIONS), tasks.map(OPERATIONS::resolveSibling))
                 .toList();
     }
 
@@ -53,7 +44,7 @@ public final class Manual {
         return pattern.matcher(text).results().map(match -> match.group(1)).toList();
     }
 
-    static List<Path> files(String directory, String suffix) {
+    public static List<Path> files(String directory, String suffix) {
         try (Stream<Path> files = Files.walk(Path.of(directory))) {
             return files.filter(file -> file.toString().endsWith(suffix))
                     .sorted()

@@ -37,11 +37,28 @@ final class ManualTest {
                 .containsAll(Manual.files("docs", ".md"));
     }
 
-    /** A page that the index omits would not be walked either. */
     @Test
-    void theIndexListsEveryTask() {
-        assertThat(Manual.operations().stream().skip(1))
-                .containsExactlyInAnyOrderElementsOf(Manual.files("docs/operations", ".md"));
+    void theFoldersAreTheGroupsOfTheIndex() {
+        for (String group : Manual.read(Path.of("docs/README.md")).split("\n## ", -1)) {
+            String folder = group.substring(0, group.indexOf('\n')).toLowerCase(Locale.ROOT);
+            assertThat(Manual.found(Pattern.compile("\\| \\[[^]]*]\\((\\w[^)]*)"), group))
+                    .allMatch(link -> link.matches(folder + "/[a-z0-9-]+\\.md"));
+        }
+    }
+
+    @Test
+    void thePagesThatMessagesAndCommentsNameExist() {
+        assertThat(Stream.of(
+                                Manual.files("src/main", ".java"),
+                                Manual.files("src/main", ".txt"),
+                                Manual.files("deploy", ""),
+                                Manual.files("bin", ""))
+                        .flatMap(List::stream)
+                        .filter(Files::isRegularFile)
+                        .flatMap(file ->
+                                Manual.found(Pattern.compile("(docs/[\\w/-]+\\.md)"), Manual.read(file)).stream()))
+                .isNotEmpty()
+                .allMatch(page -> Files.exists(Path.of(page)));
     }
 
     @Test
@@ -49,7 +66,7 @@ final class ManualTest {
         List<String> literals = Manual.files("src/main/java", ".java").stream()
                 .flatMap(source -> Manual.found(STRING_LITERAL, Manual.read(source)).stream())
                 .toList();
-        List<String> errors = Manual.found(FIRST_CELL, Manual.read(Path.of("docs/operations/errors.md"))).stream()
+        List<String> errors = Manual.found(FIRST_CELL, Manual.read(Path.of("docs/repair/errors.md"))).stream()
                 .flatMap(cell -> Manual.found(CODE, cell).stream())
                 .toList();
 

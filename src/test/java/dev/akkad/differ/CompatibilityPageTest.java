@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page for users lists exactly what the comparison tolerates. */
 final class CompatibilityPageTest {
-    private static final Path PAGE = Path.of("docs/COMPATIBILITY.md");
+    private static final Path PAGE = Path.of("docs/reference/compatibility.md");
     private static final String HEADING = "## Responses";
 
     @Test

@@ -1,8 +1,8 @@
 package dev.akkad.differ;
 
 /**
- * Where akkad is meant to differ from its judge. Each must occur in a run; {@code docs/COMPATIBILITY.md} lists those
- * that concern etcd 3.7.
+ * Where akkad is meant to differ from its judge. Each must occur in a run; {@code docs/reference/compatibility.md}
+ * lists those that concern etcd 3.7.
  */
 enum Intended {
     UNSTABLE_SORT(Judge.ETCD_3_7, "Results that tie in a sort are ordered by key"),

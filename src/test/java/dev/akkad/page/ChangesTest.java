@@ -44,6 +44,7 @@ final class ChangesTest {
                 0,
                 LastBackup.NONE,
                 false,
+                false,
                 Lineage.UNKNOWN,
                 new TreeMap<>());
         return new Changes.State(

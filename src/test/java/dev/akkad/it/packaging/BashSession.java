@@ -12,10 +12,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** One bash that runs script after script, keeping variables, functions, directory and background jobs. */
 final class BashSession implements AutoCloseable {
@@ -29,8 +31,15 @@ final class BashSession implements AutoCloseable {
     private int count;
 
     BashSession(Path directory, Map<String, String> environment) {
+        this(directory, environment, List.of());
+    }
+
+    /** @param wrapper a command that runs bash */
+    BashSession(Path directory, Map<String, String> environment, List<String> wrapper) {
         this.directory = directory;
-        ProcessBuilder builder = new ProcessBuilder("bash", "--noprofile", "--norc")
+        ProcessBuilder builder = new ProcessBuilder(
+                        Stream.concat(wrapper.stream(), Stream.of("bash", "--noprofile", "--norc"))
+                                .toList())
                 .directory(directory.toFile())
                 .redirectErrorStream(true);
         builder.environment().putAll(environment);

@@ -34,7 +34,7 @@ final class ClientExamplesIT {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/CONNECTING.md", "docs/LOCKS.md"})
+    @ValueSource(strings = {"docs/start/connecting.md", "docs/develop/locks-and-elections.md"})
     void theExamplesWork(String page) throws IOException {
         String places = "modules='%s/src/test/go' jdk='%s' jars='%s' python='%s'\n"
                 .formatted(Program.CHECKOUT, System.getProperty("java.home"), jars(), Judges.python());

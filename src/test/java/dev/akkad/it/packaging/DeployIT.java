@@ -1,5 +1,6 @@
 package dev.akkad.it.packaging;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
@@ -22,6 +23,8 @@ import dev.akkad.server.tracing.SpanCollector;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,7 +82,10 @@ final class DeployIT {
                 .isEqualTo(Version.text().strip());
         SortedMap<Path, String> installed = FileTree.hashes(inRoot("usr"));
 
-        serveOnce();
+        serveOnce(Map.of());
+        // As without a home and with a /tmp that is noexec: no library can be unpacked.
+        serveOnce(
+                Map.of("AKKAD_CACHE_DIR", "/proc/none", "AKKAD_JAVA_OPTS", "-Xmx256m -Dio.netty.native.workdir=/proc"));
         assertThat(FileTree.hashes(inRoot("usr"))).as("what is installed").isEqualTo(installed);
 
         String settings = "ETCD_NAME=mine\n";
@@ -129,8 +135,10 @@ final class DeployIT {
                 "-rw-r--r-- usr/share/man/man1/akkadutl.1.gz",
                 "-rw-r--r-- usr/share/bash-completion/completions/akkadctl",
                 "-rw-r--r-- usr/share/zsh/vendor-completions/_akkad",
-                "-rw-r--r-- usr/share/doc/akkad/docs/OPERATIONS.md",
+                "-rw-r--r-- usr/share/doc/akkad/docs/README.md",
                 "-rw-r--r-- usr/share/doc/akkad/changelog.gz",
+                "-rw-r--r-- usr/share/doc/akkad/bom.cdx.xml",
+                "-rw-r--r-- usr/share/doc/akkad/licences/leveldbjni.txt",
                 "-rw-r--r-- usr/share/doc/akkad/copyright")) {
             String[] parts = file.split(" ", 2);
             assertThat(files).anyMatch(line -> line.startsWith(parts[0]) && line.endsWith(" ./" + parts[1]));
@@ -198,6 +206,24 @@ final class DeployIT {
                         Dist.NAME_WITH_RUNTIME + ".tar.gz: OK",
                         Dist.PACKAGE.getFileName() + ": OK");
         assertThat(Dist.PACKAGE).hasSameBinaryContentAs(PACKAGE);
+    }
+
+    @Test
+    void theBillOfMaterialsHasEachLibraryWithTodaysLicence() {
+        Path share = Path.of("target/stage/usr/share");
+        List<Path> jars = Stream.of("lib", "s3", "tracing")
+                .flatMap(folder -> Manual.files(share + "/akkad/" + folder, ".jar").stream())
+                .toList();
+
+        assertThat(Manual.read(share.resolve("doc/akkad/THIRD-PARTY.txt"))
+                        .lines()
+                        .filter(line -> line.matches("\\S+:\\S+:\\S+  \\S.*")))
+                .as("the jars, and jsdiff")
+                .hasSize(jars.size() + 1);
+        assertThat(share.resolve("doc/akkad/bom.cdx.xml"))
+                .content()
+                .contains("protobuf-java@3.16.1")
+                .doesNotContain("BUSL");
     }
 
     /** The one with a runtime runs in {@link ImageIT}. */
@@ -276,13 +302,15 @@ final class DeployIT {
     }
 
     /** Starts the service as its unit would, puts a key, and ends it. */
-    private void serveOnce() throws Exception {
+    private void serveOnce(Map<String, String> more) throws Exception {
         List<Integer> ports = Ports.free(2);
         Path notify = root.resolve("notify");
+        Files.deleteIfExists(notify);
         Path told = root.resolve("told");
         Process listener = start(told, Map.of(), Judges.python().toString(), "-c", LISTENER, notify.toString());
         Eventually.holds("the manager listens", LIMIT, () -> text(told).contains("listening"));
         Map<String, String> variables = new java.util.HashMap<>(environment());
+        variables.putAll(more);
         variables.put("NOTIFY_SOCKET", notify.toString());
         variables.put("ETCD_DATA_DIR", inRoot("var/lib/akkad/data").toString());
         variables.put("ETCD_LISTEN_CLIENT_URLS", "http://127.0.0.1:" + ports.get(0));
@@ -298,6 +326,13 @@ final class DeployIT {
                 return text(told).contains("READY=1 ");
             });
             assertThat(text(log)).contains("ready to serve client requests");
+            try (Socket probe = new Socket(InetAddress.getLoopbackAddress(), ports.get(0))) {
+                probe.getOutputStream().write("GET /livez HTTP/1.0\n\n".getBytes(UTF_8));
+                assertThat(probe.getInputStream().readAllBytes())
+                        .asString(UTF_8)
+                        .as("with bare line feeds")
+                        .contains(" 200 OK");
+            }
             Etcdctl etcdctl = new Etcdctl("127.0.0.1:" + ports.get(0));
             assertThat(etcdctl.run("put", "installed", "yes").ok()).isEqualTo("OK");
             assertThat(etcdctl.run("get", "installed", "--print-value-only").ok())

@@ -26,7 +26,9 @@ final class FrameworkSamples {
         Path project = samples.copy("kotlin");
         String source = Files.readString(project.resolve("src/test/kotlin/example/LocksTest.kt"));
 
-        assertThat(Path.of("docs/EMBEDDING.md")).content().contains(source.substring(source.indexOf("@AkkadTest")));
+        assertThat(Path.of("docs/develop/embedding.md"))
+                .content()
+                .contains(source.substring(source.indexOf("@AkkadTest")));
         assertThat(samples.testWithGradle(project)).containsPattern("LocksTest > .* PASSED");
     }
 }

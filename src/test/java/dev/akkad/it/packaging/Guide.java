@@ -13,20 +13,20 @@ import java.util.stream.Collectors;
  * <p>In a text block, {@code ...} matches any lines and {@code <name>} any text within a line. Runs of blanks or dashes
  * count as one.
  */
-final class Guide {
+public final class Guide {
     /**
      * One block and what it must print.
      *
      * @param line of the page, from 1, @param expected empty = it does not matter
      */
-    record Step(int line, String script, List<String> expected) {}
+    public record Step(int line, String script, List<String> expected) {}
 
     private static final Pattern CODE_BLOCK = Pattern.compile("```(\\w*)(?: title=\"(\\S+)\")?");
     private static final Pattern HIDDEN = Pattern.compile("<!-- run: (.*) -->");
 
     private Guide() {}
 
-    static List<Step> parse(List<String> page) {
+    public static List<Step> parse(List<String> page) {
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i < page.size(); i++) {
             var hidden = HIDDEN.matcher(page.get(i));
@@ -55,7 +55,7 @@ final class Guide {
     }
 
     /** Whether {@code actual} is what {@code expected} describes. */
-    static boolean matches(List<String> expected, String actual) {
+    public static boolean matches(List<String> expected, String actual) {
         String pattern = trimmed(expected).stream()
                 .map(line -> line.equals("...") ? "(?:[^\n]*\n)*?" : line(line) + " *\n")
                 .collect(Collectors.joining());

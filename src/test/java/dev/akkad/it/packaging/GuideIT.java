@@ -24,11 +24,16 @@ final class GuideIT {
     @Test
     @Group.Manual
     void theCommandsOfTheGuideWork() throws IOException {
-        theCommandsOfThePageWork("docs/GUIDE.md");
+        theCommandsOfThePageWork("docs/start/first-steps.md");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/CLI.md", "docs/CLIENTS.md", "docs/KUBERNETES.md", "docs/SECURITY.md"})
+    @ValueSource(
+            strings = {
+                "docs/reference/command-line.md",
+                "docs/operate/audit-and-limits.md",
+                "docs/deploy/store-of-kubernetes.md"
+            })
     @Group.Manual
     void theCommandsOfThePageWork(String page) throws IOException {
         GuideRun.run(page, Files.readAllLines(Program.CHECKOUT.resolve(page)), directory);

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -27,24 +28,54 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Group.Manual
 final class OperationsIT {
     private static final String WALKS = "src/test/resources/walks/";
-    private static final Path MIGRATION = Path.of("docs/MIGRATION.md");
+    private static final List<Path> MIGRATION =
+            pages("migrate/from-etcd", "migrate/without-downtime", "migrate/back-to-etcd");
     private static final Pattern ON_EVERY_HOST = Pattern.compile("(?ms)^# On every host.*?(?=^```$)");
 
     /** These continue each other on a cluster of their own, with TLS and authentication. */
-    private static final List<Path> RECOVERY = List.of(
-            Path.of("docs/BACKUP.md"), Path.of("docs/operations/undo.md"), Path.of("docs/operations/restore.md"));
+    private static final List<Path> RECOVERY =
+            pages("operate/backup", "repair/undo", "repair/restore", "operate/rehearse-a-restore");
+
+    /** These continue each other on one plain cluster. */
+    private static final List<Path> ROUTINE = pages(
+            "deploy/install",
+            "deploy/plain-cluster",
+            "deploy/own-authority",
+            "deploy/configure",
+            "deploy/sizing",
+            "deploy/checklist",
+            "operate/monitor",
+            "operate/upgrade",
+            "operate/members",
+            "operate/space",
+            "operate/heap",
+            "repair/histories",
+            "repair/corruption",
+            "repair/errors",
+            "repair/lost-majority");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    /** The pages continue each other in the order of the index, on one cluster. */
     @Test
     void theCommandsOfThePagesWork() throws IOException {
-        List<Path> pages = Manual.operations().stream()
-                .filter(page -> !RECOVERY.contains(page))
-                .toList();
+        walk(ROUTINE + ", joined", "<!-- run: . ./hosts.sh -->\n" + joined(ROUTINE));
+    }
 
-        walk("the pages of docs/OPERATIONS.md, joined", joined(pages));
+    @Test
+    void everyOperatorsPageWithCommandsIsWalked() {
+        List<Path> elsewhere = pages("deploy/helm", "deploy/store-of-kubernetes", "operate/audit-and-limits");
+
+        assertThat(Stream.of("deploy", "migrate", "operate", "repair")
+                        .flatMap(group -> Manual.files("docs/" + group, ".md").stream())
+                        .filter(page -> Manual.read(page).contains("```sh\n")))
+                .isSubsetOf(Stream.of(ROUTINE, RECOVERY, MIGRATION, ProductionIT.PAGES, elsewhere)
+                        .flatMap(List::stream)
+                        .toList());
+    }
+
+    private static List<Path> pages(String... names) {
+        return Stream.of(names).map(name -> Path.of("docs", name + ".md")).toList();
     }
 
     @Test
@@ -54,7 +85,7 @@ final class OperationsIT {
 
     @Test
     void aClusterMovesInFromEtcdAndBack() throws IOException {
-        walk("migration.sh and " + MIGRATION + ", joined", setUp("migration.sh") + Manual.read(MIGRATION));
+        walk("migration.sh and " + MIGRATION + ", joined", setUp("migration.sh") + joined(MIGRATION));
     }
 
     @ParameterizedTest

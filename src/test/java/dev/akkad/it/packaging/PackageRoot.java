@@ -16,11 +16,11 @@ import java.util.Map;
 /**
  * A directory into which dpkg installs. It cannot be entered, so a package's scripts run outside and are told of it.
  */
-record PackageRoot(Path directory) {
+public record PackageRoot(Path directory) {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     /** Returns what dpkg and the scripts printed. */
-    String install(Path deb) {
+    public String install(Path deb) {
         try {
             Files.createDirectories(resolve("etc"));
             Path database = resolve("var/lib/dpkg");

@@ -63,7 +63,7 @@ final class StartComparisonIT {
 
     @Test
     void theManualListsThePermittedRefusals() {
-        assertThat(Manual.read(Path.of("docs/COMPATIBILITY.md"))
+        assertThat(Manual.read(Path.of("docs/reference/compatibility.md"))
                         .lines()
                         .dropWhile(line -> !line.startsWith("| refused start |"))
                         .skip(2)
