@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @SharesTheMachine
 final class FullHeapIT {
     private static final String DATA = "akkad_heap_data_bytes";
+    private static final Pattern LOG_COMPACTION = Pattern.compile("to disk\",\"snapshot-index\":(\\d+)");
 
     static Stream<Shape> shapes() {
         String[] seeds = System.getProperty("akkad.it.heap.seeds", "1-4").split("-", 2);
@@ -192,7 +194,9 @@ final class FullHeapIT {
         } else {
             member.kill();
         }
-        IntStream.range(0, shape.members() == 1 ? 0 : 500).forEach(i -> client.deleteBefore(HeapClient.FIRST));
+        if (shape.members() > 1) {
+            leaveBehind(index, labs, client);
+        }
         cluster.start(index);
         if (shape.members() > 1) {
             Eventually.holds(
@@ -202,6 +206,25 @@ final class FullHeapIT {
             cluster.awaitSameHash(HeapClient.LIMIT);
         }
         assertThat(cluster.client(index).hashKv(revision)).isEqualTo(hash);
+    }
+
+    /** The links are cut meanwhile, because they would queue the entries for a peer that returns within seconds. */
+    private static void leaveBehind(int stopped, Labs labs, HeapClient client) {
+        TestCluster cluster = labs.cluster();
+        String name = cluster.member(stopped).name();
+        int[] others = cluster.others(stopped);
+        IntStream.of(others).forEach(other -> labs.ask(other, "link", "cut", "--peer", name));
+        IntStream.range(0, 500).forEach(i -> client.deleteBefore(HeapClient.FIRST));
+        long missed = (long) cluster.member(0).metric("etcd_server_proposals_applied_total");
+        Eventually.holds("the others compact their logs", HeapClient.LIMIT, () -> {
+            client.deleteBefore(HeapClient.FIRST);
+            return IntStream.of(others).allMatch(other -> hasCompacted(cluster.member(other), missed));
+        });
+        IntStream.of(others).forEach(labs::heal);
+    }
+
+    private static boolean hasCompacted(ClusterMember member, long index) {
+        return LOG_COMPACTION.matcher(member.log()).results().anyMatch(line -> Long.parseLong(line.group(1)) >= index);
     }
 
     private static void sendToANewMember(Shape shape, TestCluster cluster) {
