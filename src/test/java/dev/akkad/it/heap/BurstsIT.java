@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -36,7 +37,9 @@ final class BurstsIT {
         DoubleSupplier used = () -> first.metric("akkad_heap_data_bytes") / first.metric("akkad_heap_data_limit_bytes");
 
         for (int round = 0; used.getAsDouble() < 0.85; round++) {
-            burst(clients, 100, round + "/%d/" + "k".repeat(10_000), 0);
+            // A whole round takes 17%, which would leave no room for the large values.
+            burst(clients, used.getAsDouble() < 0.7 ? 100 : 20, round + "/%d/" + "k".repeat(10_000), 0);
+            IntStream.range(0, cluster.size()).forEach(cluster::awaitAppliedByAll);
         }
         assertThat(burst(clients, 100, "large/%d", 1_000_000)).isPositive();
         burst(clients, 3000, "medium/%d", 20_000);
