@@ -2,6 +2,7 @@ package dev.akkad.api;
 
 import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.ClientConnections;
 import dev.akkad.api.call.EventLoop;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
@@ -14,6 +15,7 @@ import dev.akkad.api.http2.LibraryHooks;
 import dev.akkad.api.http2.RejectionLog;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.metrics.RuntimeMetrics;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.member.Member;
 import dev.akkad.tls.TlsContext;
 import io.vertx.core.DeploymentOptions;
@@ -115,13 +117,14 @@ public final class ClientPort {
     }
 
     /** An HTTP server for another port, with this one's TLS and its limits on connections. @param tls null = none */
-    public static HttpServer httpServer(Vertx vertx, @Nullable TlsContext tls) {
+    public static HttpServer httpServer(Vertx vertx, @Nullable TlsContext tls, HeapPool heap) {
         HttpServerOptions options =
                 new HttpServerOptions().setHttp2ClearTextEnabled(false).setMaxInitialLineLength(LINE_BYTES_MAX);
         if (tls != null) {
             PortVerticle.secure(options, tls, new RejectionLog());
         }
-        return vertx.createHttpServer(options).connectionHandler(PortVerticle::onPageConnection);
+        return vertx.createHttpServer(options)
+                .connectionHandler(PortVerticle.counted(new ClientConnections(heap), PortVerticle::onPageConnection));
     }
 
     /** Starts the port with a new {@link Metrics}. */
@@ -141,17 +144,17 @@ public final class ClientPort {
             Metrics metrics,
             AnswerLoss answerLoss,
             Oversight oversight) {
-        member.answers().bytesMax(settings.limits().answerBytesMax());
         metrics.bind(member);
         metrics.bindRefusedConnections(Descriptors.OF_PROCESS::refused);
         MethodTable methods = Services.table(metrics);
         List<PortVerticle.Bind> listen = PortVerticle.binds(settings.listen());
         List<PortVerticle.Bind> metricsListen = PortVerticle.binds(settings.metricsListen());
         Function<EventLoop, Loop> loops = thread -> new Loop(thread, member, settings, metrics, answerLoss, oversight);
+        ClientConnections connections = new ClientConnections(member.heap());
         Queue<PortVerticle> started = new ConcurrentLinkedQueue<>();
         DeploymentOptions options = new DeploymentOptions().setInstances(settings.eventLoops());
         Supplier<PortVerticle> verticles = () -> {
-            PortVerticle verticle = new PortVerticle(settings, listen, metricsListen, methods, loops);
+            PortVerticle verticle = new PortVerticle(settings, listen, metricsListen, methods, loops, connections);
             started.add(verticle);
             return verticle;
         };

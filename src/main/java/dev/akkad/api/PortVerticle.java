@@ -1,6 +1,7 @@
 package dev.akkad.api;
 
 import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.ClientConnections;
 import dev.akkad.api.call.Drain;
 import dev.akkad.api.call.EventLoop;
 import dev.akkad.api.call.ListenAddress;
@@ -63,6 +64,7 @@ final class PortVerticle extends VerticleBase {
 
     private final MethodTable methods;
     private final Function<EventLoop, Loop> loops;
+    private final ClientConnections connections;
     private final RejectionLog rejections = new RejectionLog();
     private volatile List<Integer> ports = List.of();
     private final List<HttpServer> clientServers = new ArrayList<>();
@@ -76,12 +78,14 @@ final class PortVerticle extends VerticleBase {
             List<Bind> listen,
             List<Bind> metricsListen,
             MethodTable methods,
-            Function<EventLoop, Loop> loops) {
+            Function<EventLoop, Loop> loops,
+            ClientConnections connections) {
         this.settings = settings;
         this.listen = listen;
         this.metricsListen = metricsListen;
         this.methods = methods;
         this.loops = loops;
+        this.connections = connections;
     }
 
     /** Vert.x requires key material; {@link ListenTls} uses its own instead. Only a TLS port pays for loading it. */
@@ -130,16 +134,17 @@ final class PortVerticle extends VerticleBase {
         List<Future<HttpServer>> servers = new ArrayList<>();
         for (Bind bind : listen) {
             HttpServer server = server(bind.listen().has(Option.NO_HTTP) ? HttpPages::grpcOnly : pages, bind)
-                    .connectionHandler(
+                    .connectionHandler(counted(
+                            connections,
                             bind.listen().has(Option.NO_GRPC)
                                     ? connection -> onHttpConnection(loop, connection)
-                                    : connection -> onConnection(loop, router, bind.listen(), connection));
+                                    : connection -> onConnection(loop, router, bind.listen(), connection)));
             clientServers.add(server);
             servers.add(server.listen(bind.address()));
         }
         for (Bind bind : metricsListen) {
             servers.add(server(HttpPages.forMetrics(loop), bind)
-                    .connectionHandler(PortVerticle::onPageConnection)
+                    .connectionHandler(counted(connections, PortVerticle::onPageConnection))
                     .listen(bind.address()));
         }
         return Future.all(servers)
@@ -215,6 +220,16 @@ final class PortVerticle extends VerticleBase {
                 .addWebSocketSubProtocol(WebSocketChannel.TOKEN_PROTOCOL);
         options.setAcceptBacklog(ACCEPT_BACKLOG).setTcpNoDelay(true).setTcpKeepAlive(true);
         return options;
+    }
+
+    /** A connection that is refused gets its handlers too, because it may have sent calls that need an answer. */
+    static Handler<HttpConnection> counted(ClientConnections connections, Handler<HttpConnection> then) {
+        return connection -> {
+            if (connection instanceof ConnectionBase base) {
+                connections.admit(base.channel());
+            }
+            then.handle(connection);
+        };
     }
 
     private static void onConnection(Loop loop, GrpcRouter router, ListenAddress listen, HttpConnection connection) {

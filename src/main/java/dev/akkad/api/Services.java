@@ -129,7 +129,7 @@ public final class Services {
                 unaryOnAny("autopilotpb.Autopilot/HandOver", ADMINISTRATION, AutopilotCalls::handOver),
                 unary("grpc.health.v1.Health/Check", ADMINISTRATION, HealthCalls::check),
                 unary("grpc.health.v1.Health/List", ADMINISTRATION, (call, message) -> HealthCalls.list(call)),
-                method("grpc.health.v1.Health/Watch", ADMINISTRATION, new ServerStream(HealthCalls::watch)));
+                method("grpc.health.v1.Health/Watch", CallPolicy.HEALTH_WATCH, new ServerStream(HealthCalls::watch)));
     }
 
     private static Map.Entry<String, MethodTable.Declared> unary(String name, CallPolicy policy, UnaryHandler handler) {

@@ -8,11 +8,10 @@ public final class HeapTooSmallException extends RuntimeException {
 
     /**
      * @param leastBytes what they certainly take
-     * @param dataBytes an estimate, which errs upwards
+     * @param advice continues the message
      */
-    public HeapTooSmallException(long leastBytes, long dataBytes) {
-        super("the heap is too small for the data, which take about " + ByteCounts.text(dataBytes)
-                + " of it; start with " + HeapBudget.advisedOption(dataBytes) + " in AKKAD_JAVA_OPTS");
+    public HeapTooSmallException(long leastBytes, String advice) {
+        super("the heap is too small for the data" + advice);
         this.leastBytes = leastBytes;
     }
 

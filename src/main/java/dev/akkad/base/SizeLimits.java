@@ -24,12 +24,6 @@ public record SizeLimits(int entryBytesMax) {
     /** A key or value in the store: what one request held, and its revisions. */
     public static final int RECORD_BYTES_MAX = REQUEST_BYTES_MAX + MESSAGE_OVERHEAD_BYTES;
 
-    /** The heap is this many times the largest entry, which is copied on its way to the journal and the store. */
-    public static final int HEAP_SHARE = 7;
-
-    /** With a heap of this many times the largest request, all members can take such requests at the same time. */
-    public static final int CONCURRENT_HEAP_SHARE = 16;
-
     /** Every member takes entries of this size, however small its heap; above the default request limit. */
     public static final int ENTRY_BYTES_MIN = 2 << 20;
 
@@ -46,24 +40,13 @@ public record SizeLimits(int entryBytesMax) {
                 entryBytesMax);
     }
 
-    public static SizeLimits ofHeap(long heapBytes) {
-        return nearest(heapBytes / HEAP_SHARE);
-    }
-
     /** @param entryBytesMax as a peer announced it; 0 = a release that does not */
     public static SizeLimits announced(int entryBytesMax) {
         return entryBytesMax == 0 ? FORMER : nearest(entryBytesMax);
     }
 
-    private static SizeLimits nearest(long entryBytesMax) {
+    public static SizeLimits nearest(long entryBytesMax) {
         return new SizeLimits((int) Math.max(ENTRY_BYTES_MIN, Math.min(REQUEST_BYTES_MAX, entryBytesMax)));
-    }
-
-    /** For the large requests of a member's clients together; a follower can queue them all for its leader. */
-    public long requestsBytesMax() {
-        return 2L
-                * (Math.max(ENTRY_BYTES_MIN, (long) entryBytesMax * HEAP_SHARE / CONCURRENT_HEAP_SHARE)
-                        + MESSAGE_OVERHEAD_BYTES);
     }
 
     /** The largest payload that the member receives. Never below that of former releases, which send without asking. */

@@ -1,7 +1,7 @@
 package dev.akkad.engine;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.SizeLimits;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.member.Clock;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class LocalNetwork {
     /** What may wait for one member, as on a real connection; more is dropped, and Raft resends. */
     private static final long QUEUED_BYTES_MAX =
-            SizeLimits.ofHeap(Runtime.getRuntime().maxMemory()).queuedBytesMax();
+            HeapPlan.ofThisProcess().sizes().queuedBytesMax();
 
     private final Clock clock = new SystemClock();
     private final Map<Long, Link> links = new ConcurrentHashMap<>();

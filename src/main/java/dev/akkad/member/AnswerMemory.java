@@ -1,16 +1,17 @@
 package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPool;
+import dev.akkad.heap.Holding;
 import dev.akkad.machine.kv.ReadBudget;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accounts for the memory that responses use, from when a reader loads a value until the client has received the
+ * Weighs responses for {@link Budget#RESPONSES}, from when a reader loads a value until the client has received the
  * response or disconnected. Above the limit, large responses are refused; otherwise a few clients that request
  * everything and never read could exhaust the heap.
  *
@@ -25,52 +26,34 @@ public final class AnswerMemory {
     /** The loaded values, the protobuf message and its longer JSON text are in memory at the same time. */
     private static final int COPIES = 5;
 
-    private final AtomicLong held = new AtomicLong();
+    private final HeapPool heap;
     private volatile long bytesMax = Long.MAX_VALUE;
-    private volatile LongSupplier freeBytes = () -> Long.MAX_VALUE;
 
-    /** Sets the limit; unlimited until then. */
+    public AnswerMemory(HeapPool heap) {
+        this.heap = heap;
+    }
+
+    /** A limit below the plan's, for a simulation, whose plan has none. */
     public void bytesMax(long bytes) {
         bytesMax = bytes;
     }
 
-    /** Responses never get more than half of what is free in this heap. */
-    public void shrinkWith(MemberHeap heap) {
-        freeBytes = heap::freeBytes;
+    /** Reserves a response for its call. If not enough is left, it reserves nothing and returns false. */
+    public boolean take(Holding call, long bytes) {
+        return bytes <= bytesMax - heldBytes() && call.take(Budget.RESPONSES, bytes);
     }
 
-    private long limit() {
-        return Math.min(bytesMax, freeBytes.getAsLong() / 2);
-    }
-
-    /** @return false if not enough is left; nothing is reserved then */
-    public boolean take(long bytes) {
-        long before = held.get();
-        while (bytes <= limit() - before) {
-            if (held.compareAndSet(before, before + bytes)) {
-                return true;
-            }
-            before = held.get();
-        }
-        return false;
-    }
-
-    /** Accounts for memory that is already in use, even above the limit. */
-    public void takeAnyway(long bytes) {
-        held.addAndGet(bytes);
-    }
-
-    public void giveBack(long bytes) {
-        held.addAndGet(-bytes);
+    private boolean hasRoom(long bytes) {
+        return bytes <= bytesMax - heldBytes() && heap.hasRoom(Budget.RESPONSES, bytes);
     }
 
     /** Whether the limit is reached. */
     public boolean isFull() {
-        return held.get() >= limit();
+        return !hasRoom(1);
     }
 
     public long heldBytes() {
-        return held.get();
+        return heap.heldBytes(Budget.RESPONSES);
     }
 
     /** Estimated memory of a range response that is waiting to be sent. */
@@ -92,7 +75,8 @@ public final class AnswerMemory {
 
     /** Whether a response may list these keys of a lease now. */
     public boolean hasRoomFor(Iterable<Bytes> keys) {
-        return ofKeys(keys) <= Math.max(SMALL_BYTES, limit() - held.get());
+        long bytes = ofKeys(keys);
+        return bytes <= SMALL_BYTES || hasRoom(bytes);
     }
 
     private static long ofKeys(Iterable<Bytes> keys) {
@@ -144,9 +128,10 @@ public final class AnswerMemory {
             long more = needed + wanted - taken;
             if (more > 0) {
                 long step = Math.max(more, STEP_BYTES);
-                if (!AnswerMemory.this.take(step)) {
+                if (!hasRoom(step)) {
                     return false;
                 }
+                heap.add(Budget.RESPONSES, step);
                 taken += step;
             }
             needed += wanted;
@@ -155,7 +140,9 @@ public final class AnswerMemory {
 
         @Override
         public void giveBack() {
-            AnswerMemory.this.giveBack(taken - SMALL_BYTES);
+            if (taken > SMALL_BYTES) { // most reads take nothing, and all readers contend on the counter
+                heap.add(Budget.RESPONSES, SMALL_BYTES - taken);
+            }
             taken = SMALL_BYTES;
             needed = 0;
         }

@@ -1,7 +1,8 @@
 package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPool;
+import dev.akkad.heap.ReadPins;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Privilege;
@@ -94,8 +95,8 @@ public interface Member {
     AnswerMemory answers();
 
     /** Only on the member itself, like {@link #pin}. */
-    default MemberHeap heap() {
-        return new MemberHeap(HeapBudget.UNLIMITED);
+    default HeapPool heap() {
+        return HeapPool.UNLIMITED;
     }
 
     /** Call before a read whose response may come in parts, and close the pin when that has ended. */

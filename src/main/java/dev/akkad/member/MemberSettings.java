@@ -2,8 +2,8 @@ package dev.akkad.member;
 
 import static dev.akkad.base.Checks.require;
 
-import dev.akkad.base.HeapBudget;
 import dev.akkad.base.SizeLimits;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.Machine;
 import dev.akkad.member.auth.AuthSettings;
 import java.nio.file.Path;
@@ -149,8 +149,8 @@ public record MemberSettings(
      * @param isEnforced whether this member refuses its clients' writes at the limit
      * @param compactionHold for how long a running read may keep compacted revisions from being removed
      */
-    public record Heap(HeapBudget budget, boolean isEnforced, Duration compactionHold) {
-        public static final Heap UNLIMITED = new Heap(HeapBudget.UNLIMITED, true, Duration.ofMinutes(5));
+    public record Heap(HeapPlan plan, boolean isEnforced, Duration compactionHold) {
+        public static final Heap UNLIMITED = new Heap(HeapPlan.UNLIMITED, true, Duration.ofMinutes(5));
     }
 
     /** @param retention PERIODIC: milliseconds; REVISION: revisions to keep; 0 = off */

@@ -31,6 +31,11 @@ public record QueueLimits(
         return new QueueLimits(50_000, proposalBytes, 20_000, 5_000, SizeLimits.BATCH_BYTES, 64L << 20);
     }
 
+    /** So many deletes and revocations may wait even while other requests are refused. */
+    public int reservedDeletes() {
+        return requests / 16;
+    }
+
     /** Size limit of one journal write. */
     public long journalWriteBytes() {
         return 8L * batchBytes;

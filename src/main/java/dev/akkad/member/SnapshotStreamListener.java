@@ -1,6 +1,7 @@
 package dev.akkad.member;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.EtcdError;
 
 /** Receives a {@link SnapshotStream}, on the thread that reads the store; must not block. */
@@ -15,6 +16,11 @@ public interface SnapshotStreamListener {
 
     /** The next bytes of the snapshot. No call follows the last piece. */
     void onPiece(Bytes piece);
+
+    /** Where the download's buffers and the tables that it pins are counted. It is asked once. */
+    default Holding memory() {
+        return Holding.unlimited();
+    }
 
     /** The stream has failed; no call follows. */
     void onFailed(EtcdError error);

@@ -1,5 +1,6 @@
 package dev.akkad.member;
 
+import dev.akkad.heap.WatchMemory;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.Revision;

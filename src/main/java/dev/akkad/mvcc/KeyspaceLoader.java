@@ -102,7 +102,7 @@ final class KeyspaceLoader {
 
     private void requireRoom() {
         if (heapBytes() > room.getAsLong()) {
-            throw new HeapTooSmallException(heapBytes(), heapBytes());
+            throw new HeapTooSmallException(heapBytes(), "");
         }
     }
 

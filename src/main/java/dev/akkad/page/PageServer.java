@@ -2,6 +2,7 @@ package dev.akkad.page;
 
 import dev.akkad.api.ClientPort;
 import dev.akkad.api.call.Oversight;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.member.FaultApi;
 import dev.akkad.member.Startup;
@@ -99,12 +100,12 @@ public final class PageServer {
     /** Returns at once; see {@link #port}. */
     public static PageServer start(Inspection member, Settings settings) {
         PageServer page = new PageServer(member, settings);
-        page.loop.runOnContext(nothing -> page.listen(settings));
+        page.loop.runOnContext(nothing -> page.listen(settings, member.member().heap()));
         return page;
     }
 
-    private void listen(Settings settings) {
-        ClientPort.httpServer(vertx, settings.tls())
+    private void listen(Settings settings, HeapPool heap) {
+        ClientPort.httpServer(vertx, settings.tls(), heap)
                 .requestHandler(this::serve)
                 .listen(settings.port(), settings.host())
                 .onFailure(port::completeExceptionally)

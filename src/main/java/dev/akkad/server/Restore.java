@@ -1,6 +1,7 @@
 package dev.akkad.server;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.codec.EventCodec;
 import dev.akkad.mvcc.HistoryCheck;
@@ -54,7 +55,7 @@ public record Restore(Path file, boolean skipHashCheck, RestoreArea.Options opti
     /** @return the revision of the last compaction, which is all that a state machine loaded without keys knows */
     private long check(SnapshotFile snapshot, RestoreArea area) throws IOException {
         try (CheckpointStore store = area.openStore()) {
-            HistoryCheck.run(store, Runtime.getRuntime().maxMemory() / 3);
+            HistoryCheck.run(store, HeapPlan.ofThisProcess().historyCheckBytes());
             return snapshot.machine(false).revision();
         } catch (AssertionError | RuntimeException e) {
             // A broken invariant of the state machine, such as a gap in the history, on which a member would stop.

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
-import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.metrics.TextFormat;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.Outcome;
@@ -38,12 +37,12 @@ final class AnswerLimitTest {
     private static final RangeRequest ONE =
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
 
-    private final PortFixture fixture = new PortFixture(
-            settings -> settings.withLimits(ApiSettings.Limits.DEFAULT.withAnswerBytesMax(7 * MEBIBYTE)));
+    private final PortFixture fixture = new PortFixture();
     private final GrpcClient client = fixture.grpc();
     private final List<GrpcClient> sleepers = new ArrayList<>();
 
     AnswerLimitTest() {
+        fixture.member.answers().bytesMax(7 * MEBIBYTE);
         fixture.member.machine = AnswerLimitTest::answer;
     }
 

@@ -1,6 +1,8 @@
 package dev.akkad.api;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
@@ -76,8 +78,18 @@ public final class FakeMember implements Member, AutoCloseable {
     public volatile boolean silent;
 
     private final MemberMeters meters = new MemberMeters();
-    private final AnswerMemory answers = new AnswerMemory();
+    private final HeapPool heap;
+    private final AnswerMemory answers;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
+
+    public FakeMember() {
+        this(HeapPlan.UNLIMITED);
+    }
+
+    public FakeMember(HeapPlan plan) {
+        this.heap = new HeapPool(plan);
+        this.answers = new AnswerMemory(heap);
+    }
 
     public static Outcome done(Response response) {
         return new Outcome.Done(response);
@@ -240,6 +252,11 @@ public final class FakeMember implements Member, AutoCloseable {
         FakeExport export = new FakeExport(listener, thread);
         exports.add(export);
         return export;
+    }
+
+    @Override
+    public HeapPool heap() {
+        return heap;
     }
 
     @Override

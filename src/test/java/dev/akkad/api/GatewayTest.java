@@ -47,8 +47,7 @@ final class GatewayTest {
     private static final String PUT = "/v3/kv/put";
     private static final String FOO = "{\"key\":\"Zm9v\"}";
 
-    private final PortFixture fixture =
-            new PortFixture(settings -> settings.withLimits(ApiSettings.Limits.DEFAULT.withAnswerBytesMax(1L << 30)));
+    private final PortFixture fixture = new PortFixture();
 
     @AfterEach
     void close() {

@@ -1,6 +1,8 @@
 package dev.akkad.api;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
@@ -58,7 +60,8 @@ public final class MachineMember implements Member, AutoCloseable {
 
     public final Machine machine = Machine.open(new MemoryStore(), MachineSettings.DEFAULT);
     private final List<Bytes> log = new ArrayList<>();
-    private final AnswerMemory answers = new AnswerMemory();
+    private final HeapPool heap = new HeapPool(HeapPlan.UNLIMITED);
+    private final AnswerMemory answers = new AnswerMemory(heap);
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private long leaseIds = FIRST_LEASE_ID;
 
@@ -148,6 +151,11 @@ public final class MachineMember implements Member, AutoCloseable {
     @Override
     public void changePassword(String name, String password, Reply<Outcome> reply) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public HeapPool heap() {
+        return heap;
     }
 
     @Override

@@ -2,36 +2,44 @@ package dev.akkad.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
+import dev.akkad.heap.Holding;
+import dev.akkad.heap.TestCall;
 import org.junit.jupiter.api.Test;
 
 final class AnswerMemoryTest {
     private static final int MEBIBYTE = 1 << 20;
 
-    private final AnswerMemory memory = new AnswerMemory();
+    private final HeapPool heap = new HeapPool(HeapPlan.UNLIMITED);
+    private final AnswerMemory memory = new AnswerMemory(heap);
+    private final Holding call = TestCall.on(heap.connect("client", "client:1")).holding;
 
     @Test
     void nothingIsTakenBeyondTheLimit() {
         memory.bytesMax(10);
 
-        assertThat(memory.take(6)).isTrue();
-        assertThat(memory.take(5)).isFalse();
-        assertThat(memory.take(4)).isTrue();
+        assertThat(memory.take(call, 6)).isTrue();
+        assertThat(memory.take(call, 5)).isFalse();
+        assertThat(memory.take(call, 4)).isTrue();
         assertThat(memory.isFull()).isTrue();
-        memory.giveBack(6);
+        call.add(Budget.RESPONSES, -6);
         assertThat(memory.isFull()).isFalse();
         assertThat(memory.heldBytes()).isEqualTo(4);
-        assertThat(memory.take(Long.MAX_VALUE)).isFalse();
+        assertThat(memory.take(call, Long.MAX_VALUE)).isFalse();
     }
 
     @Test
     void existingMemoryCountsEvenAboveTheLimit() {
         memory.bytesMax(10);
-        memory.takeAnyway(25);
+
+        call.add(Budget.RESPONSES, 25);
 
         assertThat(memory.heldBytes()).isEqualTo(25);
-        assertThat(memory.take(1)).isFalse();
-        memory.giveBack(25);
-        assertThat(memory.take(1)).isTrue();
+        assertThat(memory.take(call, 1)).isFalse();
+        call.add(Budget.RESPONSES, -25);
+        assertThat(memory.take(call, 1)).isTrue();
     }
 
     @Test

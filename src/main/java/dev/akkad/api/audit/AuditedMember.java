@@ -1,6 +1,7 @@
 package dev.akkad.api.audit;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Holding;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
@@ -164,6 +165,11 @@ public final class AuditedMember implements Member {
                 caller.onIdentified();
                 log.add(caller, AuditResult.OK.addTo(new AuditFields().number("bytes", bytes)));
                 listener.onOpened(bytes, storageVersion);
+            }
+
+            @Override
+            public Holding memory() {
+                return listener.memory();
             }
 
             @Override

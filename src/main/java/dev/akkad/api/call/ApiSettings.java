@@ -95,7 +95,6 @@ public record ApiSettings(
      * @param resetsMax RST_STREAM frames a connection may send within {@link #RESET_WINDOW_SECONDS}: every cancelled
      *     call is one, so a busy client needs thousands, a flood is millions
      * @param pingIntervalMin shortest time between a client's pings, {@code --grpc-keepalive-min-time}
-     * @param answerBytesMax total memory for responses; beyond it, large ones are rejected
      * @param idlePing idle time after which a client is pinged, {@code --grpc-keepalive-interval}; 0 = never
      * @param pingTimeout wait for its reply before closing, {@code --grpc-keepalive-timeout}
      */
@@ -104,19 +103,15 @@ public record ApiSettings(
             long concurrentStreamsMax,
             int resetsMax,
             Duration pingIntervalMin,
-            long answerBytesMax,
             Duration idlePing,
             Duration pingTimeout) {
         public static final int RESET_WINDOW_SECONDS = 30;
-        /** Two fifths of the heap: the index, the log's tail and LevelDB need the rest. */
-        public static final long ANSWER_BYTES_MAX = Runtime.getRuntime().maxMemory() / 5 * 2;
 
         private static final long STREAMS_MAX = 0xFFFF_FFFFL;
 
         public static final Limits DEFAULT = new Limits(1_572_864, STREAMS_MAX, 60_000, Duration.ofSeconds(5));
 
         public Limits {
-            require(answerBytesMax > 0, "answerBytesMax: %d (expected: > 0)", answerBytesMax);
             require(
                     requestBytesMax > 0 && requestBytesMax <= Integer.MAX_VALUE - SizeLimits.MESSAGE_OVERHEAD_BYTES,
                     "requestBytesMax: %d (expected: > 0 and below 2 GiB)",
@@ -131,26 +126,19 @@ public record ApiSettings(
             require(!pingTimeout.isNegative(), "pingTimeout: %s (expected: ≥ 0)", pingTimeout);
         }
 
-        /** With {@link #ANSWER_BYTES_MAX} and etcd's defaults. */
+        /** With etcd's defaults. */
         public Limits(int requestBytesMax, long concurrentStreamsMax, int resetsMax, Duration pingIntervalMin) {
             this(
                     requestBytesMax,
                     concurrentStreamsMax,
                     resetsMax,
                     pingIntervalMin,
-                    ANSWER_BYTES_MAX,
                     Duration.ofHours(2),
                     Duration.ofSeconds(20));
         }
 
-        public Limits withAnswerBytesMax(long changed) {
-            return new Limits(
-                    requestBytesMax, concurrentStreamsMax, resetsMax, pingIntervalMin, changed, idlePing, pingTimeout);
-        }
-
         public Limits withPings(Duration idle, Duration timeout) {
-            return new Limits(
-                    requestBytesMax, concurrentStreamsMax, resetsMax, pingIntervalMin, answerBytesMax, idle, timeout);
+            return new Limits(requestBytesMax, concurrentStreamsMax, resetsMax, pingIntervalMin, idle, timeout);
         }
 
         /** Longest message accepted from a client. */

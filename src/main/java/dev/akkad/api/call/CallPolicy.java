@@ -1,5 +1,6 @@
 package dev.akkad.api.call;
 
+import dev.akkad.heap.Budget;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
@@ -29,6 +30,8 @@ public enum CallPolicy {
     KEEP_ALIVE,
     /** Never limited, because each stream of a client with a password needs one. */
     LOGIN,
+    /** A stream of the member's health. Never limited. */
+    HEALTH_WATCH,
     /** Also health checks. Never limited. */
     ADMINISTRATION;
 
@@ -36,12 +39,34 @@ public enum CallPolicy {
     public boolean writes() {
         return switch (this) {
             case PUT, DELETE, TXN, COMPACT, LEASE_GRANT, LOCK, CAMPAIGN, PROCLAIM, RELEASE -> true;
-            case RANGE, LEASE_READ, LEADER, OBSERVE, WATCH, KEEP_ALIVE, LOGIN, ADMINISTRATION -> false;
+            case RANGE, LEASE_READ, LEADER, OBSERVE, WATCH, KEEP_ALIVE, LOGIN, HEALTH_WATCH, ADMINISTRATION -> false;
         };
     }
 
+    /** The part of the heap from which its calls are admitted. */
+    public Budget budget() {
+        return switch (this) {
+            case DELETE, RELEASE -> Budget.DELETES;
+            case KEEP_ALIVE -> Budget.KEEP_ALIVES;
+            case LOGIN -> Budget.LOGINS;
+            case WATCH -> Budget.WATCHES;
+            case LOCK, CAMPAIGN, OBSERVE, HEALTH_WATCH -> Budget.WAITERS;
+            case RANGE, PUT, TXN, COMPACT, LEASE_GRANT, LEASE_READ, PROCLAIM, LEADER, ADMINISTRATION -> Budget.CALLS;
+        };
+    }
+
+    /** Whether its calls last for as long as their client likes. */
+    boolean isOpenEnded() {
+        return this == WATCH || this == KEEP_ALIVE || budget() == Budget.WAITERS;
+    }
+
+    /** Whether only the member keeps its request, and counts it until the response. */
+    boolean isCountedByMember() {
+        return this == PUT || this == DELETE || this == TXN;
+    }
+
     /** Clients give up a watch, a session or the wait for a lock after any code but UNAVAILABLE. */
-    GrpcError statusOf(EtcdError error) {
+    public GrpcError statusOf(EtcdError error) {
         boolean isOverload = error == EtcdError.TOO_MANY_REQUESTS;
         boolean isRetried = switch (this) {
             case RANGE, OBSERVE, WATCH, KEEP_ALIVE -> isOverload;
@@ -61,6 +86,7 @@ public enum CallPolicy {
                     PROCLAIM,
                     LEADER,
                     RELEASE,
+                    HEALTH_WATCH,
                     ADMINISTRATION -> false;
         };
         // Go's client drops the code of a text that it knows.

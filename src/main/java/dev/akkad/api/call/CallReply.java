@@ -1,5 +1,6 @@
 package dev.akkad.api.call;
 
+import dev.akkad.heap.Budget;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
@@ -67,13 +68,13 @@ final class CallReply<T> implements Reply<Outcome> {
             inbox.execute(() -> onOutcome(outcome));
         } else if (kind == Kind.MESSAGE) {
             // Already in memory, so it cannot be rejected; account for it until it is encoded.
-            answers().takeAnyway(bytes);
+            call.holding().add(Budget.RESPONSES, bytes);
             inbox.execute(() -> onLargeOutcome(outcome, bytes));
         } else if (kind == Kind.PAGE) {
-            answers().takeAnyway(bytes);
-            inbox.execute(() -> onLargeRange(outcome, bytes));
-        } else if (answers().take(bytes)) {
-            inbox.execute(() -> onLargeRange(outcome, bytes));
+            call.holding().add(Budget.RESPONSES, bytes);
+            inbox.execute(() -> onOutcome(outcome));
+        } else if (call.loop().member().answers().take(call.holding(), bytes)) {
+            inbox.execute(() -> onOutcome(outcome));
         } else {
             inbox.execute(() -> onOutcome(new Outcome.Refused(EtcdError.ANSWERS_TOO_LARGE)));
         }
@@ -83,17 +84,8 @@ final class CallReply<T> implements Reply<Outcome> {
         try {
             onOutcome(outcome);
         } finally {
-            answers().giveBack(bytes);
+            call.holding().add(Budget.RESPONSES, -bytes);
         }
-    }
-
-    private void onLargeRange(Outcome outcome, long bytes) {
-        if (call.isEnded()) {
-            answers().giveBack(bytes);
-        } else {
-            call.onReserved(bytes);
-        }
-        onOutcome(outcome);
     }
 
     private void onOutcome(Outcome outcome) {
@@ -111,9 +103,5 @@ final class CallReply<T> implements Reply<Outcome> {
                 call.fail(GrpcErrors.internal(String.valueOf(broken.getMessage())));
             }
         }
-    }
-
-    private AnswerMemory answers() {
-        return call.loop().member().answers();
     }
 }

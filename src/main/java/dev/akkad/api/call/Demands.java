@@ -64,7 +64,7 @@ final class Demands {
                                 .concat(ByteString.copyFromUtf8("/"))
                                 .toByteArray()))),
                         bytes);
-            case COMPACT, RELEASE, WATCH, KEEP_ALIVE, LOGIN, ADMINISTRATION -> null;
+            case COMPACT, RELEASE, WATCH, KEEP_ALIVE, LOGIN, HEALTH_WATCH, ADMINISTRATION -> null;
         };
     }
 

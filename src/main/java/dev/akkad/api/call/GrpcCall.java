@@ -8,12 +8,13 @@ import dev.akkad.api.audit.AuditedMember;
 import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.Demand;
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.AnswerMemory;
-import dev.akkad.member.ArrivingRequests;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
 import dev.akkad.wire.GrpcCode;
@@ -40,8 +41,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     private final GrpcMethod method;
     private final Transport transport;
     private final CallRecord record;
-    private final RequestMemory.Loan requestMemory = RequestMemory.OF_HEAP.loan();
-    private final ArrivingRequests.Loan arriving;
+    private final CallMemory memory;
     private @Nullable GrpcStream stream;
     private byte @Nullable [] message;
     private @Nullable Runnable onEnd;
@@ -50,8 +50,6 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     private @Nullable LimitedCall limited;
     private long deadlineMillis = Long.MAX_VALUE;
     private long timer = NO_TIMER;
-    /** Bytes reserved in {@link AnswerMemory} until the client has read the response or disconnected. */
-    private long heldBytes;
 
     private long startedNanos;
     /** When a response that is sent in pieces was ready; 0 = at the end of the call. */
@@ -73,9 +71,8 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         this.loop = loop;
         this.method = method;
         this.transport = transport;
-        this.arriving =
-                loop.member().heap().arriving().loan(loop.inbox()::execute, () -> refuse(EtcdError.TOO_MANY_REQUESTS));
         this.record = new CallRecord(loop, method, transport);
+        this.memory = new CallMemory(this, method, transport);
     }
 
     public Loop loop() {
@@ -84,6 +81,11 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     public CallRecord record() {
         return record;
+    }
+
+    /** What the call holds of the heap. It is closed when the client has read the response or is gone. */
+    public Holding holding() {
+        return memory.holding;
     }
 
     /** The member with this client's permissions, and audited if there is an audit log. */
@@ -107,7 +109,11 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     /** Submits the request that this call stands for. */
     public void submit(Request parsed, Reply<Outcome> reply) {
         record.onRequest(parsed);
-        member().submit(parsed, reply);
+        if (memory.permits(parsed)) {
+            member().submit(parsed, reply);
+        } else {
+            refuse(EtcdError.TOO_MANY_REQUESTS);
+        }
     }
 
     /** By its lower-case name. */
@@ -128,7 +134,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             loop.drain().onCallStarted();
         }
         transport.receiver(this);
-        if (startDeadline() && method.handler() instanceof GrpcMethod.Bidi bidi) {
+        if (memory.admit() && startDeadline() && method.handler() instanceof GrpcMethod.Bidi bidi) {
             openStream(bidi);
         }
     }
@@ -203,9 +209,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     @Override
     public boolean hasRoomFor(int bytes) {
-        if (!ended
-                && !(requestMemory.growTo(bytes)
-                        && arriving.growTo(bytes, loop.clock().nanos()))) {
+        if (!ended && !memory.request.growTo(bytes)) {
             refuse(EtcdError.TOO_MANY_REQUESTS);
         }
         return !ended;
@@ -226,8 +230,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             message = received;
             return;
         }
-        arriving.giveBack();
-        requestMemory.giveBack(); // a stream may stay open for good
+        memory.request.giveBack(); // a stream may stay open for good
         try {
             open.onMessage(received);
             record.account();
@@ -264,7 +267,6 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     private void handle(byte[] received) {
         message = null;
-        arriving.giveBack();
         if (Admission.needsVoter(loop, method)) {
             ifPromoted(() -> handle(received));
             return;
@@ -287,6 +289,10 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     }
 
     private void dispatch(byte[] received) {
+        if (!memory.onDispatch(received.length)) {
+            refuse(EtcdError.TOO_MANY_REQUESTS);
+            return;
+        }
         try {
             if (method.handler() instanceof GrpcMethod.Unary unary) {
                 unary.handler().handle(this, received);
@@ -333,29 +339,16 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         return new CallReply<>(this, onDone, Response.Range.class, CallReply.Kind.PAGE);
     }
 
-    /** Takes over memory that was reserved for its response. */
-    void onReserved(long bytes) {
-        heldBytes += bytes;
-    }
-
-    private AnswerMemory answers() {
-        return loop.member().answers();
-    }
-
     /** Accounts for a response that is large or has to wait for the client. */
     private void hold(long bytes) {
         if (bytes > AnswerMemory.SMALL_BYTES || !transport.isWritable()) {
-            answers().takeAnyway(bytes);
-            heldBytes += bytes;
+            holding().add(Budget.RESPONSES, bytes);
         }
     }
 
-    /** Releases the response memory, after the data was written or the client disconnected. */
+    /** Releases the memory of the messages that a stream has sent so far. */
     public void releaseMemory() {
-        if (heldBytes != 0) { // most calls hold nothing, and all loops contend on the counter
-            answers().giveBack(heldBytes);
-            heldBytes = 0;
-        }
+        holding().set(Budget.RESPONSES, 0);
     }
 
     /** Whether the outbound queue has room; writes beyond it are buffered in memory. */
@@ -429,7 +422,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     /** Sends a range as the only message and ends the call. */
     public void complete(Origin origin, Response.Range range) {
         if (!ended) {
-            if (heldBytes == 0 && !transport.isWritable()) {
+            if (!transport.isWritable() && holding().bytes(Budget.RESPONSES) == 0) {
                 hold(AnswerMemory.bytes(range));
             }
             answeredNanos = loop.clock().nanos();
@@ -489,6 +482,16 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         refuse(error);
     }
 
+    /** Ends it with an error now, even if its response is complete and only waits for the client. */
+    public void interrupt(EtcdError error) {
+        if (!ended && !isInsideMessage && transport.isWritable()) {
+            refuse(error);
+        } else {
+            abort(error);
+            transport.drop();
+        }
+    }
+
     public void fail(GrpcError error) {
         if (!ended) {
             finish(error);
@@ -504,10 +507,10 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     @Override
     public void onClosed() {
-        releaseMemory();
         if (!ended) {
             finish(CANCELLED);
         }
+        holding().close();
     }
 
     /** @param answer a message, a range or an error */
@@ -539,8 +542,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
             audited.onCallEnd();
         }
         record.onEnd(error, loop.clock().nanos());
-        arriving.giveBack();
-        requestMemory.giveBack();
+        memory.request.giveBack();
         if (isAwaitedByDrain) {
             isAwaitedByDrain = false;
             loop.drain().onCallEnded();

@@ -39,6 +39,7 @@ final class KvRequests {
                         WATCH,
                         KEEP_ALIVE,
                         LOGIN,
+                        HEALTH_WATCH,
                         ADMINISTRATION -> null;
             };
         } catch (InvalidProtocolBufferException malformed) {

@@ -2,7 +2,10 @@ package dev.akkad.api.call;
 
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.usage.UsageTable;
+import dev.akkad.heap.Holder;
+import dev.akkad.heap.Holding;
 import dev.akkad.member.Member;
+import org.jspecify.annotations.Nullable;
 
 /** What the calls of one event loop share. Other threads may use only {@link #inbox} and {@link #offload}. */
 public final class Loop {
@@ -18,6 +21,9 @@ public final class Loop {
     private final TurnClock clock;
     private final PieceQueue pieces;
     private final Drain drain = new Drain();
+
+    /** Of the calls that come over no connection, as in a simulated world. */
+    private @Nullable Holder unconnected;
 
     public Loop(
             EventLoop thread,
@@ -53,6 +59,17 @@ public final class Loop {
 
     public void offload(Runnable task) {
         thread.offload(task);
+    }
+
+    /** Opens the holding of a call on this connection. */
+    public Holding hold(@Nullable ClientConnection connection, Holding.Owner owner) {
+        if (connection != null) {
+            return connection.hold(owner);
+        }
+        if (unconnected == null) {
+            unconnected = member.heap().connect(Remote.UNKNOWN.name(), Remote.UNKNOWN.address());
+        }
+        return unconnected.hold(owner);
     }
 
     public Member member() {

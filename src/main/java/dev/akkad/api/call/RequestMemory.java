@@ -1,56 +1,49 @@
 package dev.akkad.api.call;
 
 import dev.akkad.base.SizeLimits;
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.Holding;
 
-/**
- * Accounts for large requests from their arrival until their calls end. Each is copied several times on its way to the
- * store, so a few at once could exhaust the heap. Requests within the default {@code --max-request-bytes} are not
- * counted. Thread-safe.
- */
-public final class RequestMemory {
-    /** One for the process, as the heap is. */
-    public static final RequestMemory OF_HEAP = new RequestMemory(
-            SizeLimits.ofHeap(Runtime.getRuntime().maxMemory()).requestsBytesMax());
+/** Counts the message of a call in its holding, from its first bytes on. */
+public record RequestMemory(Holding holding, HeapPlan plan) {
+    /** A message up to this size is part of what every call counts. */
+    static final int COVERED_BYTES = 512;
 
-    private final long bytesMax;
-    private long heldBytes;
+    /** A message up to this size is counted but never refused, so that large ones do not crowd out the usual ones. */
+    static final int SMALL_BYTES = 4 << 10;
 
-    RequestMemory(long bytesMax) {
-        this.bytesMax = bytesMax;
-    }
-
-    /** A request that is alone always fits: its own limit is checked elsewhere. */
-    private synchronized boolean resize(long from, long to) {
-        boolean fits = to <= from || heldBytes == from || heldBytes - from + to <= bytesMax;
-        heldBytes += fits ? to - from : -from;
-        return fits;
-    }
-
-    public Loan loan() {
-        return new Loan();
-    }
-
-    /** The reservation of one call; not thread-safe. */
-    public final class Loan {
-        private long bytes;
-
-        private Loan() {}
-
-        /** @return false if there is no room for a request of this size; the loan is then given back */
-        public boolean growTo(long requestBytes) {
-            if (requestBytes <= Math.max(bytes, SizeLimits.ENTRY_BYTES_MIN)) {
-                return true;
-            }
-            boolean fits = resize(bytes, requestBytes);
-            bytes = fits ? requestBytes : 0;
-            return fits;
+    /** Returns false if there is no room for a message of this size. */
+    public boolean growTo(long bytes) {
+        if (bytes <= COVERED_BYTES) {
+            return true;
         }
-
-        public void giveBack() {
-            if (bytes != 0) {
-                resize(bytes, 0);
-                bytes = 0;
-            }
+        if (bytes <= SMALL_BYTES) {
+            holding.set(Budget.ARRIVING, bytes);
+            return true;
         }
+        return growTo(Budget.ARRIVING, Math.min(bytes, SizeLimits.ENTRY_BYTES_MIN))
+                && (bytes <= SizeLimits.ENTRY_BYTES_MIN || growTo(Budget.LARGE_REQUESTS, largeBytes(bytes)));
+    }
+
+    /** One that exceeds the whole budget fits while it is alone. Its own limit is checked elsewhere. */
+    private long largeBytes(long bytes) {
+        return Math.min(HeapPlan.COPIES_OF_LARGE_REQUEST * bytes, plan.maximumBytes(Budget.LARGE_REQUESTS, 0));
+    }
+
+    private boolean growTo(Budget budget, long bytes) {
+        long more = bytes - holding.bytes(budget);
+        return more <= 0 || holding.take(budget, more);
+    }
+
+    /** The message is whole. A large one counts on, because it is copied on its way to the store. */
+    public void onArrived() {
+        holding.set(Budget.ARRIVING, 0);
+    }
+
+    /** Call when the call has ended, or a stream's message has been handled. */
+    public void giveBack() {
+        onArrived();
+        holding.set(Budget.LARGE_REQUESTS, 0);
     }
 }

@@ -2,6 +2,7 @@ package dev.akkad.api.call;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.Response;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.Origin;
@@ -37,6 +38,29 @@ public interface Transport {
     default Remote remote() {
         return Remote.UNKNOWN;
     }
+
+    /** Null if the call came over none. */
+    default @Nullable ClientConnection connection() {
+        return null;
+    }
+
+    /** What the request's headers take of the heap. */
+    default int headBytes() {
+        return 0;
+    }
+
+    /**
+     * See {@link Holding.Owner#progress}. The call waits for its client while that has not read what was sent, or has
+     * sent a message in part.
+     *
+     * @param awaitsRequest whether it also waits until the client has ended its request
+     */
+    default long progress(boolean awaitsRequest) {
+        return Holding.Owner.NOT_WAITING;
+    }
+
+    /** Drops what the client has not read, even after the end. The client gets an error. */
+    default void drop() {}
 
     /** Sets the receiver; until then, input is discarded. */
     void receiver(Receiver first);

@@ -3,10 +3,8 @@ package dev.akkad.api.http;
 import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
-import dev.akkad.api.call.Remote;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
-import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -51,11 +49,9 @@ final class Gateway {
     }
 
     private void upgrade(HttpServerRequest request, GatewayRoute route) {
-        MultiMap headers = request.headers();
         // Vert.x responds to a failed handshake itself.
         request.toWebSocket()
-                .onSuccess(socket ->
-                        JsonTransport.serve(loop, route, new WebSocketChannel(socket, headers, Remote.of(request))));
+                .onSuccess(socket -> JsonTransport.serve(loop, route, new WebSocketChannel(socket, request)));
     }
 
     private static void refuse(HttpServerRequest request, GrpcError error) {

@@ -1,6 +1,10 @@
 package dev.akkad.api.http;
 
+import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.Remote;
+import io.vertx.core.MultiMap;
+import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the text of a gateway call: an HTTP request and its response, or a websocket. */
@@ -23,6 +27,29 @@ public interface GatewayChannel {
 
     default Remote remote() {
         return Remote.UNKNOWN;
+    }
+
+    /** Null if its port does not count connections. */
+    default @Nullable ClientConnection connection() {
+        return null;
+    }
+
+    /** The length of the request's headers. */
+    default int headBytes() {
+        return 0;
+    }
+
+    static int lengthOf(MultiMap headers) {
+        int length = 0;
+        for (Map.Entry<String, String> header : headers) {
+            length += header.getKey().length() + header.getValue().length();
+        }
+        return length;
+    }
+
+    /** While the client has not taken all that was written, the number of writes that it has; otherwise empty. */
+    default OptionalLong writesTaken() {
+        return OptionalLong.empty();
     }
 
     /** Sets the listener and starts reading. */

@@ -1,10 +1,12 @@
 package dev.akkad.api.http;
 
+import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.Remote;
 import io.netty.handler.codec.http2.Http2Error;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +20,7 @@ final class HttpChannel implements GatewayChannel {
 
     private final HttpServerRequest request;
     private final HttpServerResponse response;
+    private final Writes writes = new Writes();
     private @Nullable Listener listener;
     private @Nullable Runnable onRoom;
     private boolean isOver;
@@ -36,6 +39,21 @@ final class HttpChannel implements GatewayChannel {
     @Override
     public Remote remote() {
         return Remote.of(request);
+    }
+
+    @Override
+    public @Nullable ClientConnection connection() {
+        return ClientConnection.of(request);
+    }
+
+    @Override
+    public int headBytes() {
+        return GatewayChannel.lengthOf(request.headers());
+    }
+
+    @Override
+    public OptionalLong writesTaken() {
+        return writes.taken();
     }
 
     @Override
@@ -108,14 +126,14 @@ final class HttpChannel implements GatewayChannel {
             asGrpc();
         }
         over();
-        response.end(Buffer.buffer(json)).onComplete(taken -> notifyClosed());
+        writes.add(response.end(Buffer.buffer(json))).onComplete(taken -> notifyClosed());
     }
 
     @Override
     public void write(byte[] piece) {
         if (!isGone()) {
             begin();
-            var unused = response.write(Buffer.buffer(piece));
+            var unused = writes.add(response.write(Buffer.buffer(piece)));
         }
     }
 
@@ -123,8 +141,8 @@ final class HttpChannel implements GatewayChannel {
     public void line(byte[] piece) {
         if (!isGone()) {
             begin();
-            var unused = response.write(
-                    Buffer.buffer(piece.length + 1).appendBytes(piece).appendByte((byte) '\n'));
+            var unused = writes.add(response.write(
+                    Buffer.buffer(piece.length + 1).appendBytes(piece).appendByte((byte) '\n')));
         }
     }
 
@@ -144,7 +162,7 @@ final class HttpChannel implements GatewayChannel {
         if (!isGone()) {
             begin();
             over();
-            response.end().onComplete(taken -> notifyClosed());
+            writes.add(response.end()).onComplete(taken -> notifyClosed());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.akkad.api.http;
 
+import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
@@ -8,6 +9,7 @@ import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.EtcdVersion;
 import dev.akkad.tls.TlsContext;
 import io.netty.handler.codec.DateFormatter;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -240,7 +242,11 @@ public final class HttpPages implements Handler<HttpServerRequest> {
                     .putHeader("Content-Length", Integer.toString(body.length()))
                     .end();
         } else {
-            request.response().end(body);
+            Future<Void> sent = request.response().end(body);
+            ClientConnection connection = ClientConnection.of(request);
+            if (connection != null) {
+                new UnreadPage(connection).count(body.length(), sent);
+            }
         }
     }
 

@@ -4,6 +4,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import dev.akkad.api.call.CallPolicy;
+import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.Deadline;
 import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.GatewayRoute;
@@ -13,9 +15,10 @@ import dev.akkad.api.call.RangeSender;
 import dev.akkad.api.call.Remote;
 import dev.akkad.api.call.RequestMemory;
 import dev.akkad.api.call.Transport;
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.ArrivingRequests;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
@@ -40,6 +43,10 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     private static final String TIMEOUT = "grpc-timeout";
     private static final String METADATA = "grpc-metadata-";
     private static final int OK = 200;
+    private static final GrpcError TOO_MANY_REQUESTS = GrpcErrors.of(EtcdError.TOO_MANY_REQUESTS);
+
+    /** An HTTP request and its response, without the headers. */
+    private static final long EXCHANGE_BYTES = 2 << 10;
 
     private final Loop loop;
     private final GatewayRoute route;
@@ -50,8 +57,8 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     /** A shutdown waits for the body of a request too, until its call begins. */
     private final Runnable releaseDrain;
 
-    private final RequestMemory.Loan requestMemory = RequestMemory.OF_HEAP.loan();
-    private final ArrivingRequests.Loan arriving;
+    /** Holds the request and its text. Its call has a holding of its own. */
+    private final RequestMemory memory;
     /** Since the last object of a stream. */
     private long textBytes;
 
@@ -59,15 +66,15 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     private byte @Nullable [] onlyPiece;
     private boolean isWriting;
     private boolean isOver;
+    private volatile boolean hasCall;
 
     public JsonTransport(Loop loop, GatewayRoute route, GatewayChannel channel) {
         this.loop = loop;
         this.route = route;
         this.channel = channel;
-        this.arriving = loop.member()
-                .heap()
-                .arriving()
-                .loan(loop.inbox()::execute, () -> refuse(GrpcErrors.of(EtcdError.TOO_MANY_REQUESTS)));
+        this.memory = new RequestMemory(
+                loop.hold(channel.connection(), new Text()),
+                loop.member().heap().plan());
         this.releaseDrain = route.isStream() ? () -> {} : loop.drain().hold();
         this.messageBytesMax = loop.settings().limits().messageBytesMax();
         this.objects =
@@ -78,7 +85,10 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
         JsonTransport transport = new JsonTransport(loop, route, channel);
         channel.listen(transport);
         String timeout = transport.header(TIMEOUT);
-        if (timeout != null && Deadline.millis(timeout) == Deadline.MALFORMED) {
+        CallPolicy policy = route.method().policy();
+        if (!transport.memory.holding().take(policy.budget(), EXCHANGE_BYTES + channel.headBytes())) {
+            transport.refuse(policy.statusOf(EtcdError.TOO_MANY_REQUESTS));
+        } else if (timeout != null && Deadline.millis(timeout) == Deadline.MALFORMED) {
             transport.refuse(new GrpcError(GrpcCode.INVALID_ARGUMENT, "invalid grpc-timeout: " + timeout));
         }
     }
@@ -91,11 +101,10 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
             return; // what follows the only request is ignored, and must not fail it
         }
         textBytes += text.length;
-        if (requestMemory.growTo(textBytes)
-                && arriving.growTo(textBytes, loop.clock().nanos())) {
+        if (memory.growTo(textBytes)) {
             objects.feed(text);
         } else {
-            refuse(GrpcErrors.of(EtcdError.TOO_MANY_REQUESTS));
+            refuse(TOO_MANY_REQUESTS);
         }
     }
 
@@ -107,6 +116,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     @Override
     public void onGone() {
         over();
+        memory.holding().close();
         Receiver target = receiver;
         receiver = null;
         if (target != null) {
@@ -116,7 +126,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
 
     @Override
     public void onObject(String json) {
-        arriving.giveBack();
+        memory.onArrived();
         Message message;
         try {
             message = JsonText.parse(route.descriptor().getInputType(), json);
@@ -139,7 +149,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
         target.onMessage(message.toByteArray());
         if (route.takesMany()) {
             textBytes = 0;
-            requestMemory.giveBack();
+            memory.giveBack();
         } else {
             objects.stop();
             target.onRequestEnd();
@@ -204,7 +214,27 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     }
 
     @Override
+    public @Nullable ClientConnection connection() {
+        return channel.connection();
+    }
+
+    @Override
+    public long progress(boolean awaitsRequest) {
+        return channel.writesTaken().orElse(Holding.Owner.NOT_WAITING);
+    }
+
+    /** HTTP/1 can take back nothing that it has queued. */
+    @Override
+    public void drop() {
+        ClientConnection connection = channel.connection();
+        if (connection != null && channel.writesTaken().isPresent()) {
+            connection.closeAtOnce();
+        }
+    }
+
+    @Override
     public void receiver(Receiver first) {
+        hasCall = true;
         receiver = first;
     }
 
@@ -337,9 +367,33 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
 
     private void over() {
         releaseDrain.run();
-        arriving.giveBack();
-        requestMemory.giveBack();
+        memory.giveBack();
         isOver = true;
         objects.stop();
+    }
+
+    /** Stands for the request while its text is arriving. Otherwise its call tells whether the client has stalled. */
+    private final class Text implements Holding.Owner {
+        @Override
+        public long progress() {
+            boolean isInsideObject = memory.holding().bytes(Budget.ARRIVING) > 0 && !objects.isPaused();
+            return !hasCall || isInsideObject ? textBytes : NOT_WAITING;
+        }
+
+        @Override
+        public boolean isInterruptible() {
+            return !hasCall;
+        }
+
+        @Override
+        public void onReclaimed(Budget largest, Holding.Reason reason) {
+            loop.inbox().execute(() -> {
+                boolean mayBeInTheLog = hasCall && !route.takesMany();
+                if (!mayBeInTheLog) {
+                    refuse(TOO_MANY_REQUESTS);
+                    drop();
+                }
+            });
+        }
     }
 }

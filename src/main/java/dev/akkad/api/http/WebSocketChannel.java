@@ -1,12 +1,15 @@
 package dev.akkad.api.http;
 
+import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.Remote;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketFrame;
 import java.nio.charset.StandardCharsets;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +25,17 @@ public final class WebSocketChannel implements GatewayChannel {
     private final ServerWebSocket socket;
     private final MultiMap headers;
     private final Remote remote;
+    private final @Nullable ClientConnection connection;
+    private final Writes writes = new Writes();
     private @Nullable Runnable onRoom;
     private boolean isInsideLine;
     private boolean isOver;
 
-    WebSocketChannel(ServerWebSocket socket, MultiMap headers, Remote remote) {
+    WebSocketChannel(ServerWebSocket socket, HttpServerRequest upgraded) {
         this.socket = socket;
-        this.headers = headers;
-        this.remote = remote;
+        this.headers = upgraded.headers();
+        this.remote = Remote.of(upgraded);
+        this.connection = ClientConnection.of(upgraded);
     }
 
     @Override
@@ -52,6 +58,21 @@ public final class WebSocketChannel implements GatewayChannel {
             return null;
         }
         return TOKEN_PROTOCOL + " " + protocols.substring(comma + 1).strip();
+    }
+
+    @Override
+    public @Nullable ClientConnection connection() {
+        return connection;
+    }
+
+    @Override
+    public int headBytes() {
+        return GatewayChannel.lengthOf(headers);
+    }
+
+    @Override
+    public OptionalLong writesTaken() {
+        return writes.taken();
     }
 
     @Override
@@ -118,10 +139,10 @@ public final class WebSocketChannel implements GatewayChannel {
         if (isOver || socket.isClosed()) {
             return;
         }
-        var unused = socket.writeFrame(
+        var unused = writes.add(socket.writeFrame(
                 isInsideLine
                         ? WebSocketFrame.continuationFrame(Buffer.buffer(text), isFinal)
-                        : WebSocketFrame.textFrame(new String(text, StandardCharsets.UTF_8), isFinal));
+                        : WebSocketFrame.textFrame(new String(text, StandardCharsets.UTF_8), isFinal)));
         isInsideLine = !isFinal;
     }
 

@@ -1,6 +1,8 @@
 package dev.akkad.api.http2;
 
 import dev.akkad.base.PendingConnections;
+import dev.akkad.heap.HeapPlan;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -12,6 +14,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,14 @@ public final class ConnectionLimiter {
     private static final String DECODER = "httpDecoder";
     static final String UPGRADE = "h2c";
 
+    /** More than a handshake or an ordinary request head takes. */
+    private static final int USUAL_HEAD_BYTES = 16 << 10;
+
+    private final long longHeadBytesMax = HeapPlan.ofThisProcess().pendingHeadBytes();
+
+    /** What pending connections have sent beyond the usual. */
+    private final AtomicLong longHeadBytes = new AtomicLong();
+
     private final Limits limits;
     private final Map<EventLoop, PendingClients> byLoop = new ConcurrentHashMap<>();
     private final Map<EventLoop, PendingClients> handshakesByLoop = new ConcurrentHashMap<>();
@@ -46,12 +57,15 @@ public final class ConnectionLimiter {
     public record Limits(long timeoutMillis, long graceMillis, int softLimit, int hardLimit, int handshakesMax) {
         private static final int HANDSHAKES_MAX = 16_384;
 
-        /** Several times what a handshake of the JDK holds. */
-        private static final int HEAP_BYTES_PER_HANDSHAKE = 128 << 10;
+        private static final int SOFT_LIMIT = 512;
+        private static final int HARD_LIMIT = 4_096;
 
         public static Limits forOneOf(int eventLoops) {
-            long handshakes = Math.min(HANDSHAKES_MAX, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_HANDSHAKE);
-            return new Limits(TIMEOUT_MILLIS, 1_000, 512, 4_096, (int) handshakes / eventLoops);
+            HeapPlan plan = HeapPlan.ofThisProcess();
+            int handshakes = (int) Math.min(HANDSHAKES_MAX, plan.handshakes());
+            int hardLimit = (int) Math.min(HARD_LIMIT, plan.pendingConnections() / eventLoops);
+            return new Limits(
+                    TIMEOUT_MILLIS, 1_000, Math.min(SOFT_LIMIT, hardLimit), hardLimit, handshakes / eventLoops);
         }
 
         Limits ofHandshakes() {
@@ -113,6 +127,9 @@ public final class ConnectionLimiter {
         private final boolean isTls;
         private boolean isAdmitted;
         private boolean isInRequest;
+
+        /** Received since the connection became pending. */
+        private long headBytes;
         /** Null unless the connection is pending. */
         private @Nullable PendingClients queue;
 
@@ -131,6 +148,23 @@ public final class ConnectionLimiter {
             super.channelInactive(ctx);
         }
 
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object bytes) {
+            int size = bytes instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
+            boolean wasPending = queue != null;
+            ctx.fireChannelRead(bytes);
+            if (wasPending && queue != null && countHead(headBytes + size) > longHeadBytesMax) {
+                var unused = ctx.close();
+            }
+        }
+
+        /** Returns the total of all long heads, or 0 if this one is not among them. */
+        private long countHead(long bytes) {
+            long change = Math.max(bytes, USUAL_HEAD_BYTES) - Math.max(headBytes, USUAL_HEAD_BYTES);
+            headBytes = bytes;
+            return change == 0 ? 0 : longHeadBytes.addAndGet(change);
+        }
+
         private void queue(Channel channel) {
             EventLoop loop = channel.eventLoop();
             PendingClients others = isTls && !isAdmitted
@@ -147,6 +181,7 @@ public final class ConnectionLimiter {
 
         private void leave(Channel channel) {
             isAdmitted = true;
+            countHead(0);
             PendingClients left = queue;
             if (left != null) {
                 left.remove(channel);

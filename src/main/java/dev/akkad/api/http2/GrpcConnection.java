@@ -1,6 +1,7 @@
 package dev.akkad.api.http2;
 
 import com.google.protobuf.MessageLite;
+import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.GracefulClose;
 import dev.akkad.api.call.ListenAddress;
@@ -41,6 +42,10 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcConnection extends Http2FrameListenerDecorator {
     private static final String GRPC = "application/grpc";
     private static final long LINGER_MILLIS = 1_000;
+    private static final int REFUSALS_PER_FLUSH = 128;
+
+    /** A client that goes on calling without reading so many is cut off. */
+    private static final int UNSENT_REFUSALS_MAX = 2_048;
 
     private final Loop loop;
     private final Consumer<GrpcExchange> router;
@@ -55,6 +60,11 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     private final Queue<GrpcExchange> blocked = new ArrayDeque<>();
     private final @Nullable String peerCommonName;
     private final Remote remote;
+    private final @Nullable ClientConnection client;
+
+    /** The calls that were refused at their headers since the socket last had room. */
+    private int unsentRefusals;
+
     private boolean isAdmitted;
     private boolean isFlushDue;
     private boolean isClosing;
@@ -84,6 +94,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         this.remote = Remote.of(
                 context.channel().remoteAddress(),
                 ssl == null ? null : ssl.engine().getSession());
+        this.client = ClientConnection.of(context.channel());
         this.idlePing = new IdlePing(loop, new Line());
         this.closing = new GracefulClose(loop, new ShutdownFrames());
     }
@@ -126,6 +137,11 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
 
     Remote remote() {
         return remote;
+    }
+
+    @Nullable
+    ClientConnection client() {
+        return client;
     }
 
     private void admit() {
@@ -183,16 +199,33 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
             if (stream == null || !isGrpc(headers)) {
                 return false;
             }
+            sendRefusals();
             exchange = new GrpcExchange(this, stream, headers);
             stream.setProperty(exchangeKey, exchange);
             pings.onStreamOpened();
             loop.clock().onRead();
             router.accept(exchange);
+            unsentRefusals += exchange.isEndSent() ? 1 : 0;
         }
         if (endOfStream) {
             exchange.onEnd();
         }
         return true;
+    }
+
+    /** A refused call is in no budget, and keeps its stream until the refusal is sent. One read can bring thousands. */
+    private void sendRefusals() {
+        if (unsentRefusals < REFUSALS_PER_FLUSH) {
+            return;
+        }
+        answers.write();
+        context.channel().flush();
+        if (context.channel().isWritable()) {
+            unsentRefusals = 0;
+        } else if (unsentRefusals > UNSENT_REFUSALS_MAX && client != null) {
+            isClosing = true;
+            client.closeAtOnce();
+        }
     }
 
     private boolean isOneTooMany(int streamId) {
@@ -262,6 +295,11 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     public void onWindowUpdateRead(ChannelHandlerContext ctx, int streamId, int windowSizeIncrement)
             throws Http2Exception {
         super.onWindowUpdateRead(ctx, streamId, windowSizeIncrement);
+        Http2Stream stream = handler.connection().stream(streamId);
+        GrpcExchange exchange = stream == null ? null : stream.getProperty(exchangeKey);
+        if (exchange != null) {
+            exchange.onWindowUpdate(windowSizeIncrement);
+        }
         unblock();
     }
 
@@ -507,6 +545,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext ctx) throws Exception {
             if (ctx.channel().isWritable()) {
+                unsentRefusals = 0;
                 unblock();
             }
             super.channelWritabilityChanged(ctx);

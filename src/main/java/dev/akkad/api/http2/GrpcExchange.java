@@ -2,12 +2,14 @@ package dev.akkad.api.http2;
 
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.Deframer;
 import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.RangeSender;
 import dev.akkad.api.call.Remote;
 import dev.akkad.api.call.Transport;
+import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.Response;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
@@ -20,10 +22,12 @@ import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.codec.http2.ReadOnlyHttp2Headers;
 import io.netty.util.AsciiString;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +46,9 @@ final class GrpcExchange implements Transport {
     private static final Http2Headers HEAD =
             ReadOnlyHttp2Headers.serverHeaders(false, OK, CONTENT_TYPE, APPLICATION_GRPC);
 
+    /** A header in its map, with the strings of its name and value. */
+    private static final int HEADER_BYTES = 64;
+
     private final GrpcConnection connection;
     private final Http2Stream stream;
     private final Http2Headers headers;
@@ -53,6 +60,11 @@ final class GrpcExchange implements Transport {
     private boolean isEndHeld;
     private boolean isHeadSent;
     private boolean isClosed;
+    private boolean isEndSent;
+    private long receivedBytes;
+
+    /** The sum of the client's WINDOW_UPDATEs. */
+    private long grantedBytes;
 
     GrpcExchange(GrpcConnection connection, Http2Stream stream, Http2Headers headers) {
         this.connection = connection;
@@ -83,6 +95,40 @@ final class GrpcExchange implements Transport {
     }
 
     @Override
+    public @Nullable ClientConnection connection() {
+        return connection.client();
+    }
+
+    @Override
+    public int headBytes() {
+        int bytes = 0;
+        for (Map.Entry<CharSequence, CharSequence> header : headers) {
+            bytes += HEADER_BYTES + header.getKey().length() + header.getValue().length();
+        }
+        return bytes;
+    }
+
+    @Override
+    public long progress(boolean awaitsRequest) {
+        if (isGone()) {
+            return Holding.Owner.NOT_WAITING;
+        }
+        Http2RemoteFlowController windows = connection.handler().encoder().flowController();
+        if (isEndSent || onRoom != null || windows.hasFlowControlled(stream)) {
+            // It grows when the client grants bytes, and also when they are sent. The offset keeps it positive.
+            return 2 * grantedBytes - windows.windowSize(stream) + Integer.MAX_VALUE;
+        }
+        boolean isInsideMessage = deframer != null && !deframer.isBetweenMessages();
+        boolean isSending = stream.state() == Http2Stream.State.OPEN && !isPaused;
+        return isSending && (awaitsRequest || isInsideMessage) ? receivedBytes : Holding.Owner.NOT_WAITING;
+    }
+
+    @Override
+    public void drop() {
+        reset(Http2Error.INTERNAL_ERROR);
+    }
+
+    @Override
     public void receiver(Receiver first) {
         receiver = first;
         deframer =
@@ -94,6 +140,7 @@ final class GrpcExchange implements Transport {
     /** @return bytes that may be given back to the client's window now */
     int onData(ByteBuf data) {
         int size = data.readableBytes();
+        receivedBytes += size;
         if (receiver == null) {
             return size;
         }
@@ -110,6 +157,14 @@ final class GrpcExchange implements Transport {
         if (messages != null) {
             messages.feed(data);
         }
+    }
+
+    void onWindowUpdate(int bytes) {
+        grantedBytes += bytes;
+    }
+
+    boolean isEndSent() {
+        return isEndSent;
     }
 
     void onEnd() {
@@ -288,6 +343,7 @@ final class GrpcExchange implements Transport {
             isHeadSent = true;
             trailers.status(OK).set(CONTENT_TYPE, APPLICATION_GRPC);
         }
+        isEndSent = true;
         frames(trailers, true);
     }
 
@@ -313,7 +369,7 @@ final class GrpcExchange implements Transport {
     }
 
     private void reset(Http2Error reason) {
-        if (!isGone()) {
+        if (!isGone() && !stream.isResetSent()) {
             ChannelHandlerContext context = connection.context();
             connection.beforeFrames();
             var unused = connection.handler().resetStream(context, stream.id(), reason.code(), context.newPromise());

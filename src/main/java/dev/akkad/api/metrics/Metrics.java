@@ -3,10 +3,11 @@ package dev.akkad.api.metrics;
 import dev.akkad.api.audit.AuditLog;
 import dev.akkad.api.limit.LimitMeter;
 import dev.akkad.base.EnumNames;
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.member.Build;
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.Counts;
 import dev.akkad.member.meter.Guard;
@@ -24,6 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Everything under /metrics, with etcd's names and buckets. It holds the client port's own counters; {@link #bind} adds
@@ -102,7 +104,7 @@ public final class Metrics {
         });
     }
 
-    private static void heap(MetricFamilies families, MemberHeap heap) {
+    private static void heap(MetricFamilies families, HeapPool heap) {
         families.gauge(
                 "akkad_heap_data_bytes",
                 "Heap that keys, history, leases and users take or have reserved.",
@@ -114,15 +116,38 @@ public final class Metrics {
         families.gauge(
                 "akkad_heap_data_limit_bytes",
                 "Writes that add to the data are refused when a voter's reach this size.",
-                heap.budget().limitBytes());
+                heap.plan().limitBytes());
         families.gauge(
                 "akkad_heap_advised_bytes",
                 "The -Xmx with which the data could grow by half.",
-                HeapBudget.advisedBytes(heap.dataBytes()));
+                HeapPlan.advisedBytes(heap.dataBytes()));
         families.gauge(
                 "akkad_watch_memory_bytes",
                 "Heap of open watches, and of events that clients have not read yet.",
                 heap.watches().heldBytes());
+        families.gauges(
+                "akkad_heap_budget_bytes", "What each budget of the heap holds.", "budget", byBudget(heap::heldBytes));
+        families.gauges(
+                "akkad_heap_budget_limit_bytes",
+                "What each budget may hold, beside the data and the other budgets.",
+                "budget",
+                byBudget(heap::limitBytes));
+        families.counters(
+                "akkad_heap_budget_refusals_total",
+                "How often a budget had no room for a connection, a call, a watch or a response.",
+                "budget",
+                byBudget(heap::refusals));
+        families.counters(
+                "akkad_heap_budget_reclaims_total",
+                "Calls and connections that were ended to free the heap, by the budget in which they held most.",
+                "budget",
+                byBudget(heap::reclaims));
+    }
+
+    private static Map<String, Long> byBudget(ToLongFunction<Budget> value) {
+        Map<String, Long> values = new TreeMap<>();
+        Budget.ALL.forEach(budget -> values.put(budget.label(), value.applyAsLong(budget)));
+        return values;
     }
 
     /** Adds the length of each actor's mailbox; call once. */

@@ -3,6 +3,7 @@ package dev.akkad.api.service;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.GrpcStream;
+import dev.akkad.heap.Budget;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeepAliveStream implements GrpcStream {
     private static final int UNANSWERED_MAX = 256;
+
+    /** A slot with its response. */
+    private static final int SLOT_BYTES = 128;
 
     private final GrpcCall call;
     private final Deque<Slot> slots = new ArrayDeque<>();
@@ -44,6 +48,10 @@ public final class KeepAliveStream implements GrpcStream {
     @Override
     public void onMessage(byte[] message) throws InvalidProtocolBufferException {
         Slot slot = new Slot(LeaseKeepAliveRequest.parseFrom(message).getID());
+        if (!call.holding().take(Budget.KEEP_ALIVES, SLOT_BYTES)) {
+            call.refuse(EtcdError.TOO_MANY_REQUESTS);
+            return;
+        }
         slots.add(slot);
         call.record().trace().onRenewal(slot.leaseId);
         if (slots.size() >= UNANSWERED_MAX && !paused) {
@@ -69,6 +77,7 @@ public final class KeepAliveStream implements GrpcStream {
                 return;
             }
             slots.remove();
+            call.holding().add(Budget.KEEP_ALIVES, -SLOT_BYTES);
             call.record().trace().onOutcome(first.outcome);
             send(first.leaseId, first.outcome);
         }

@@ -2,11 +2,11 @@ package dev.akkad.api.service;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
+import dev.akkad.heap.ReadPins;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.ReadPins;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.Responses;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;

@@ -6,14 +6,16 @@ import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.limit.ClientLimits;
 import dev.akkad.api.limit.Demand;
+import dev.akkad.heap.WatchMemory;
 import dev.akkad.member.WatchListener.WatchResponse;
-import dev.akkad.member.WatchMemory;
 import dev.akkad.mvcc.KeyRange;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Counts, limits and audits the watches of one stream. On the stream's event loop. */
@@ -33,6 +35,9 @@ final class OpenWatches {
 
     private final Map<Long, Demand> open = new HashMap<>();
 
+    /** The watches that the client has cancelled, until the session says so. */
+    private final Set<Long> cancelling = new HashSet<>();
+
     private record Creation(Demand watch, boolean isAdmitted) {}
 
     OpenWatches(GrpcCall call, WatchMemory.Share memory) {
@@ -47,14 +52,19 @@ final class OpenWatches {
         return open.isEmpty() && creating.isEmpty();
     }
 
+    /** Whether no watch is left, and every cancellation has been answered. */
+    boolean isOver() {
+        return isEmpty() && cancelling.isEmpty();
+    }
+
     /** Returns why one more watch is refused, or null. Either way, the session must respond to it. */
     @Nullable
-    String admit(KeyRange range) {
+    String admit(KeyRange range, boolean hasRoom) {
         record.onKey(range.key());
         Demand watch = record.watchDemand(range);
-        if (!memory.hasRoomForWatcher()) {
+        if (!hasRoom) {
             creating.add(new Creation(watch, false));
-            memory.countRefusal(range, 1);
+            memory.countRefusal(bytesOf(range), 1);
             return NO_HEAP;
         }
         ClientLimits limits = loop.oversight().limits();
@@ -65,10 +75,10 @@ final class OpenWatches {
         boolean isAdmitted = decision != ClientLimits.WatchDecision.REFUSED;
         creating.add(new Creation(watch, isAdmitted));
         if (!isAdmitted) {
-            memory.countRefusal(range, 1);
+            memory.countRefusal(bytesOf(range), 1);
             return TOO_MANY;
         }
-        memory.countWatcher(range, 1);
+        memory.countWatcher(bytesOf(range), 1);
         return null;
     }
 
@@ -78,6 +88,7 @@ final class OpenWatches {
         if (response.created()) {
             onCreated(creating.remove(), response);
         } else if (response.canceled()) {
+            cancelling.remove(response.watchId());
             onCancel(response.watchId());
         }
         return replays == null || response.created() ? null : replays.demandOf(response);
@@ -106,8 +117,15 @@ final class OpenWatches {
         }
     }
 
-    /** Also at the client's request, so that it can replace a watch without waiting for the response. */
-    void onCancel(long watchId) {
+    /** The watch counts no longer, so that the client can replace it without waiting for the response. */
+    void onCancelAsked(long watchId) {
+        if (open.containsKey(watchId)) {
+            cancelling.add(watchId);
+        }
+        onCancel(watchId);
+    }
+
+    private void onCancel(long watchId) {
         Demand watch = open.remove(watchId);
         if (watch != null) {
             loop.usage().addWatches(watch.client(), -1);
@@ -124,11 +142,15 @@ final class OpenWatches {
         }
     }
 
+    private static long bytesOf(KeyRange range) {
+        return (long) range.key().length() + range.end().length();
+    }
+
     private void release(Creation creation) {
         if (creation.isAdmitted()) {
-            memory.countWatcher(creation.watch().ranges().get(0), -1);
+            memory.countWatcher(bytesOf(creation.watch().ranges().get(0)), -1);
         } else {
-            memory.countRefusal(creation.watch().ranges().get(0), -1);
+            memory.countRefusal(bytesOf(creation.watch().ranges().get(0)), -1);
         }
         ClientLimits limits = loop.oversight().limits();
         if (limits != null && creation.isAdmitted()) {

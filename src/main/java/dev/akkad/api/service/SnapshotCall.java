@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
@@ -65,6 +66,11 @@ public final class SnapshotCall implements SnapshotStreamListener {
         SnapshotStream opened = call.member().openSnapshotStream(snapshot);
         snapshot.export = opened;
         call.onEnd(opened::close);
+    }
+
+    @Override
+    public Holding memory() {
+        return call.holding();
     }
 
     @Override

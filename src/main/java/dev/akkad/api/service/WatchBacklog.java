@@ -1,10 +1,10 @@
 package dev.akkad.api.service;
 
 import dev.akkad.api.call.GrpcCall;
+import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.WatchMemory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -5,9 +5,9 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.GrpcStream;
 import dev.akkad.api.limit.Demand;
+import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener;
-import dev.akkad.member.WatchMemory;
 import dev.akkad.member.WatchStream;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
@@ -61,6 +61,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     /** Of the response that is being sent, if that is read in parts. */
     private @Nullable LargeRevisionSender large;
 
+    private boolean isHalfClosed;
     private boolean isPaused;
     private int heldCredit;
     private boolean awaitsLimit;
@@ -76,11 +77,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
         String name = call.record().client();
         String remote = call.record().remote();
         this.client = remote.contains(name) ? remote : name + " at " + remote;
-        this.memory = call.loop()
-                .member()
-                .heap()
-                .watches()
-                .open(() -> call.loop().inbox().execute(this::onEvicted));
+        this.memory = call.loop().member().heap().watches().of(call.holding());
         this.backlog = new WatchBacklog(call, memory);
         this.watches = new OpenWatches(call, memory);
         this.wantsBatches = "true".equals(call.header("akkad-watch-batches"));
@@ -102,12 +99,13 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     private void open(WatchStream.Create create) {
         call.record().trace().onWatch(create);
+        boolean hasRoom = memory.hasRoomForWatcher();
         // Clients give up a watch that is refused, but try a stream again.
-        if (!memory.hasRoomForWatcher() && memory.isCrowdedOut() && (create.startRevision() > 0 || watches.isEmpty())) {
-            onEvicted();
+        if (!hasRoom && memory.isCrowdedOut() && (create.startRevision() > 0 || watches.isEmpty())) {
+            call.interrupt(EtcdError.WATCH_INTERRUPTED);
             return;
         }
-        String refusal = watches.admit(create.range());
+        String refusal = watches.admit(create.range(), hasRoom);
         if (refusal == null) {
             session.create(create);
         } else {
@@ -115,16 +113,8 @@ public final class WatchCall implements GrpcStream, WatchListener {
         }
     }
 
-    private void onEvicted() {
-        if (call.isWritable()) {
-            call.refuse(EtcdError.WATCH_INTERRUPTED);
-        } else {
-            call.abort(EtcdError.WATCH_INTERRUPTED);
-        }
-    }
-
     private void cancel(long watchId) {
-        watches.onCancel(watchId);
+        watches.onCancelAsked(watchId);
         session.cancel(watchId);
     }
 
@@ -222,6 +212,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
         }
         call.record().account();
         backlog.count();
+        endIfDead();
         if (large != null && large.isReading() || !backlog.hasRoomOrAwait(this::flush)) {
             return;
         }
@@ -297,7 +288,17 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     /** A client that has half-closed its stream still receives events. */
     @Override
-    public void onHalfClose() {}
+    public void onHalfClose() {
+        isHalfClosed = true;
+        endIfDead();
+    }
+
+    /** Nothing can create a watch on a half-closed stream, so without one it can never deliver again. */
+    private void endIfDead() {
+        if (isHalfClosed && watches.isOver() && waiting.isEmpty() && large == null) {
+            call.refuse(EtcdError.WATCH_STREAM_DEAD);
+        }
+    }
 
     @Override
     public void onEnd() {

@@ -3,6 +3,7 @@ package dev.akkad.machine.heap;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.base.PrefixCoded;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.lease.Lease;
 import dev.akkad.lease.Leases;
 import dev.akkad.machine.storage.MachineStore;
@@ -63,7 +64,7 @@ public final class BoundedLoad {
         long historyBytes =
                 overwriteBytes / Math.max(1, overwrites) * Math.min(keys, overwrites) + 2 * Long.BYTES * overwrites;
         long knownBytes = leaseBytes + store.heapBytes();
-        return new HeapTooSmallException(
+        return HeapPlan.tooSmall(
                 knownBytes + IndexSize.PACKED_KEY_BYTES * Math.max(0, keys - overwrites),
                 Math.max(bytesMax, knownBytes + keyBytes + historyBytes));
     }

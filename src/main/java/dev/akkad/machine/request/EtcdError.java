@@ -27,6 +27,10 @@ public enum EtcdError {
             "akkad: not enough heap to record this delete; delete fewer keys at a time, and compact in between"),
     /** akkad only. Clients open the stream again, and miss nothing. */
     WATCH_INTERRUPTED(Code.UNAVAILABLE, "akkad: the member cannot keep this watch stream; resume its watches"),
+    /** akkad only: the call or connection was ended. Nothing of a download that it had begun is valid. */
+    CALL_RECLAIMED(Code.UNAVAILABLE, "akkad: the member needs the memory of a client that stalls or holds too much"),
+    /** akkad only: etcd keeps such a stream, although it can never deliver again. */
+    WATCH_STREAM_DEAD(Code.FAILED_PRECONDITION, "akkad: this watch stream is half-closed, and has no watch left"),
     /** akkad only: its promotion would stop the cluster's writes. */
     LEARNER_HEAP_TOO_SMALL(
             Code.FAILED_PRECONDITION,

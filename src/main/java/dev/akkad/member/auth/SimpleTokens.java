@@ -1,5 +1,8 @@
 package dev.akkad.member.auth;
 
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.AuthChange;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +24,17 @@ public final class SimpleTokens {
     /** Limit for the tokens and user names sent with a snapshot. Owners of older tokens must log in again. */
     private static final int SENT_CHARS_MAX = 256 * 1024;
 
+    /** When there are too many, one in so many expires, so that they are not sorted for each login. */
+    private static final int EXPIRED_AT_ONCE = 8;
+
+    /** A token in its map. */
+    private static final int TOKEN_BYTES = 200;
+
     private final long ttlMillis;
     private final LongSupplier clockMillis;
     private final Map<String, Holder> holders = new ConcurrentHashMap<>();
+    private HeapPool heap = new HeapPool(HeapPlan.UNLIMITED);
+    private long countedBytes;
     private long sweptAtMillis;
     private volatile Map<Long, List<AuthChange.TokenIssued>> ofSnapshot = Map.of();
 
@@ -41,6 +53,11 @@ public final class SimpleTokens {
         this.ttlMillis = ttlSeconds > Long.MAX_VALUE / 2000 ? Long.MAX_VALUE / 2 : ttlSeconds * 1000;
         this.clockMillis = clockMillis;
         this.sweptAtMillis = clockMillis.getAsLong();
+    }
+
+    /** Call before the first token is issued. */
+    public void countIn(HeapPool pool) {
+        heap = pool;
     }
 
     /** Renews a token and returns its user; null if it is unknown or expired. */
@@ -64,6 +81,33 @@ public final class SimpleTokens {
         } else if (change instanceof AuthChange.AllTokensRevoked) {
             holders.clear();
         }
+        count();
+    }
+
+    private void count() {
+        long tokensMax = heap.plan().tokenBytes(heap.dataBytes()) / TOKEN_BYTES;
+        if (holders.size() > tokensMax) {
+            expireEarly(holders.size() - tokensMax + tokensMax / EXPIRED_AT_ONCE);
+        }
+        long bytes = (long) TOKEN_BYTES * holders.size();
+        heap.add(Budget.LOGINS, bytes - countedBytes);
+        countedBytes = bytes;
+    }
+
+    /**
+     * A client that logs in for each call leaves its tokens behind. So the user with the most tokens loses those that
+     * were used least recently, and then the next user. A client whose token has expired logs in again.
+     */
+    private void expireEarly(long count) {
+        record Token(String text, String user, long usedAtMillis) {}
+        Map<String, Long> byUser =
+                holders.values().stream().collect(Collectors.groupingBy(holder -> holder.user, Collectors.counting()));
+        holders.entrySet().stream()
+                .map(entry -> new Token(entry.getKey(), entry.getValue().user, entry.getValue().usedAtMillis))
+                .sorted(Comparator.<Token>comparingLong(token -> -byUser.getOrDefault(token.user(), 0L))
+                        .thenComparingLong(Token::usedAtMillis))
+                .limit(count)
+                .forEach(token -> holders.remove(token.text()));
     }
 
     /** The valid tokens that entries up to {@code index} issued, newest first. */
@@ -96,6 +140,7 @@ public final class SimpleTokens {
         holders.clear();
         ofSnapshot.getOrDefault(index, List.of()).forEach(this::apply);
         ofSnapshot = Map.of();
+        count();
     }
 
     int size() {

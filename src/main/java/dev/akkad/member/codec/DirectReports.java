@@ -16,7 +16,9 @@ final class DirectReports {
     /** As a whole {@link PeerMessage.ReportResponse}. */
     static void writeResponse(CborWriter out, MemberReport r) {
         out.kind("pictured").open();
-        ReportFields.ALL.forEach(field -> write(out, ReportFields.valueOf(field, r)));
+        // Release 0.2.0 would load Jackson to skip the last field, which is a text, and is usually empty.
+        int fields = ReportFields.ALL.size() - (r.fullBudget().isEmpty() ? 1 : 0);
+        ReportFields.ALL.subList(0, fields).forEach(field -> write(out, ReportFields.valueOf(field, r)));
         out.close().endKind();
     }
 

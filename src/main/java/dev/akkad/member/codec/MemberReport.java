@@ -1,7 +1,7 @@
 package dev.akkad.member.codec;
 
-import dev.akkad.base.HeapBudget;
 import dev.akkad.base.LaterField;
+import dev.akkad.heap.HeapPlan;
 import java.util.List;
 
 /**
@@ -43,6 +43,7 @@ import java.util.List;
  * @param heapDataBytes what the data take of that, by its account
  * @param enforcesHeap whether it refuses writes at the limit of the heap
  * @param loginWaitMillis for how long its oldest login has waited for bcrypt
+ * @param fullBudget which budget of its heap has been full for some seconds, and who holds it; empty = none
  */
 public record MemberReport(
         String role,
@@ -96,7 +97,8 @@ public record MemberReport(
         @LaterField long heapBytes,
         @LaterField long heapDataBytes,
         @LaterField boolean enforcesHeap,
-        @LaterField long loginWaitMillis) {
+        @LaterField long loginWaitMillis,
+        @LaterField String fullBudget) {
     public static final String STARTING = "starting";
 
     /** Pings go once a second, so an answer older than this means that one was missed. */
@@ -129,7 +131,7 @@ public record MemberReport(
         return Math.max(0, inUseBytes - liveBytes);
     }
 
-    public HeapBudget heapBudget() {
-        return new HeapBudget(heapBytes);
+    public HeapPlan heapPlan() {
+        return new HeapPlan(heapBytes);
     }
 }

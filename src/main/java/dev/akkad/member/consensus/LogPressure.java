@@ -1,6 +1,5 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.base.SizeLimits;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
 import dev.akkad.member.meter.Drops;
@@ -47,10 +46,6 @@ public final class LogPressure {
     public static boolean refusesWrites(MemberEnvironment env, RaftState raftState, InFlight inFlight) {
         MemberSettings.Limits limits = env.settings().limits();
         long waiting = inFlight.pending.bytes();
-        if (waiting > SizeLimits.ENTRY_BYTES_MIN
-                && waiting > env.heap().scaledForWrites(limits.queues().proposalBytes())) {
-            return true;
-        }
         return waiting > 0
                 && waiting + raftState.logBytes()
                         > env.heap().scaled(limits.queues().proposalBytes() + HIGH * limits.logBytesMax());

@@ -1,7 +1,7 @@
 package dev.akkad.member.consensus;
 
+import dev.akkad.heap.HeapPool;
 import dev.akkad.member.Durations;
-import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.Milestones;
 import dev.akkad.member.snapshot.TransferTiming;
@@ -32,7 +32,7 @@ final class LogTrimmer {
     private static final long SHED_ALONE_BYTES = 1 << 20;
 
     private final MemberSettings.Limits limits;
-    private final MemberHeap heap;
+    private final HeapPool heap;
     private final long absenceTicks;
     private final LongPredicate isReplica;
     private long applied;
@@ -43,7 +43,7 @@ final class LogTrimmer {
     private long undeliverableToAny;
     private boolean isShedding;
 
-    LogTrimmer(MemberSettings.Limits limits, MemberSettings.Timing timing, LongPredicate isReplica, MemberHeap heap) {
+    LogTrimmer(MemberSettings.Limits limits, MemberSettings.Timing timing, LongPredicate isReplica, HeapPool heap) {
         this.heap = heap;
         this.isReplica = isReplica;
         this.limits = limits;

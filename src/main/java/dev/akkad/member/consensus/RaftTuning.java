@@ -20,7 +20,7 @@ public final class RaftTuning {
                 // A follower that pauses leaves them on the heap.
                 Math.min(
                         settings.limits().queues().inflightBytes(),
-                        settings.limits().heap().budget().heapBytes() / 16),
+                        settings.limits().heap().plan().inflightBytes()),
                 settings.timing().preVote());
     }
 }

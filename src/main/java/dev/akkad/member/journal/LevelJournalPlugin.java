@@ -8,7 +8,7 @@ import akka.persistence.AtomicWrite;
 import akka.persistence.PersistentRepr;
 import akka.persistence.journal.japi.AsyncWriteJournal;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.store.journal.JournalDamagedException;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.level.NoSpaceException;
@@ -105,7 +105,7 @@ public final class LevelJournalPlugin extends AsyncWriteJournal {
             JournalLog log = logs.registered(journalId).log();
             long from = Math.max(fromSequence, log.firstSequence());
             long to = max < toSequence - from + 1 ? from + max - 1 : toSequence;
-            long[] untilWarning = {HeapBudget.ofThisProcess().heapBytes() / 2};
+            long[] untilWarning = {HeapPlan.ofThisProcess().replayWarningBytes()};
             log.replay(from, to, record -> {
                 if (untilWarning[0] >= 0 && (untilWarning[0] -= record.payload().length()) < 0) {
                     LOG.warn("the journal fills half of the heap; if this start fails, use the -Xmx that wrote it");

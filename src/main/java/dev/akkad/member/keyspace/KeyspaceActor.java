@@ -8,8 +8,8 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
-import dev.akkad.base.HeapBudget;
 import dev.akkad.base.HeapTooSmallException;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.request.NewerProtocolException;
@@ -163,7 +163,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
      * tried.
      */
     private static Machine load(CheckpointStore store, MemberSettings settings) {
-        HeapBudget heap = settings.limits().heap().budget();
+        HeapPlan heap = settings.limits().heap().plan();
         try {
             return load(store, settings, heap.limitBytes() + 2 * heap.reserveBytes());
         } catch (HeapTooSmallException e) {
@@ -189,7 +189,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     private static Machine openMachine(Shared shared, CheckpointStore store) {
         MemberSettings settings = shared.env().settings();
         Machine machine = load(store, settings);
-        shared.env().heap().follow(machine.heap());
+        shared.env().heap().followData(machine.heap()::bytes, machine.heap()::reservedBytes);
         if (machine.appliedIndex() > shared.machineState().appliedIndex()) {
             shared.identities().tokens().skipTo(machine.appliedIndex());
         }

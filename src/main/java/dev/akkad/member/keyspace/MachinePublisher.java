@@ -81,7 +81,7 @@ final class MachinePublisher {
                 machine.revision(),
                 machine.compactRevision(),
                 machine::prevKv,
-                env.heap().budget());
+                env.heap().plan());
         hub.askIndex(machine.history()::isQuietSince);
         env.meters().watches().bindHub(hub::load);
         parts.watches().tell(new HubStarted(command -> keyspace.tell(new ToHub(command)), hub.token()));

@@ -1,8 +1,8 @@
 package dev.akkad.member.keyspace;
 
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.ReadPins;
 import dev.akkad.machine.Machine;
-import dev.akkad.member.ReadPins;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.store.records.CheckpointStore;
@@ -33,7 +33,7 @@ final class RemovalPace {
         long holdMillis = env.settings().limits().heap().compactionHold().toMillis();
         if (machineState.spaceLow()
                 || !machine.alarms().isEmpty()
-                || env.heap().budget().isNearLimit(machine.heap().bytes())) {
+                || env.heap().plan().isNearLimit(machine.heap().bytes())) {
             holdMillis = isUrgent() ? 0 : Math.min(holdMillis, SHORTAGE_HOLD_MILLIS);
         }
         return pins.removableUpTo(wanted, env.clock().monotonicMillis(), risksAlarm() ? 0 : holdMillis);
@@ -54,10 +54,10 @@ final class RemovalPace {
      * admitted only after the others had finished it. Ask after each batch.
      */
     boolean isUrgent() {
-        HeapBudget budget = env.heap().budget();
+        HeapPlan plan = env.heap().plan();
         long bytes = machine.heap().bytes();
         boolean isDue = machine.finishedCompactRevision() < machine.compactRevision();
         lowestBytes = isDue ? Math.min(lowestBytes, bytes) : bytes;
-        return bytes > budget.limitBytes() + budget.reserveBytes() && bytes - lowestBytes > budget.reserveBytes() / 2;
+        return bytes > plan.limitBytes() + plan.reserveBytes() && bytes - lowestBytes > plan.reserveBytes() / 2;
     }
 }

@@ -2,13 +2,13 @@ package dev.akkad.member.keyspace;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Clock;
-import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.maintenance.Defragmentation;
 import dev.akkad.member.maintenance.MaintenanceQueues;
@@ -36,9 +36,6 @@ final class StoreMaintenance {
     /** Most revisions that compaction may delete between two store writes: seconds' worth, at little memory each. */
     private static final int REMOVALS_AHEAD_MAX = 100_000;
 
-    /** A removal takes about 100 bytes until it is written, and those of two writes may wait. */
-    private static final int FREE_BYTES_PER_REMOVAL = 2048;
-
     /** Defragment returns after this delay even if it is still running. */
     private static final Duration DEFRAGMENT_RESPONSE_DELAY = Duration.ofSeconds(2);
 
@@ -63,7 +60,7 @@ final class StoreMaintenance {
     private final MemberSettings.Maintenance settings;
     private final Duration requestTimeout;
     private final Clock clock;
-    private final MemberHeap heap;
+    private final HeapPool heap;
     private final RemovalPace pace;
     private final MachineState machineState;
     private final PendingRequests pending;
@@ -172,7 +169,7 @@ final class StoreMaintenance {
             return; // hashed() resumes the compaction
         }
         if (machine.removedRevisions() - removedAtWrite
-                >= Math.min(REMOVALS_AHEAD_MAX, heap.freeBytes() / FREE_BYTES_PER_REMOVAL)) {
+                >= Math.min(REMOVALS_AHEAD_MAX, heap.plan().pendingRemovals(heap.takenBytes()))) {
             awaitStore();
             return;
         }

@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Budget;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.protocol.SnapshotStreamCommand;
 import dev.akkad.member.protocol.SnapshotStreamCommand.Close;
@@ -31,6 +32,16 @@ final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand
 
     /** Sixteen messages to the client. */
     private static final int PIECE_BYTES = 255 * 1024;
+
+    /** The pieces that are read ahead of the client, and the buffers of the file. */
+    static final long BUFFER_BYTES = 8L * PIECE_BYTES;
+
+    /** A compaction can retire the pinned tables at any time, and new data then take their place in the account. */
+    private static final Duration WEIGH_EVERY = Duration.ofMillis(250);
+
+    private enum Weigh implements SnapshotStreamCommand.Internal {
+        INSTANCE
+    }
 
     private enum Look implements SnapshotStreamCommand.Internal {
         INSTANCE
@@ -84,6 +95,7 @@ final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand
         return newReceiveBuilder()
                 .onMessageEquals(Look.INSTANCE, this::onLook)
                 .onMessageEquals(Measure.INSTANCE, this::onMeasure)
+                .onMessageEquals(Weigh.INSTANCE, this::onWeigh)
                 .onMessageEquals(Next.INSTANCE, this::onNext)
                 .onMessageEquals(Close.INSTANCE, () -> Behaviors.stopped())
                 .onSignal(PostStop.class, stop -> onStopped())
@@ -107,7 +119,19 @@ final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand
         } catch (UncheckedIOException e) {
             return fail(e);
         }
+        timers.startTimerWithFixedDelay(Weigh.INSTANCE, WEIGH_EVERY);
         getContext().getSelf().tell(Measure.INSTANCE);
+        return onWeigh();
+    }
+
+    private Behavior<SnapshotStreamCommand> onWeigh() {
+        CheckpointStore.EtcdFile open = file;
+        if (handle.memory().isStalled() && machineState.spaceLow()) {
+            getContext().getLog().warn("ended a snapshot download that has stalled, because the disk is nearly full");
+            return end(EtcdError.CALL_RECLAIMED);
+        }
+        handle.memory().set(Budget.SNAPSHOTS, BUFFER_BYTES + (open == null ? 0 : open.heapBytes()));
+        env.heap().reclaimExcess();
         return this;
     }
 
@@ -161,6 +185,7 @@ final class SnapshotStreamSession extends AbstractBehavior<SnapshotStreamCommand
         file = null;
         if (open != null) {
             open.close();
+            handle.memory().set(Budget.SNAPSHOTS, BUFFER_BYTES);
             // As in etcd: measured from taking the snapshot to the end, successful or not.
             env.meters().store().snapshots.add(env.clock().monotonicNanos() - openedNanos);
         }

@@ -2,16 +2,20 @@ package dev.akkad.member.maintenance;
 
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
+import dev.akkad.heap.Budget;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.SnapshotStreamHandle;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.supervision.Supervision;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Starts snapshot streams and limits their number, because each one reads the disk and pins files. */
+/**
+ * Starts snapshot streams. Only a few may advance at once, because each reads the whole store. Those that have stalled
+ * read nothing, and are bounded by {@link Budget#SNAPSHOTS}.
+ */
 public final class SnapshotStreams {
     static final int SESSIONS_MAX = 4;
 
@@ -20,7 +24,7 @@ public final class SnapshotStreams {
     private final MachineState machineState;
     private final Supervision supervision;
     private final DispatcherSelector dispatcher;
-    private final AtomicInteger running = new AtomicInteger();
+    private final Set<SnapshotStreamHandle> running = ConcurrentHashMap.newKeySet();
 
     public SnapshotStreams(
             ActorContext<GuardianCommand> context,
@@ -36,21 +40,25 @@ public final class SnapshotStreams {
     }
 
     public void open(SnapshotStreamHandle handle) {
-        if (running.incrementAndGet() > SESSIONS_MAX) {
-            running.decrementAndGet();
+        if (!admits(handle)) {
             handle.fail(EtcdError.TOO_MANY_REQUESTS);
             return;
         }
-        AtomicBoolean isOver = new AtomicBoolean();
-        Runnable over = () -> {
-            if (isOver.compareAndSet(false, true)) {
-                running.decrementAndGet();
-            }
-        };
+        handle.memory().add(Budget.SNAPSHOTS, SnapshotStreamSession.BUFFER_BYTES);
+        running.add(handle);
+        Runnable over = () -> running.remove(handle);
         supervision.spawnOnce(
                 context, "export", SnapshotStreamSession.create(env, machineState, handle, over), dispatcher, () -> {
                     over.run(); // a session that fails during setup gets no PostStop
                     handle.fail(EtcdError.COPY_FAILED);
                 });
+    }
+
+    /** One download is always admitted, so that no other load can keep a backup from being made. */
+    private boolean admits(SnapshotStreamHandle handle) {
+        long advancing =
+                running.stream().filter(other -> !other.memory().isStalled()).count();
+        return advancing < SESSIONS_MAX
+                && (handle.memory().hasRoom(Budget.SNAPSHOTS, SnapshotStreamSession.BUFFER_BYTES) || advancing == 0);
     }
 }

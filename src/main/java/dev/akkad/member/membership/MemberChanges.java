@@ -1,8 +1,7 @@
 package dev.akkad.member.membership;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.base.HeapBudget;
-import dev.akkad.base.SizeLimits;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
@@ -129,11 +128,11 @@ public final class MemberChanges {
 
     /** A learner that is no smaller than the leader sets no new limit, so a full cluster can replace its members. */
     private boolean hasTooSmallHeap(Machine machine, long learner) {
-        HeapBudget own = env.heap().budget();
+        HeapPlan own = env.heap().plan();
         return env.settings().limits().heap().isEnforced()
                 && PeerHeap.of(peerState, learner, env.clock().monotonicMillis())
-                        .filter(heap -> heap.budget().heapBytes() < own.heapBytes() - SizeLimits.HEAP_SHARE)
-                        .filter(heap -> heap.budget()
+                        .filter(heap -> heap.plan().heapBytes() < own.heapBytes() - HeapPlan.HEAP_PER_ENTRY)
+                        .filter(heap -> heap.plan()
                                 .isNearLimit(heap.dataBytes(machine.heap().bytes())))
                         .isPresent();
     }

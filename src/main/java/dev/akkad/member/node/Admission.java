@@ -6,6 +6,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
+import dev.akkad.machine.request.Releases;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.Reply;
 import dev.akkad.member.consensus.LogPressure;
@@ -52,7 +53,7 @@ final class Admission {
 
     void propose(Machine machine, Principal principal, Request asked, Reply<Outcome> reply) {
         Request request = withLeaseDefaults(asked);
-        if (isOverloaded() && !mayReleaseLock(request)) {
+        if (isOverloaded() && !Releases.mayReleaseLock(request)) {
             refuse(reply, EtcdError.TOO_MANY_REQUESTS);
             return;
         }
@@ -103,11 +104,13 @@ final class Admission {
             refuse(
                     reply,
                     Objects.requireNonNullElse(machine.refusal(principal, request), EtcdError.NO_SPACE_TO_DELETE));
-        } else {
-            enqueue(
-                    proposal,
-                    cost.bytes(),
-                    release.equals(DeleteRoom.UNRESERVED) ? reply : new Releasing(reply, release));
+            return;
+        }
+        PendingRequests.Waiting waiting = waiting(
+                        proposal, release.equals(DeleteRoom.UNRESERVED) ? reply : new Releasing(reply, release))
+                .growing(cost.bytes());
+        if (inFlight.pending.admit(Releases.isRelease(request) ? waiting.releasing() : waiting)) {
+            inFlight.proposals.offer(proposal, wakeRaft);
         }
     }
 
@@ -160,35 +163,22 @@ final class Admission {
     /** For alarms, which are needed just when writes are refused. */
     private void proposeUnchecked(Request request, Reply<Outcome> reply) {
         long id = env.nextId();
-        enqueue(new Proposal(id, EntryCodec.encode(id, Principal.SELF, request)), 0, reply);
+        Proposal proposal = new Proposal(id, EntryCodec.encode(id, Principal.SELF, request));
+        if (inFlight.pending.register(waiting(proposal, reply))) {
+            inFlight.proposals.offer(proposal, wakeRaft);
+        }
     }
 
-    private void enqueue(Proposal proposal, long heapBytes, Reply<Outcome> reply) {
-        PendingRequests.Waiting waiting = new PendingRequests.Waiting(
+    private PendingRequests.Waiting waiting(Proposal proposal, Reply<Outcome> reply) {
+        return new PendingRequests.Waiting(
                 proposal.id(),
                 PendingRequests.Kind.PROPOSAL,
                 env.clock().monotonicMillis(),
                 proposal.payload().length(),
                 reply);
-        if (inFlight.pending.register(waiting.growing(heapBytes))) {
-            inFlight.proposals.offer(proposal, wakeRaft);
-        }
     }
 
     private static void refuse(Reply<Outcome> reply, EtcdError error) {
         reply.complete(new Outcome.Refused(error));
-    }
-
-    /** Clients do not repeat these, and a lock would stay held for as long as its lease is kept alive. */
-    private static boolean mayReleaseLock(Request request) {
-        if (request instanceof Request.Txn txn) {
-            return txn.compares().size() == 1
-                    && txn.failure().isEmpty()
-                    && txn.success().size() == 1
-                    && mayReleaseLock(txn.success().get(0));
-        }
-        return request instanceof Request.LeaseRevoke
-                || request instanceof Request.DeleteRange delete
-                        && delete.range().isSingle();
     }
 }

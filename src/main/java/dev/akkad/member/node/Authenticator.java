@@ -28,9 +28,6 @@ final class Authenticator {
     /** A watch has no deadline, and logs in again whenever its stream is opened. */
     private static final int WAITING_MAX = 16_384;
 
-    /** Small heaps let fewer wait. */
-    private static final int HEAP_BYTES_PER_LOGIN = 64 << 10;
-
     /** Of a waiting name or password. bcrypt reads only 72 bytes. */
     private static final int KEPT_LETTERS_MAX = 256;
 
@@ -63,10 +60,8 @@ final class Authenticator {
         this.identities = identities;
         this.secrets = secrets;
         MemberEnvironment env = node.context().env();
-        this.waiting = new PasswordQueue(
-                (int) Math.min(WAITING_MAX, env.heap().budget().heapBytes() / HEAP_BYTES_PER_LOGIN),
-                hashing,
-                env.clock());
+        this.waiting =
+                new PasswordQueue((int) Math.min(WAITING_MAX, env.heap().plan().waitingLogins()), hashing, env.clock());
         node.reports.loginWait(waiting::waitMillis);
         this.dummyHash = Passwords.unmatched(identities.settings().bcryptCost());
     }

@@ -2,9 +2,9 @@ package dev.akkad.member.node;
 
 import dev.akkad.base.ByteCounts;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.HeapBudget;
 import dev.akkad.base.LogThrottle;
 import dev.akkad.base.SizeLimits;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.browse.KeyBrowser;
 import dev.akkad.machine.heap.HeapCosts;
@@ -89,11 +89,11 @@ final class HeapRoom {
             return new Cost(growthBytes, 0, copyBytes);
         }
         long bytesMax = Math.max(
-                request instanceof StandbyRequest ? env.heap().budget().heapBytes() : room,
+                request instanceof StandbyRequest ? env.heap().plan().heapBytes() : room,
                 env.settings().limits().requestBytesMax() + SMALL_BYTES);
         long counted = costs.ofDeletes(request, bytesMax);
         // A count that has stopped early must not fit, even if the room has grown since.
-        return new Cost(growthBytes, counted > bytesMax ? HeapBudget.UNLIMITED.heapBytes() : counted, copyBytes);
+        return new Cost(growthBytes, counted > bytesMax ? HeapPlan.UNLIMITED.heapBytes() : counted, copyBytes);
     }
 
     /** Null if it fits, beside the writes that are pending. */
@@ -126,7 +126,7 @@ final class HeapRoom {
         if (unauthorized != null || deletesFit && passes(machine, request, cost, inFlight)) {
             return unauthorized;
         }
-        if (deletesFit && !fullest.budget().isNearLimit(fullest.dataBytes(own) + needed)) {
+        if (deletesFit && !fullest.plan().isNearLimit(fullest.dataBytes(own) + needed)) {
             return EtcdError.TOO_MANY_REQUESTS; // only the writes in flight are too many
         }
         log(fullest, own);
@@ -140,7 +140,7 @@ final class HeapRoom {
     private static boolean fitsStandby(PeerHeap fullest, long ownBytes, long inFlight, Cost cost) {
         return cost.bytes() == 0
                 || inFlight + cost.bytes() + cost.copyBytes()
-                        <= fullest.roomBytes(ownBytes) + fullest.budget().reserveBytes() * 3 / 2;
+                        <= fullest.roomBytes(ownBytes) + fullest.plan().standbyReserveBytes();
     }
 
     private EtcdError refusalOfStandby(Machine machine, Principal principal, Request request, PeerHeap fullest) {
@@ -158,11 +158,11 @@ final class HeapRoom {
 
     /** Even a store far beyond the limit has some room, which each compaction gives back. */
     private static long deleteRoom(Machine machine, PeerHeap fullest, boolean isSmall) {
-        long reserve = fullest.budget().reserveBytes();
+        HeapPlan plan = fullest.plan();
         long room = Math.max(
-                fullest.roomBytes(machine.heap().bytes()) + reserve,
-                reserve / 2 - machine.heap().costs().ofPastDeletes());
-        return isSmall ? room : room - reserve / 8;
+                fullest.roomBytes(machine.heap().bytes()) + plan.reserveBytes(),
+                plan.deleteRoomBytesMin() - machine.heap().costs().ofPastDeletes());
+        return isSmall ? room : room - plan.smallDeletesReserveBytes();
     }
 
     /** Whether it is one of the writes without which no compaction can free the heap. */
@@ -200,9 +200,9 @@ final class HeapRoom {
                             + " compact, delete keys in parts, or start that member with {}",
                     Long.toHexString(fullest.memberId()),
                     ByteCounts.text(fullest.dataBytes(ownBytes)),
-                    ByteCounts.text(fullest.budget().limitBytes()),
-                    HeapBudget.advisedOption(Math.max(
-                            fullest.dataBytes(ownBytes), fullest.budget().limitBytes())));
+                    ByteCounts.text(fullest.plan().limitBytes()),
+                    HeapPlan.advisedOption(
+                            Math.max(fullest.dataBytes(ownBytes), fullest.plan().limitBytes())));
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.akkad.member.node;
 
+import dev.akkad.heap.HeapPool;
 import dev.akkad.member.Clock;
-import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
@@ -23,6 +23,7 @@ import dev.akkad.member.state.MutableRaftState;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.StartupGate;
 import dev.akkad.member.watch.WatchCommandQueue;
+import dev.akkad.store.records.CheckpointStore;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -53,12 +54,17 @@ public record MemberContext(
                 random,
                 ids,
                 new MemberMeters(),
-                new MemberHeap(settings.limits().heap().budget()));
+                new HeapPool(settings.limits().heap().plan()));
         MutableMachineState machineState = new MutableMachineState(spaceLow);
-        InFlight inFlight = new InFlight(settings.limits().queues());
-        inFlight.answers.shrinkWith(env.heap());
+        InFlight inFlight = new InFlight(settings.limits().queues(), env.heap());
         LongSupplier wallSeconds = () -> TimeUnit.MILLISECONDS.toSeconds(clock.wallMillis());
         MutableRaftState raftState = new MutableRaftState(settings);
+        env.heap().followLog(() -> {
+            CheckpointStore store = machineState.store();
+            return raftState.logBytes() + (store == null ? 0 : store.pendingBytes());
+        });
+        Identities identities = new Identities(settings.auth(), clock::monotonicMillis, wallSeconds);
+        identities.tokens().countIn(env.heap());
         PeerState peerState = new PeerState(
                 settings.autopilot().leaderPriority(),
                 () -> PreferredLeader.fitIndex(settings.memberId(), machineState, inFlight));
@@ -69,7 +75,7 @@ public record MemberContext(
                 machineState,
                 inFlight,
                 peerState,
-                new Identities(settings.auth(), clock::monotonicMillis, wallSeconds),
+                identities,
                 new StartupGate(env, raftState, machineState, inFlight),
                 new MaintenanceQueues(),
                 new LeaseWork(),

@@ -4,6 +4,8 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.HeapPool;
+import dev.akkad.heap.ReadPins;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.AuthRequest;
@@ -18,10 +20,8 @@ import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.BriefStatus;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
-import dev.akkad.member.ReadPins;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
@@ -328,7 +328,8 @@ public final class MemberNode implements Member {
     void submit(Credentials caller, Request request, Reply<Outcome> reply) {
         Machine machine = machine();
         if (machine == null) {
-            whenOpen(caller, Math.toIntExact(Machine.cost(request)), reply, () -> submit(caller, request, reply));
+            int bytes = Math.toIntExact(Machine.cost(request) + PendingRead.heapBytes(request));
+            whenOpen(caller, bytes, reply, () -> submit(caller, request, reply));
             return;
         }
         if (inFlight.isStopping()) {
@@ -360,7 +361,7 @@ public final class MemberNode implements Member {
     }
 
     private void read(Credentials caller, Request request, Reply<Outcome> reply) {
-        long id = register(PendingRequests.Kind.READ, reply);
+        long id = register(PendingRequests.Kind.READ, PendingRead.heapBytes(request), reply);
         if (id == 0) {
             return;
         }
@@ -481,7 +482,7 @@ public final class MemberNode implements Member {
     }
 
     @Override
-    public MemberHeap heap() {
+    public HeapPool heap() {
         return env.heap();
     }
 
@@ -552,15 +553,17 @@ public final class MemberNode implements Member {
     }
 
     private long register(PendingRequests.Kind kind, Reply<Outcome> reply) {
+        return register(kind, 0, reply);
+    }
+
+    private long register(PendingRequests.Kind kind, int bytes, Reply<Outcome> reply) {
         if (inFlight.isStopping()) {
             refuse(reply, EtcdError.STOPPED);
             return 0;
         }
         long id = env.nextId();
-        return inFlight.pending.register(
-                        new PendingRequests.Waiting(id, kind, env.clock().monotonicMillis(), reply))
-                ? id
-                : 0;
+        long now = env.clock().monotonicMillis();
+        return inFlight.pending.admit(new PendingRequests.Waiting(id, kind, now, bytes, reply)) ? id : 0;
     }
 
     private void withReaders(long id, Consumer<Readers> use) {

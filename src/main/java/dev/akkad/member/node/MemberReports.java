@@ -1,6 +1,7 @@
 package dev.akkad.member.node;
 
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.Build;
@@ -18,6 +19,7 @@ import dev.akkad.member.state.RaftView;
 import dev.akkad.store.records.CheckpointStore;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -30,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 public final class MemberReports {
 
     private static final int TEXT_CHARS_MAX = 500;
+
+    /** A burst fills a budget for a moment, and is no finding. */
+    private static final long FULL_BUDGET_MILLIS = 3000;
 
     private static final long STALLS_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long COUNT_KEPT_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
@@ -45,7 +50,8 @@ public final class MemberReports {
             boolean leaderless,
             long failedGuards,
             long roughRoomBytes,
-            long roughHeapDataBytes) {}
+            long roughHeapDataBytes,
+            Optional<Budget> fullBudget) {}
 
     private record Totals(long reads, PortMeters.Calls calls, long atNanos) {}
 
@@ -116,14 +122,15 @@ public final class MemberReports {
                         > member.env().settings().timing().electionTimeout().toMillis(),
                 member.env().meters().ports().failedGuards(),
                 roughly(roomBytes()),
-                roughHeapDataBytes());
+                roughHeapDataBytes(),
+                member.env().heap().fullBudget().filter(full -> waits.fullBudgetMillis() >= FULL_BUDGET_MILLIS));
     }
 
     /** Near the limit the peers' refusals depend on it, and must end soon after a compaction. */
     private long roughHeapDataBytes() {
-        HeapBudget budget = member.env().heap().budget();
+        HeapPlan plan = member.env().heap().plan();
         long bytes = member.env().heap().dataBytes();
-        return bytes - bytes % (budget.limitBytes() / (budget.isNearLimit(bytes) ? 1024 : 16));
+        return bytes - bytes % (plan.limitBytes() / (plan.isNearLimit(bytes) ? 1024 : 16));
     }
 
     /** Within a quarter, which is less than the share of one of three members. */
@@ -204,9 +211,12 @@ public final class MemberReports {
                 .set("autopilotWait", cut(wait.reason()))
                 .set("failedGuards", summary.failedGuards())
                 .set("roomBytes", roomBytes())
-                .set("heapBytes", env.heap().budget().heapBytes())
+                .set("heapBytes", env.heap().plan().heapBytes())
                 .set("heapDataBytes", env.heap().dataBytes())
                 .set("enforcesHeap", loaded != null && heapRoom.isEnforced(loaded))
+                .set(
+                        "fullBudget",
+                        cut(summary.fullBudget().map(env.heap()::describe).orElse("")))
                 .toReport();
     }
 

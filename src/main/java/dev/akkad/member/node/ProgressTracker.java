@@ -19,8 +19,8 @@ final class ProgressTracker {
     /** How long the first pings after a pause of this process may take. */
     private static final long ECHO_MILLIS = 500;
 
-    /** As in {@link MemberReport}. */
-    record Waits(long stuckMillis, long storeStuckMillis, long slowWatchersMillis) {}
+    /** As in {@link MemberReport}. @param fullBudgetMillis for how long some budget of the heap has been full */
+    record Waits(long stuckMillis, long storeStuckMillis, long slowWatchersMillis, long fullBudgetMillis) {}
 
     /** For how long work has been pending at one position. */
     private static final class Wait {
@@ -42,6 +42,7 @@ final class ProgressTracker {
     private final Wait applying = new Wait();
     private final Wait storing = new Wait();
     private final Wait watching = new Wait();
+    private final Wait refusing = new Wait();
     private final NavigableMap<Long, Long> committedByRound = new TreeMap<>();
 
     ProgressTracker(MemberContext member) {
@@ -73,7 +74,8 @@ final class ProgressTracker {
         return new Waits(
                 applying.sample(hasWork && member.opening().isOpen(), applied, now),
                 storing.sample(hasUnstored, machine.durableIndex(), now),
-                watching.sample(member.env().meters().watches().slowWatchers.sum() > 0, 0, now));
+                watching.sample(member.env().meters().watches().slowWatchers.sum() > 0, 0, now),
+                refusing.sample(member.env().heap().fullBudget().isPresent(), 0, now));
     }
 
     /** The highest commit index known here, from Raft or from reports. */

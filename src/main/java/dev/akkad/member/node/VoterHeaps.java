@@ -29,7 +29,7 @@ record VoterHeaps(List<PeerHeap> heaps, int members, boolean areUpgraded, long a
             OptionalLong heard = peers.connections.lastHeardMillis(voter.id());
             areUpgraded &= !peers.protocols.predates(voter.id(), Protocol.HEAP_ACCOUNT);
             if (voter.id() == env.settings().memberId()) {
-                heaps.add(new PeerHeap(voter.id(), env.heap().budget(), 0));
+                heaps.add(new PeerHeap(voter.id(), env.heap().plan(), 0));
             } else if (heard.isPresent()
                     ? now - heard.getAsLong() <= SILENCE_MILLIS
                     : peers.connections.isConnected(voter.id(), now)) {

@@ -1,6 +1,7 @@
 package dev.akkad.member.protocol;
 
 import akka.actor.typed.ActorRef;
+import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** A client's handle on a snapshot stream. It is valid before the session actor starts and after it stops. */
 public final class SnapshotStreamHandle implements SnapshotStream {
     private final SnapshotStreamListener listener;
+    private final Holding memory;
     private final Consumer<SnapshotStreamHandle> whenClosed;
     private final AtomicReference<@Nullable ActorRef<SnapshotStreamCommand>> session = new AtomicReference<>();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -19,11 +21,16 @@ public final class SnapshotStreamHandle implements SnapshotStream {
     /** @param whenClosed called once, when the stream is closed or fails */
     public SnapshotStreamHandle(SnapshotStreamListener listener, Consumer<SnapshotStreamHandle> whenClosed) {
         this.listener = listener;
+        this.memory = listener.memory();
         this.whenClosed = whenClosed;
     }
 
     public SnapshotStreamListener listener() {
         return listener;
+    }
+
+    public Holding memory() {
+        return memory;
     }
 
     public boolean isClosed() {

@@ -1,11 +1,11 @@
 package dev.akkad.member.read;
 
+import dev.akkad.heap.ReadPins;
+import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.kv.History;
-import dev.akkad.member.ReadPins;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.WatchMemory;
 import dev.akkad.member.protocol.ReadWork;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.watch.EventSelection;

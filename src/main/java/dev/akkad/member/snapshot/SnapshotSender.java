@@ -62,9 +62,6 @@ public final class SnapshotSender extends AbstractBehavior<SnapshotSender.Comman
         }
     }
 
-    /** The window takes at most this fraction of the free heap. */
-    private static final int WINDOW_HEAP_SHARE = 12;
-
     private final MemberEnvironment env;
     private final PeerState peerState;
     private final Identities identities;
@@ -226,7 +223,9 @@ public final class SnapshotSender extends AbstractBehavior<SnapshotSender.Comman
             if (ahead == null && !isRead) {
                 ahead = snapshot.next(SnapshotWindow.PIECE_BYTES_MAX);
             }
-            while (!isRead && window.hasRoom() && window.bytes() < env.heap().freeBytes() / WINDOW_HEAP_SHARE) {
+            long windowBytesMax =
+                    env.heap().plan().snapshotWindowBytes(env.heap().takenBytes());
+            while (!isRead && window.hasRoom() && window.bytes() < windowBytesMax) {
                 Bytes data = ahead == null ? Bytes.EMPTY : ahead;
                 ahead = ahead == null ? null : snapshot.next(SnapshotWindow.PIECE_BYTES_MAX);
                 isRead = ahead == null;

@@ -1,7 +1,7 @@
 package dev.akkad.member.state;
 
+import dev.akkad.heap.HeapPool;
 import dev.akkad.member.Clock;
-import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.meter.MemberMeters;
@@ -20,7 +20,7 @@ public record MemberEnvironment(
         RandomGenerator random,
         LongSupplier ids,
         MemberMeters meters,
-        MemberHeap heap) {
+        HeapPool heap) {
     public long nextId() {
         return ids.getAsLong();
     }

@@ -1,7 +1,7 @@
 package dev.akkad.member.state;
 
-import dev.akkad.base.HeapBudget;
 import dev.akkad.base.SizeLimits;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.codec.MemberReport;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param reportedBytes what the data take there; 0 = unknown. Members hold the same data, but pack them differently,
  *     and finish a compaction at different times
  */
-public record PeerHeap(long memberId, HeapBudget budget, long reportedBytes) {
+public record PeerHeap(long memberId, HeapPlan plan, long reportedBytes) {
     /** Empty for an older release, and for a peer that has not been heard. */
     public static Optional<PeerHeap> of(PeerState peers, long id, long nowMillis) {
         if (!peers.protocols.speaks(id, Protocol.HEAP_ACCOUNT)) {
@@ -26,12 +26,12 @@ public record PeerHeap(long memberId, HeapBudget budget, long reportedBytes) {
                     .filter(sizes ->
                             !sizes.equals(SizeLimits.FORMER) && sizes.entryBytesMax() < SizeLimits.REQUEST_BYTES_MAX)
                     .map(sizes ->
-                            new PeerHeap(id, new HeapBudget((long) SizeLimits.HEAP_SHARE * sizes.entryBytesMax()), 0));
+                            new PeerHeap(id, new HeapPlan((long) HeapPlan.HEAP_PER_ENTRY * sizes.entryBytesMax()), 0));
         }
         MemberReport report = last.report();
         // A member that applies nothing would report a full heap however much the others free.
         boolean isMoving = !report.stuck() && !report.storeStuck() && !report.starting();
-        return Optional.of(new PeerHeap(id, report.heapBudget(), isMoving ? report.heapDataBytes() : 0));
+        return Optional.of(new PeerHeap(id, report.heapPlan(), isMoving ? report.heapDataBytes() : 0));
     }
 
     /** @param ownBytes what the data take on this member */
@@ -41,6 +41,6 @@ public record PeerHeap(long memberId, HeapBudget budget, long reportedBytes) {
 
     /** Up to the limit; negative beyond it. */
     public long roomBytes(long ownBytes) {
-        return budget.limitBytes() - dataBytes(ownBytes);
+        return plan.limitBytes() - dataBytes(ownBytes);
     }
 }

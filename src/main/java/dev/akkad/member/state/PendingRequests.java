@@ -1,5 +1,7 @@
 package dev.akkad.member.state;
 
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.Applied;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
@@ -30,6 +32,12 @@ public final class PendingRequests {
     /** Lease requests have their own limit, so that a flood of other requests cannot starve keep-alives. */
     static final int LEASE_REQUESTS_MAX = 50_000;
 
+    /** A request in the tables and queues, and the remains of its call if its client has given up. */
+    static final int WAITING_BYTES = 600;
+
+    /** A longer delete counts as any other write. */
+    private static final int DELETE_BYTES_MAX = 8 << 10;
+
     private static final Reply<Outcome> ANSWERED = outcome -> {};
 
     /**
@@ -51,6 +59,7 @@ public final class PendingRequests {
         private final long startedMillis;
         private final int bytes;
         private long growthBytes;
+        private boolean isDelete;
         private volatile Reply<Outcome> reply;
         private volatile @Nullable Handed handed;
         private volatile boolean running;
@@ -60,7 +69,7 @@ public final class PendingRequests {
             this(id, kind, startedMillis, 0, reply);
         }
 
-        /** @param bytes size of its log entry, or of the write that it holds */
+        /** @param bytes size of its log entry, or of the request that it holds */
         public Waiting(long id, Kind kind, long startedMillis, int bytes, Reply<Outcome> reply) {
             this.bytes = bytes;
             this.id = id;
@@ -73,6 +82,33 @@ public final class PendingRequests {
         public Waiting growing(long heapBytes) {
             growthBytes = heapBytes;
             return this;
+        }
+
+        /** Call before it is registered, for a delete or a revocation, which other requests cannot crowd out. */
+        public Waiting releasing() {
+            isDelete = bytes <= DELETE_BYTES_MAX;
+            return this;
+        }
+
+        private Budget budget() {
+            if (kind == Kind.LEASE) {
+                return Budget.KEEP_ALIVES;
+            }
+            return isDelete ? Budget.DELETES : Budget.CALLS;
+        }
+
+        private boolean isWrite() {
+            return bytes > 0 && kind != Kind.READ;
+        }
+
+        /** The part of its bytes that counts in {@link Budget#WRITES}. */
+        private int writeBytes() {
+            return isWrite() && !isDelete ? bytes : 0;
+        }
+
+        /** The rest, which counts in its own budget. */
+        private int ownBytes() {
+            return WAITING_BYTES + bytes - writeBytes();
         }
 
         long id() {
@@ -116,10 +152,24 @@ public final class PendingRequests {
     private final AtomicInteger givenUp = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong growthBytes = new AtomicLong();
+    private final AtomicInteger deletes = new AtomicInteger();
     private final QueueLimits limits;
+    private final HeapPool heap;
 
-    public PendingRequests(QueueLimits limits) {
+    public PendingRequests(QueueLimits limits, HeapPool heap) {
         this.limits = limits;
+        this.heap = heap;
+    }
+
+    /** Like {@link #register}, for a client's request, which is also refused if the heap has no room for it. */
+    public boolean admit(Waiting waiting) {
+        // A write may exceed its budget by its own size, so that one of any size is taken while few wait.
+        boolean hasRoom = heap.hasRoom(waiting.budget(), waiting.ownBytes())
+                && (waiting.writeBytes() == 0 || heap.hasRoom(Budget.WRITES, 0));
+        if (!hasRoom) {
+            waiting.reply().complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
+        }
+        return hasRoom && register(waiting);
     }
 
     /** Registers a request, or refuses it at once if there are too many. */
@@ -138,16 +188,24 @@ public final class PendingRequests {
         if (waiting.kind() == Kind.LEASE) {
             return leaseRequests.get() < LEASE_REQUESTS_MAX;
         }
+        if (waiting.isDelete && deletes.get() < limits.reservedDeletes()) {
+            return true;
+        }
         // Calls that wait for a whole state leave room for the publication that completes it.
         int share = waiting.kind() == Kind.OPENING ? 2 : 1;
         return size() - leaseRequests() < limits.requests() / share
-                && (waiting.bytes == 0 || bytes() < limits.proposalBytes() / share);
+                && (!waiting.isWrite() || bytes() < limits.proposalBytes() / share);
     }
 
     private void count(Waiting waiting, int change) {
+        heap.add(waiting.budget(), (long) change * waiting.ownBytes());
+        if (waiting.isDelete) {
+            deletes.addAndGet(change);
+        }
         if (waiting.kind() == Kind.LEASE) {
             leaseRequests.addAndGet(change);
-        } else if (waiting.bytes > 0) {
+        } else if (waiting.isWrite()) {
+            heap.add(Budget.WRITES, (long) change * waiting.writeBytes());
             bytes.addAndGet((long) change * waiting.bytes);
             growthBytes.addAndGet(change * waiting.growthBytes);
         }

@@ -108,7 +108,7 @@ public final class StartupGate {
         };
         PendingRequests.Waiting waiting = new PendingRequests.Waiting(
                 id, PendingRequests.Kind.OPENING, env.clock().monotonicMillis(), bytes, held);
-        if (inFlight.pending.register(waiting) && isOpen) {
+        if (inFlight.pending.admit(waiting) && isOpen) {
             inFlight.pending.complete(id, OPEN); // it opened in the meantime
         }
     }
@@ -142,7 +142,7 @@ public final class StartupGate {
         for (Machine old : Arrays.asList(machineState.machine(), machineState.opened())) {
             if (old != null
                     && !old.isReleased()
-                    && old.heap().bytes() > env.heap().budget().reserveBytes()) {
+                    && old.heap().bytes() > env.heap().plan().reserveBytes()) {
                 if (old == machineState.machine()) {
                     isOpen = false;
                 }

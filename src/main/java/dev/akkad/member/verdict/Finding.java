@@ -41,6 +41,7 @@ public record Finding(
         SLOW_DISK(Severity.WARNING, "Slow disk"),
         NEAR_QUOTA(Severity.WARNING, "Nearly full"),
         HEAP_NEARLY_FULL(Severity.WARNING, "Heap nearly full"),
+        BUDGET_FULL(Severity.WARNING, "Clients fill a budget"),
         LEARNER_GONE(Severity.WARNING, "Learner gone"),
         TLS_NOT_RELOADED(Severity.WARNING, "TLS files rejected"),
         AUDIT_FAILING(Severity.WARNING, "Audit log fails"),

@@ -1,7 +1,7 @@
 package dev.akkad.member.verdict;
 
 import dev.akkad.base.ByteCounts;
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.verdict.Finding.Advice;
@@ -19,7 +19,7 @@ record HeapRules(ClusterView seen) {
 
     List<Optional<Finding>> findings() {
         List<MemberView> members = seen.reporting(
-                report -> report.heapBytes() > 0 && report.heapBudget().isNearLimit(report.heapDataBytes()));
+                report -> report.heapBytes() > 0 && report.heapPlan().isNearLimit(report.heapDataBytes()));
         if (members.isEmpty()) {
             return List.of();
         }
@@ -46,7 +46,7 @@ record HeapRules(ClusterView seen) {
     }
 
     private static boolean isAtLimit(MemberReport report) {
-        return report.heapDataBytes() >= AT_LIMIT * report.heapBudget().limitBytes();
+        return report.heapDataBytes() >= AT_LIMIT * report.heapPlan().limitBytes();
     }
 
     private static String usage(MemberView member) {
@@ -56,7 +56,7 @@ record HeapRules(ClusterView seen) {
                         ByteCounts.text(report.heapDataBytes()),
                         member.name(),
                         ByteCounts.text(report.heapBytes()),
-                        ByteCounts.text(report.heapBudget().limitBytes()));
+                        ByteCounts.text(report.heapPlan().limitBytes()));
     }
 
     private List<Advice> advice(List<MemberView> members) {
@@ -65,7 +65,7 @@ record HeapRules(ClusterView seen) {
                 .reduce(0, Math::max);
         List<Advice> advice = new ArrayList<>();
         advice.add(Advice.of("Restart " + Words.names(members) + (members.size() > 1 ? ", one at a time," : "")
-                + " with " + HeapBudget.advisedOption(dataBytes) + " in AKKAD_JAVA_OPTS, and twice as much memory."));
+                + " with " + HeapPlan.advisedOption(dataBytes) + " in AKKAD_JAVA_OPTS, and twice as much memory."));
         if (seen.mode() != StandbyState.Mode.SERVING) {
             return advice;
         }

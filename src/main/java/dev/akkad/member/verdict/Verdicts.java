@@ -24,6 +24,7 @@ public final class Verdicts {
                         new ProgressRules(seen).findings(),
                         new SpaceRules(seen).findings(),
                         new HeapRules(seen).findings(),
+                        new BudgetRules(seen).findings(),
                         new ExpiryRules(seen).findings(),
                         new GuardRules(seen).findings(),
                         new AutopilotRules(seen).findings(),

@@ -1,9 +1,9 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Checks;
-import dev.akkad.member.ReadPins;
+import dev.akkad.heap.ReadPins;
+import dev.akkad.heap.WatchMemory;
 import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.WatchMemory;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.Collection;
 import java.util.HashMap;

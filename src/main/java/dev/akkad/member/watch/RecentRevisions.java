@@ -1,6 +1,6 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.ArrayDeque;
@@ -46,11 +46,11 @@ final class RecentRevisions {
     private long scanned;
     private long walked;
 
-    RecentRevisions(HeapBudget heap) {
+    RecentRevisions(HeapPlan heap) {
         this(
                 REVISIONS_MAX,
-                Math.min(BYTES_MAX, heap.heapBytes() / 64),
-                Math.min(EVENTS_MAX, heap.heapBytes() / 64 / WatchEvent.OBJECT_BYTES));
+                Math.min(BYTES_MAX, heap.recentEventBytes()),
+                Math.min(EVENTS_MAX, heap.recentEventBytes() / WatchEvent.OBJECT_BYTES));
     }
 
     RecentRevisions(int revisionsMax, long bytesMax) {

@@ -1,7 +1,7 @@
 package dev.akkad.member.watch;
 
+import dev.akkad.heap.ReadPins;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.ReadPins;
 import dev.akkad.member.WatchListener.WatchResponse;
 
 /** The side effects of {@link SessionState}. None may call back into the state. One that throws is repeated. */
@@ -41,12 +41,12 @@ interface SessionPorts {
     /** Reports a change in the heap that the queued events take. */
     default void queued(long bytes) {}
 
-    /** See {@link dev.akkad.member.WatchMemory.Share#isFull}. */
+    /** See {@link dev.akkad.heap.WatchMemory.Share#isFull}. */
     default boolean isShortOfMemory() {
         return false;
     }
 
-    /** See {@link dev.akkad.member.WatchMemory.Share#takesLongResponses}. */
+    /** See {@link dev.akkad.heap.WatchMemory.Share#takesLongResponses}. */
     default boolean takesLongResponses() {
         return true;
     }

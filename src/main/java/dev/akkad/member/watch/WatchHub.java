@@ -2,8 +2,8 @@ package dev.akkad.member.watch;
 
 import dev.akkad.base.Checks;
 import dev.akkad.base.Dispatch;
-import dev.akkad.base.HeapBudget;
-import dev.akkad.member.ReadPins;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.ReadPins;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
@@ -144,13 +144,13 @@ public final class WatchHub {
      *     compacted. Called on the owner's thread, at most once per event, and only on demand
      */
     public WatchHub(
-            long currentRevision, long compactRevision, Function<Event, @Nullable KeyValue> prevKvs, HeapBudget heap) {
+            long currentRevision, long compactRevision, Function<Event, @Nullable KeyValue> prevKvs, HeapPlan heap) {
         this(
                 currentRevision,
                 compactRevision,
                 prevKvs,
                 new RecentRevisions(heap),
-                Math.min(FORMER_BYTES_MAX, heap.heapBytes() / 64));
+                Math.min(FORMER_BYTES_MAX, heap.recentEventBytes()));
     }
 
     /** @param formerBytesMax limit for the previous values sent in one flush */

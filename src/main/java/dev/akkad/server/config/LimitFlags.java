@@ -1,7 +1,7 @@
 package dev.akkad.server.config;
 
-import dev.akkad.base.HeapBudget;
 import dev.akkad.base.SizeLimits;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
 import dev.akkad.server.flags.FlagValues;
@@ -13,10 +13,6 @@ import java.util.List;
 record LimitFlags(FlagValues values, List<String> warnings) {
     private static final long REQUEST_BYTES_RECOMMENDED = 10L << 20;
     private static final long QUOTA_BYTES_DEFAULT = 2L << 30;
-    private static final long LOG_BYTES_MIN = 16L << 20;
-
-    /** The in-memory log gets a sixteenth of the heap; the key index and clients need the rest. */
-    private static final int LOG_HEAP_SHARE = 16;
 
     /** So that the sum of two counts and an index cannot overflow. */
     private static final long ENTRIES_MAX = Long.MAX_VALUE / 4;
@@ -27,12 +23,12 @@ record LimitFlags(FlagValues values, List<String> warnings) {
         if (requestBytes > REQUEST_BYTES_RECOMMENDED) {
             warnings.add("exceeded recommended request limit: --max-request-bytes=" + requestBytes);
         }
-        long heapBytes = Runtime.getRuntime().maxMemory();
-        long logBytesMax = Math.max(LOG_BYTES_MIN, heapBytes / LOG_HEAP_SHARE);
-        SizeLimits sizes = SizeLimits.ofHeap(heapBytes);
+        HeapPlan plan = HeapPlan.ofThisProcess();
+        long logBytesMax = plan.logBytes();
+        SizeLimits sizes = plan.sizes();
         return new MemberSettings.Limits(
                 quota == 0 ? QUOTA_BYTES_DEFAULT : Math.max(0, quota),
-                requestBytesMax(sizes, heapBytes),
+                requestBytesMax(sizes, plan),
                 values.count("max-txn-ops"),
                 Math.min(values.number("snapshot-count"), ENTRIES_MAX),
                 Math.min(values.number("snapshot-catchup-entries"), ENTRIES_MAX),
@@ -40,13 +36,13 @@ record LimitFlags(FlagValues values, List<String> warnings) {
                 QueueLimits.forLog(logBytesMax),
                 sizes,
                 new MemberSettings.Heap(
-                        new HeapBudget(heapBytes),
+                        plan,
                         values.bool("enforce-heap-limit"),
                         values.durationAtLeast("compaction-hold-timeout", Duration.ZERO)));
     }
 
     /** A generous flag is common and seldom used up, so it is lowered to what the heap allows, not refused. */
-    private int requestBytesMax(SizeLimits sizes, long heapBytes) {
+    private int requestBytesMax(SizeLimits sizes, HeapPlan plan) {
         long asked = Math.min(values.number("max-request-bytes"), SizeLimits.REQUEST_BYTES_MAX);
         if (asked == 0) { // etcd runs, but never serves
             throw StartupException.settings("--max-request-bytes=0 (expected: at least 1)");
@@ -56,11 +52,11 @@ record LimitFlags(FlagValues values, List<String> warnings) {
         }
         if (asked > sizes.entryBytesMax()) {
             warnings.add("--max-request-bytes=" + asked + " needs a heap of more than "
-                    + (asked * SizeLimits.HEAP_SHARE >> 20) + " MiB (-Xmx in AKKAD_JAVA_OPTS); requests above "
+                    + (asked * HeapPlan.HEAP_PER_ENTRY >> 20) + " MiB (-Xmx in AKKAD_JAVA_OPTS); requests above "
                     + sizes.entryBytesMax() + " bytes are refused");
-        } else if (asked > Math.max(SizeLimits.ENTRY_BYTES_MIN, heapBytes / SizeLimits.CONCURRENT_HEAP_SHARE)) {
+        } else if (asked > plan.concurrentRequestBytes()) {
             warnings.add("requests of --max-request-bytes=" + asked + " at several members at once need a heap of "
-                    + (asked * SizeLimits.CONCURRENT_HEAP_SHARE >> 20) + " MiB (-Xmx in AKKAD_JAVA_OPTS)");
+                    + (asked * HeapPlan.HEAP_PER_CONCURRENT_REQUEST >> 20) + " MiB (-Xmx in AKKAD_JAVA_OPTS)");
         }
         return (int) Math.min(asked, sizes.entryBytesMax());
     }

@@ -1,7 +1,7 @@
 package dev.akkad.sim.invariants;
 
-import dev.akkad.base.HeapBudget;
 import dev.akkad.base.SizeLimits;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
 import dev.akkad.member.WatchListener.WatchEvent;
@@ -64,7 +64,7 @@ public final class Bounds {
                         : new QueueLimits(
                                 16 * scale, 1024L * scale, 16L * scale, 64L * scale, 256 * scale, 4096L * scale),
                 SizeLimits.FORMER,
-                new MemberSettings.Heap(HeapBudget.UNLIMITED, true, COMPACTION_HOLD));
+                new MemberSettings.Heap(HeapPlan.UNLIMITED, true, COMPACTION_HOLD));
     }
 
     public MemberSettings.Limits limits() {
@@ -75,9 +75,11 @@ public final class Bounds {
     public void check(String member, HostedMember.Backlog backlog) {
         QueueLimits queues = limits.queues();
         long logBytesMax = LOG_MULTIPLE * limits.logBytesMax();
-        check(member, "waiting requests", backlog.requests(), queues.requests());
-        check(member, "queued writes", backlog.queuedProposals(), queues.requests());
-        check(member, "bytes of waiting writes", backlog.proposalBytes(), queues.proposalBytes() + ENTRY_BYTES_MAX);
+        int requestsMax = queues.requests() + queues.reservedDeletes();
+        long writeBytesMax = queues.proposalBytes() + (1L + queues.reservedDeletes()) * ENTRY_BYTES_MAX;
+        check(member, "waiting requests", backlog.requests(), requestsMax);
+        check(member, "queued writes", backlog.queuedProposals(), requestsMax);
+        check(member, "bytes of waiting writes", backlog.proposalBytes(), writeBytesMax);
         check(member, "bytes in its log, unapplied entries included", backlog.logBytes(), logBytesMax);
         check(member, "applied bytes not in its store", backlog.unstoredBytes(), queues.unstoredBytes() + logBytesMax);
     }

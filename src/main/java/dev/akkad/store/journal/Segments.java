@@ -1,5 +1,6 @@
 package dev.akkad.store.journal;
 
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.store.journal.Segment.Span;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelSettings;
@@ -27,8 +28,6 @@ public final class Segments {
     private static final int MANY_WRITES = 64;
 
     private static final int EARLY_END_SHARE = 8;
-    /** The Java driver's memtable is on the heap, and may take this fraction of it. */
-    private static final int HEAP_SHARE = 32;
     /** A start copies a last segment below this fraction of the size into the next, so that restarts add none. */
     private static final int CARRIED_SHARE = 128;
 
@@ -51,7 +50,7 @@ public final class Segments {
         this.spans = new ArrayDeque<>(verified.live);
         this.bytesMax = settings.driver().usesNative(directory)
                 ? settings.segmentBytes()
-                : Math.min(settings.segmentBytes(), Runtime.getRuntime().maxMemory() / HEAP_SHARE);
+                : Math.min(settings.segmentBytes(), HeapPlan.ofThisProcess().memtableBytes());
         settings.driver().factory(directory); // a driver that does not load fails the start, not the first append
         Span newest = spans.peekLast();
         if (newest != null && newest.bytes() < bytesMax / CARRIED_SHARE) {

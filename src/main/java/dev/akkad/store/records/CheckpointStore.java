@@ -73,6 +73,9 @@ public interface CheckpointStore extends MachineStore, Closeable {
         /** For example {@code 3.7.0}; available once the file is measured. */
         String storageVersion();
 
+        /** What it keeps on the heap beyond the store's own, which grows as the store replaces its tables. */
+        long heapBytes();
+
         /** Returns the next {@code bytesMax} bytes (fewer at the end), or null after the last. */
         @Nullable
         Bytes next(int bytesMax);

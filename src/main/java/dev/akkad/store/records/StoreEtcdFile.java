@@ -74,6 +74,11 @@ public final class StoreEtcdFile implements CheckpointStore.EtcdFile {
     }
 
     @Override
+    public synchronized long heapBytes() {
+        return view.heapBytes();
+    }
+
+    @Override
     public long bytes() {
         return measured().bytes();
     }

@@ -26,6 +26,11 @@ public interface StoreView extends Closeable {
         return value().length;
     }
 
+    /** What the view keeps on the heap beyond the store's own. */
+    default long heapBytes() {
+        return 0;
+    }
+
     /** Goes back to before the first record. */
     void rewind() throws IOException;
 

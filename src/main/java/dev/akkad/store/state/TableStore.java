@@ -3,7 +3,7 @@ package dev.akkad.store.state;
 import static dev.akkad.base.Checks.check;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.mvcc.ChecksumVisitor;
 import dev.akkad.mvcc.IndexCacheStorage;
 import dev.akkad.mvcc.RecentLists;
@@ -61,7 +61,7 @@ public final class TableStore implements CheckpointStore {
     static final long SCARCE_BYTES = 1 << 20;
 
     /** Removed records keep their slots until their table is copied, which is done once those take this much heap. */
-    private static final long GARBAGE_SLOT_BYTES = HeapBudget.ofThisProcess().heapBytes() / 32;
+    private static final long GARBAGE_SLOT_BYTES = HeapPlan.ofThisProcess().garbageSlotBytes();
 
     private final Tables tables;
     private final RecentLists recentLists = new WeakLists();

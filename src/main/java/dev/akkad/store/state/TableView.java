@@ -98,6 +98,11 @@ public final class TableView implements StoreView {
     }
 
     @Override
+    public long heapBytes() {
+        return view.heapBytes() + lengths.bufferBytes();
+    }
+
+    @Override
     public void rewind() {
         buckets = null;
         lengths.rewind();

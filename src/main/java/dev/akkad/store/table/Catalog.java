@@ -5,8 +5,7 @@ import static dev.akkad.store.level.Checksums.crc32c;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.HeapBudget;
-import dev.akkad.base.HeapTooSmallException;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
 import java.io.ByteArrayOutputStream;
@@ -96,8 +95,8 @@ final class Catalog {
     /** The index and the leases come later, and take up to three times as much again. */
     private static void requireHeap(long revisions, long bucketRecords) {
         long heapBytes = TableSet.SLOT_BYTES * revisions + BUCKET_RECORD_BYTES * bucketRecords;
-        if (heapBytes > HeapBudget.ofThisProcess().startBytesMax()) {
-            throw new HeapTooSmallException(heapBytes, 4 * heapBytes);
+        if (heapBytes > HeapPlan.ofThisProcess().startBytesMax()) {
+            throw HeapPlan.tooSmall(heapBytes, 4 * heapBytes);
         }
     }
 

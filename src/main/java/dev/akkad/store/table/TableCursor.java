@@ -108,6 +108,11 @@ public final class TableCursor<T> implements AutoCloseable {
                 tables, from, to, (table, first, end, unused, into) -> table.lengths(first, end, into));
     }
 
+    /** What its buffers have grown to. */
+    public long bufferBytes() {
+        return (long) buffer.bytes.length + buffer.index.length;
+    }
+
     public void rewind() {
         ready.clear();
         at = 0;

@@ -60,6 +60,10 @@ final class TableFile {
         return references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
     }
 
+    int references() {
+        return references.get();
+    }
+
     void release() {
         if (references.decrementAndGet() == 0) {
             try {

@@ -3,7 +3,9 @@ package dev.akkad.store.table;
 import dev.akkad.mvcc.Revision;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The store at one commit: its applied index and its tables, in the order of their revisions. Immutable. */
 public final class TableSet {
@@ -53,6 +55,17 @@ public final class TableSet {
     /** The part that removed records take. */
     public long garbageSlotBytes() {
         return SLOT_BYTES * removedSlots;
+    }
+
+    /** The slots of the tables that a later state has retired. The readers that still hold a table share its cost. */
+    long slotBytesBeyond(TableSet later) {
+        Set<TableFile> kept = later.tables.stream().map(Table::file).collect(Collectors.toSet());
+        return tables.stream()
+                .filter(table -> !kept.contains(table.file()))
+                .mapToLong(table -> (long) SLOT_BYTES
+                        * table.slots().count()
+                        / Math.max(1, table.file().references()))
+                .sum();
     }
 
     public long index() {

@@ -1,6 +1,6 @@
 package dev.akkad.store.table;
 
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPlan;
 
 /**
  * How tables are written.
@@ -10,8 +10,8 @@ import dev.akkad.base.HeapBudget;
  */
 public record TableSettings(int tableBytes, boolean sync) {
     /** A start reads the open table at once, so a small heap gets small tables. */
-    public static final TableSettings STANDARD = new TableSettings(
-            (int) Math.min(32 << 20, HeapBudget.ofThisProcess().heapBytes() / 8), true);
+    public static final TableSettings STANDARD =
+            new TableSettings((int) Math.min(32 << 20, HeapPlan.ofThisProcess().tableBytes()), true);
 
     public TableSettings withoutSync() {
         return new TableSettings(tableBytes, false);

@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +36,26 @@ public final class Tables implements Closeable {
     public record Batch(
             long index, long term, Iterable<Row> rows, List<Revision> removed, Map<Bytes, @Nullable Bytes> buckets) {}
 
-    /** Everything at one commit. Close the cursor. */
-    public record View(TableSet state, TableCursor<Row> rows, SortedMap<Bytes, Bytes> buckets) {}
+    /** Everything at one commit. Close the cursor. @param current the store's state from then on */
+    public record View(
+            TableSet state, TableCursor<Row> rows, SortedMap<Bytes, Bytes> buckets, Supplier<TableSet> current) {
+        /** An entry in its copy of the buckets. */
+        private static final int BUCKET_ENTRY_BYTES = 40;
+
+        /** The key and the value of one, which count once the store has dropped them. */
+        private static final int BUCKET_RECORD_BYTES = 120;
+
+        /** What it keeps on the heap beyond the store's own. */
+        public long heapBytes() {
+            TableSet now = current.get();
+            long droppedBytes = Math.max(0, state.bucketBytes() - now.bucketBytes());
+            long droppedRecords = buckets.size() * droppedBytes / Math.max(1, state.bucketBytes());
+            return state.slotBytesBeyond(now)
+                    + rows.bufferBytes()
+                    + (long) BUCKET_ENTRY_BYTES * buckets.size()
+                    + BUCKET_RECORD_BYTES * droppedRecords;
+        }
+    }
 
     /** Fills a commit. */
     @FunctionalInterface
@@ -299,7 +318,7 @@ public final class Tables implements Closeable {
 
     public View view() throws IOException {
         synchronized (buckets) {
-            return new View(current, rows(FIRST, END), new TreeMap<>(buckets));
+            return new View(current, rows(FIRST, END), new TreeMap<>(buckets), this::current);
         }
     }
 

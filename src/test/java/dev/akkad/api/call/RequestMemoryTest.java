@@ -2,14 +2,22 @@ package dev.akkad.api.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
+import dev.akkad.heap.Holder;
+import dev.akkad.heap.TestCall;
 import org.junit.jupiter.api.Test;
 
 final class RequestMemoryTest {
     private static final int MIB = 1 << 20;
 
-    private final RequestMemory memory = new RequestMemory(10 * MIB);
-    private final RequestMemory.Loan first = memory.loan();
-    private final RequestMemory.Loan second = memory.loan();
+    /** Its large requests may take 10 MiB together. */
+    private final HeapPool heap = new HeapPool(new HeapPlan(72 * MIB));
+
+    private final Holder connection = heap.connect("client", "client:1");
+    private final RequestMemory first = new RequestMemory(TestCall.on(connection).holding, heap.plan());
+    private final RequestMemory second = new RequestMemory(TestCall.on(connection).holding, heap.plan());
 
     @Test
     void theRequestThatIsRefusedMakesRoomForTheOther() {
@@ -31,6 +39,15 @@ final class RequestMemoryTest {
         assertThat(second.growTo(3 * MIB)).isFalse();
 
         first.giveBack();
+
         assertThat(second.growTo(11 * MIB)).isTrue();
+    }
+
+    @Test
+    void aSmallRequestArrivesWhileLargerOnesAreRefused() {
+        TestCall.fill(connection, Budget.ARRIVING, 1000);
+
+        assertThat(first.growTo(60_000)).isFalse();
+        assertThat(second.growTo(RequestMemory.SMALL_BYTES)).isTrue();
     }
 }

@@ -120,6 +120,30 @@ final class WatchCallTest {
     }
 
     @Test
+    void aHalfClosedStreamEndsWithAnErrorAfterItsLastWatch() throws InterruptedException {
+        var stream = watch();
+        stream.send(create(WatchCreateRequest.newBuilder().setKey(KEY).setWatchId(3)));
+        stream.next();
+        stream.send(WatchRequest.newBuilder()
+                .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(3))
+                .build());
+        stream.halfClose();
+
+        assertThat(stream.next().getCanceled()).isTrue();
+        assertThat(stream.end().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
+        assertThat(session().closed.await(20, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void aStreamThatIsHalfClosedWithoutAWatchEndsWithAnError() {
+        var stream = watch();
+
+        stream.halfClose();
+
+        assertThat(stream.end().getDescription()).contains("half-closed");
+    }
+
+    @Test
     void theSessionClosesWhenTheClientGoes() throws InterruptedException {
         var stream = watch();
         stream.send(create(WatchCreateRequest.newBuilder().setKey(KEY)));

@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
-import dev.akkad.base.SizeLimits;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.EtcdClient;
@@ -138,7 +138,7 @@ final class LargeRequestIT {
 
     /** The least heap for requests of this size; the collector keeps a part of it from the program. */
     private static void fitHeap(ClusterMember member, int limit) {
-        long mebibytes = (long) limit * SizeLimits.HEAP_SHARE / MIB * 9 / 8 + 64;
+        long mebibytes = (long) limit * HeapPlan.HEAP_PER_ENTRY / MIB * 9 / 8 + 64;
         member.environment("AKKAD_JAVA_OPTS", "-Xmx" + mebibytes + "m -XX:TieredStopAtLevel=1");
     }
 

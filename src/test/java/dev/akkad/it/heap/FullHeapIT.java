@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.it.cluster.ClusterExtension;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Labs;
@@ -139,10 +139,10 @@ final class FullHeapIT {
         double ratio = (full.account() - emptied.account()) / (full.live() - emptied.live());
         System.out.printf("%s: %s, then %s: %.2f%n", shape, full, emptied, ratio);
         assertThat(ratio).as("the account, to the live heap").isBetween(0.8, 1.2);
-        HeapBudget budget = new HeapBudget((long) shape.heapMebibytes() << 20);
-        assertThat((double) budget.heapBytes() - full.live())
+        HeapPlan plan = new HeapPlan((long) shape.heapMebibytes() << 20);
+        assertThat((double) plan.heapBytes() - full.live())
                 .as("the free heap, to what the member counts on")
-                .isGreaterThan(0.8 * (double) budget.workingBytes((long) full.account()));
+                .isGreaterThan(0.8 * (double) plan.workingBytes((long) full.account()));
     }
 
     private static void list(Shape shape, HeapClient client, long keys) {

@@ -2,6 +2,9 @@ package dev.akkad.member.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.AuthChange;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -14,6 +17,22 @@ final class SimpleTokensTest {
 
     private void issue(String token, String user) {
         tokens.apply(new AuthChange.TokenIssued(token, user));
+    }
+
+    @Test
+    void aUserWhoLeavesTokensBehindLosesTheOldestAndOthersKeepTheirs() {
+        HeapPool heap = new HeapPool(new HeapPlan(64 << 20));
+        tokens.countIn(heap);
+        issue("quiet.1", "alice");
+
+        for (int i = 0; i < 60_000; i++) {
+            now = i / 100;
+            issue("t." + i, "leak");
+        }
+
+        assertThat(heap.heldBytes(Budget.LOGINS))
+                .isBetween(4L << 20, heap.plan().tokenBytes(0));
+        assertThat(Stream.of("quiet.1", "t.0", "t.59999").map(tokens::use)).containsExactly("alice", null, "leak");
     }
 
     @Test

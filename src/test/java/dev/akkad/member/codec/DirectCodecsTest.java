@@ -43,7 +43,13 @@ class DirectCodecsTest {
     private static boolean isReadDirectly(PeerMessage message) {
         if (message instanceof PeerMessage.ReportResponse response) {
             MemberReport report = response.report();
-            return Stream.of(report.role(), report.stalls(), report.pageUrl(), report.version(), report.autopilotWait())
+            return Stream.of(
+                            report.role(),
+                            report.stalls(),
+                            report.pageUrl(),
+                            report.version(),
+                            report.autopilotWait(),
+                            report.fullBudget())
                     .allMatch(text -> text.length() <= UNSPLIT_CHARS_MAX);
         }
         return DirectPeerMessages.writes(message)

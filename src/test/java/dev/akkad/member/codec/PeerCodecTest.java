@@ -98,7 +98,7 @@ class PeerCodecTest {
         GOLDEN.put(
                 new PeerMessage.ReportResponse(report("v", 13, true, 14, 15, 16, 1)),
                 FOURTH_REPORT + "61760df50e0f10" + "0102030405060708090a0b0c0d0e0f10" + "f5f5116177"
-                        + "011213141516f517" + "ffffff");
+                        + "011213141516f517" + "6162" + "ffffff");
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");
         GOLDEN.put(new PeerMessage.RemovedByForce(Lineage.FOUNDED.encode()), "9f66666f726365649f4410011801ffff");
         GOLDEN.put(
@@ -170,7 +170,8 @@ class PeerCodecTest {
                 21 * step,
                 22 * step,
                 step > 0,
-                23 * step);
+                23 * step,
+                "b".repeat((int) step));
     }
 
     private static void raft(Message message, String golden) {
@@ -290,8 +291,11 @@ class PeerCodecTest {
     @Test
     void reportsOfOlderAndNewerReleasesAreReadByBothDecoders() throws Exception {
         PeerMessage expected = new PeerMessage.ReportResponse(report("", 0, false, 0, 0, 0, 0));
-        for (String tail : List.of(
-                "", "6000f4000000", "6000f4" + "00".repeat(19) + "f4f40060" + "00000000" + "0000f400" + "07f5")) {
+        String ofSecondRelease = "6000f4" + "00".repeat(19) + "f4f40060" + "00000000" + "0000f400";
+        assertThat(PeerCodec.encodeReport(report("", 0, false, 0, 0, 0, 0)))
+                .as("0.2.0 reads it without Jackson")
+                .isEqualTo(bytes(FOURTH_REPORT + ofSecondRelease + "ffffff"));
+        for (String tail : List.of("", "6000f4000000", ofSecondRelease, ofSecondRelease + "60" + "07f5")) {
             Bytes input = bytes(FOURTH_REPORT + tail + "ffffff");
 
             assertThat(CborReader.read(input, DirectPeerMessages::read)).isEqualTo(expected);

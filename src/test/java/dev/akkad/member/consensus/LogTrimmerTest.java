@@ -3,9 +3,9 @@ package dev.akkad.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.MemberHeap;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.raft.ConfigChange;
@@ -27,7 +27,7 @@ final class LogTrimmerTest {
             new MemberSettings.Limits(0, 1 << 20, 128, 10_000, 5_000, 256 << 20),
             member.env().settings().timing(),
             id -> false,
-            new MemberHeap(HeapBudget.UNLIMITED));
+            new HeapPool(HeapPlan.UNLIMITED));
 
     @BeforeEach
     void lead() {

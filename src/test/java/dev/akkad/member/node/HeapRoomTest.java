@@ -3,7 +3,7 @@ package dev.akkad.member.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.MachineKit;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** Member 1 has a large heap. Member 2 has a small one, which the data fill. */
 final class HeapRoomTest {
-    private static final HeapBudget SMALL = new HeapBudget(8 << 20);
+    private static final HeapPlan SMALL = new HeapPlan(8 << 20);
     private static final Request PUT = MachineKit.put("k", "v");
 
     private long nowMillis;

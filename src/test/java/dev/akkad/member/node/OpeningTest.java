@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.base.Bytes;
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemoryStore;
@@ -185,7 +185,7 @@ final class OpeningTest {
                         new Supervision(BehaviorDecorator.NONE, () -> 0, (ending, reason) -> {}));
                 return Behaviors.empty();
             }));
-            WatchHub hub = new WatchHub(1, -1, event -> null, HeapBudget.UNLIMITED);
+            WatchHub hub = new WatchHub(1, -1, event -> null, HeapPlan.UNLIMITED);
             member.watches().tell(new HubStarted(hub::handle, hub.token()));
             WatchStream stream = node.as(Credentials.NOBODY).openWatch(new WatchListener() {
                 @Override

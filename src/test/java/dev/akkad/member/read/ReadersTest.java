@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
@@ -28,7 +30,8 @@ final class ReadersTest {
 
     private final TestInbox<Reader.Command> points = TestInbox.create();
     private final TestInbox<Reader.Command> lists = TestInbox.create();
-    private final PendingRequests pending = new PendingRequests(QueueLimits.forLog(0));
+    private final PendingRequests pending =
+            new PendingRequests(QueueLimits.forLog(0), new HeapPool(HeapPlan.UNLIMITED));
     private final Readers readers = new Readers(
             List.of(lane(points)),
             List.of(lane(lists)),

@@ -3,6 +3,9 @@ package dev.akkad.member.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
@@ -11,12 +14,14 @@ import dev.akkad.member.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class PendingRequestsTest {
     private static final Outcome DONE = new Outcome.Done(new Response.Done(7));
     private static final QueueLimits LIMITS = new QueueLimits(10, 1000, 1, 1, 1, 1);
 
-    private final PendingRequests pending = new PendingRequests(LIMITS);
+    private final PendingRequests pending = new PendingRequests(LIMITS, new HeapPool(HeapPlan.UNLIMITED));
     private final List<Outcome> answers = new ArrayList<>();
 
     private boolean register(long id, long startedMillis) {
@@ -186,13 +191,36 @@ final class PendingRequestsTest {
         assertThat(register(Long.MAX_VALUE, PendingRequests.Kind.LEASE, 0)).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"64, READ, 0", "64, READ, 100000", "64, PROPOSAL, 10", "64, PROPOSAL, 1000000", "4096, PROPOSAL, 10"})
+    void noBacklogFillsTheHeapOrRefusesADeleteOrARenewal(long mebibytes, PendingRequests.Kind kind, int bytes) {
+        HeapPool heap = new HeapPool(new HeapPlan(mebibytes << 20));
+        PendingRequests requests =
+                new PendingRequests(QueueLimits.forLog(heap.plan().logBytes()), heap);
+        long id = 1;
+        while (requests.admit(new PendingRequests.Waiting(id, kind, 0, bytes, answers::add))) {
+            id++;
+        }
+
+        assertThat(answers).containsExactly(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
+        assertThat(id * (PendingRequests.WAITING_BYTES + bytes))
+                .isLessThan(heap.plan().poolBytes(0));
+        assertThat(requests.admit(new PendingRequests.Waiting(-1, PendingRequests.Kind.LEASE, 0, answers::add)))
+                .isTrue();
+        assertThat(requests.admit(new PendingRequests.Waiting(-2, PendingRequests.Kind.PROPOSAL, 0, 50, answers::add)
+                        .releasing()))
+                .isTrue();
+        requests.failAll(EtcdError.STOPPED);
+        assertThat(Budget.ALL).allMatch(budget -> heap.heldBytes(budget) == 0);
+    }
+
     private boolean register(long id, PendingRequests.Kind kind, int bytes) {
         return pending.register(new PendingRequests.Waiting(id, kind, 0, bytes, answers::add));
     }
 
     @Test
     void writesAloneAreProposalsAndFailOnceWhenTheirClientHasGone() {
-        PendingRequests requests = new PendingRequests(QueueLimits.forLog(1 << 24));
+        PendingRequests requests = new PendingRequests(QueueLimits.forLog(1 << 24), new HeapPool(HeapPlan.UNLIMITED));
         Reply<Outcome> gone = new Reply<>() {
             @Override
             public void complete(Outcome outcome) {}

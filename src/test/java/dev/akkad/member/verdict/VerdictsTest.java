@@ -2,7 +2,7 @@ package dev.akkad.member.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.LastBackup;
 import dev.akkad.machine.request.Request;
@@ -337,7 +337,7 @@ final class VerdictsTest {
 
     @Test
     void aFillingHeapNamesTheOptionThatWouldDo() {
-        long limit = new HeapBudget(256 << 20).limitBytes();
+        long limit = new HeapPlan(256 << 20).limitBytes();
         m1.set("enforcesHeap", true);
         m2.set("heapBytes", 256 << 20).set("heapDataBytes", limit / 4 * 3);
         says(Kind.HEALTHY, "3 of 3");
@@ -363,5 +363,12 @@ final class VerdictsTest {
         says(Kind.HEALTHY, "3 of 3");
         m2.set("loginWaitMillis", 7000);
         says(Kind.LOGINS_WAIT, "The oldest at m2 has waited 7 s");
+    }
+
+    @Test
+    void aFullBudgetIsNamedWithItsHolder() {
+        m2.set("fullBudget", "watches take 20 MiB of 20 MiB. The client 10.0.0.7 holds the most");
+
+        says(Kind.BUDGET_FULL, "the heap of m2", "On m2, watches take 20 MiB", "10.0.0.7");
     }
 }

@@ -3,7 +3,7 @@ package dev.akkad.member.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.HeapBudget;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.Revision;
@@ -17,7 +17,7 @@ final class RecentRevisionsTest {
     void tinyEventsAreBoundedByTheirNumber() {
         KeyValue tiny = new KeyValue(Bytes.utf8("k"), 1, 1, 1, Bytes.EMPTY, 0);
         SharedEvent event = new SharedEvent(new Event(Event.Type.PUT, tiny, new Revision(1, 0)), unused -> null);
-        RecentRevisions recent = new RecentRevisions(HeapBudget.UNLIMITED);
+        RecentRevisions recent = new RecentRevisions(HeapPlan.UNLIMITED);
         for (int revision = 1; revision <= 4; revision++) {
             recent.add(revision, Collections.nCopies(RecentRevisions.EVENTS_MAX / 2, event));
         }

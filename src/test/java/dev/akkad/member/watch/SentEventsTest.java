@@ -3,7 +3,7 @@ package dev.akkad.member.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.member.ReadPins;
+import dev.akkad.heap.ReadPins;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.Event;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.base.HeapBudget;
-import dev.akkad.member.ReadPins;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.ReadPins;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import dev.akkad.member.watch.World.Change;
@@ -225,7 +225,7 @@ class WatchHubTest {
                     lookups.incrementAndGet();
                     return world.prevKvEver(event);
                 },
-                HeapBudget.UNLIMITED);
+                HeapPlan.UNLIMITED);
         world.write(new Change("a", "1"));
         world.write(new Change("a", "2"));
         world.applyAll();

@@ -3,8 +3,7 @@ package dev.akkad.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.base.HeapBudget;
-import dev.akkad.base.SizeLimits;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.MemberSettings.AutoCompaction;
 import dev.akkad.member.MemberSettings.Limits;
@@ -85,8 +84,8 @@ class FlagsTest {
                         5000,
                         settings.limits().logBytesMax(),
                         QueueLimits.forLog(settings.limits().logBytesMax()),
-                        SizeLimits.ofHeap(Runtime.getRuntime().maxMemory()),
-                        new MemberSettings.Heap(HeapBudget.ofThisProcess(), true, Duration.ofMinutes(5))));
+                        HeapPlan.ofThisProcess().sizes(),
+                        new MemberSettings.Heap(HeapPlan.ofThisProcess(), true, Duration.ofMinutes(5))));
         assertThat(settings.reconfiguration().learnersMax()).isEqualTo(1);
         assertThat(settings.autoCompaction()).isEqualTo(AutoCompaction.OFF);
         assertThat(settings.log()).isEqualTo(LogSettings.DEFAULT);

@@ -10,6 +10,7 @@ import dev.akkad.store.Fixtures;
 import dev.akkad.store.level.NoSpaceException;
 import dev.akkad.store.level.SpaceGuard;
 import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.store.table.TableSet;
 import dev.akkad.store.table.TableSettings;
 import dev.akkad.store.table.Tables;
 import java.io.IOException;
@@ -120,6 +121,29 @@ final class TableStoreTest {
             return true;
         });
         assertThat(next[0]).isEqualTo(to + 1);
+    }
+
+    @Test
+    void downloadsShareTheCostOfTheTablesThatOnlyTheyKeep() throws IOException {
+        try (Tables tables = Fixtures.tables(root.resolve("db"));
+                TableStore store = new TableStore(tables, Fixtures.endlessSpace(root))) {
+            CheckpointStoreContract.putRange(store, 2, 1001);
+            CheckpointStoreContract.writeAll(store);
+            try (CheckpointStore.EtcdFile first = store.etcdFile()) {
+                try (CheckpointStore.EtcdFile second = store.etcdFile()) {
+                    assertThat(first.heapBytes()).isZero();
+                    for (long main = 2; main <= 1001; main++) {
+                        store.deleteRevision(CheckpointStoreContract.at(main), false);
+                    }
+                    store.applied(1002, 1);
+                    CheckpointStoreContract.writeAll(store);
+                    store.defragmentAll();
+
+                    assertThat(first.heapBytes() + second.heapBytes()).isEqualTo(1000 * TableSet.SLOT_BYTES);
+                }
+                assertThat(first.heapBytes()).isEqualTo(1000 * TableSet.SLOT_BYTES);
+            }
+        }
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.akkad.member;
+package dev.akkad.heap;
 
 import java.util.HashSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.akkad.member;
+package dev.akkad.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,138 @@
+package dev.akkad.api.call;
+
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.Holding;
+import dev.akkad.heap.WatchMemory;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Releases;
+import dev.akkad.machine.request.Request;
+
+/**
+ * What one call holds of the heap, from its headers until its client has read the response or is gone. It ends the call
+ * when that is reclaimed. On the call's event loop, unless a method says otherwise.
+ */
+final class CallMemory implements Holding.Owner {
+    /**
+     * A response that its client does not read for so long is ended, even if nobody needs its memory. It is generous,
+     * because Go's client tells of its progress only every few megabytes.
+     */
+    static final int DOWNLOAD_PATIENCE_SECONDS = 300;
+
+    /** A call with its stream, its record and a short message, but without its headers. */
+    private static final int CALL_BYTES = 900;
+
+    /** A request that lasts is in memory as its message, as its fields, and as the keys that are made of those. */
+    private static final int COPIES_OF_LASTING_REQUEST = 3;
+
+    final Holding holding;
+    final RequestMemory request;
+
+    private final GrpcCall call;
+    private final GrpcMethod method;
+    private final Transport transport;
+    private final boolean isOpenEnded;
+    private Budget budget;
+
+    /** Whether its handler has the request, so that it may have taken effect. */
+    private volatile boolean isDispatched;
+
+    CallMemory(GrpcCall call, GrpcMethod method, Transport transport) {
+        this.call = call;
+        this.method = method;
+        this.transport = transport;
+        this.budget = method.policy().budget();
+        this.isOpenEnded = method.policy().isOpenEnded();
+        this.holding = call.loop().hold(transport.connection(), this);
+        this.request = new RequestMemory(holding, call.loop().member().heap().plan());
+    }
+
+    /** Returns whether the call goes on. If there is no room for it, it is refused. */
+    boolean admit() {
+        boolean hasSession = budget == Budget.WATCHES || budget == Budget.WAITERS;
+        long bytes = transport.headBytes() + (hasSession ? WatchMemory.STREAM_BYTES : CALL_BYTES);
+        boolean isAdmitted = holding.take(budget, bytes);
+        if (!isAdmitted && method.policy() == CallPolicy.TXN) {
+            budget = Budget.DELETES; // only its message will tell whether it releases a lock
+            isAdmitted = holding.take(budget, bytes);
+        }
+        ClientConnection connection = transport.connection();
+        if (connection != null && isAdmitted) {
+            connection.onCall();
+        } else if (connection != null) {
+            connection.logRefused(method.policy().budget());
+        }
+        if (!isAdmitted) {
+            call.refuse(refusal());
+        }
+        return isAdmitted;
+    }
+
+    /** Whether the request may use the budget from which its call was admitted. */
+    boolean permits(Request parsed) {
+        return budget == method.policy().budget() || Releases.isRelease(parsed);
+    }
+
+    /** Call before the handler gets the whole request. Returns false if there is no room to keep it. */
+    boolean onDispatch(int bytes) {
+        isDispatched = true;
+        if (bytes <= RequestMemory.COVERED_BYTES) {
+            return true;
+        }
+        request.onArrived();
+        if (bytes <= RequestMemory.SMALL_BYTES) {
+            holding.add(budget, bytes); // kept for the log of slow requests
+            return true;
+        }
+        return method.policy().isCountedByMember() || holding.take(budget, (long) COPIES_OF_LASTING_REQUEST * bytes);
+    }
+
+    @Override
+    public long progress() {
+        return transport.progress(!isDispatched && !isBidi() && !call.isEnded());
+    }
+
+    private boolean isBidi() {
+        return method.handler() instanceof GrpcMethod.Bidi;
+    }
+
+    @Override
+    public void onStalled(int seconds) {
+        if (seconds == DOWNLOAD_PATIENCE_SECONDS && (!isOpenEnded || call.isEnded())) {
+            Budget largest = holding.largestBudget();
+            holding.close();
+            onReclaimed(largest, Holding.Reason.STALLED);
+        }
+    }
+
+    /** On any thread. A download that advances is not, and neither is a request whose outcome is open. */
+    @Override
+    public boolean isInterruptible() {
+        return !call.isEnded() && (isOpenEnded || !isDispatched);
+    }
+
+    @Override
+    public void onReclaimed(Budget largest, Holding.Reason reason) {
+        call.loop().inbox().execute(() -> {
+            if (mustEnd()) {
+                ClientConnection connection = transport.connection();
+                if (connection != null) {
+                    connection.logEnded("call of " + method.name(), largest, reason);
+                }
+                call.interrupt(isDispatched && !isBidi() ? EtcdError.CALL_RECLAIMED : refusal());
+            }
+        });
+    }
+
+    /** Its client may have gone on since the decision. A write may be in the log by now, and is then answered. */
+    private boolean mustEnd() {
+        if (call.isEnded()) {
+            return progress() != NOT_WAITING;
+        }
+        boolean isRead = method.policy() == CallPolicy.RANGE || !method.isUnary();
+        return isRead || isInterruptible();
+    }
+
+    private EtcdError refusal() {
+        return method.policy() == CallPolicy.WATCH ? EtcdError.WATCH_INTERRUPTED : EtcdError.TOO_MANY_REQUESTS;
+    }
+}

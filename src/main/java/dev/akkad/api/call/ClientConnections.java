@@ -1,0 +1,58 @@
+package dev.akkad.api.call;
+
+import dev.akkad.heap.HeapPool;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** Admits the connections of a port to the heap, and checks once a second which of their calls have stalled. */
+public final class ClientConnections {
+    final HeapPool heap;
+    final ReclaimLog log;
+
+    /** Each set is used on its own loop, and exists while that loop's timer runs. */
+    private final Map<EventLoop, Set<ClientConnection>> byLoop = new ConcurrentHashMap<>();
+
+    public ClientConnections(HeapPool heap) {
+        this.heap = heap;
+        this.log = new ReclaimLog(heap);
+    }
+
+    /** Call on the channel's loop. If there is no room for it, it is closed. */
+    public void admit(Channel channel) {
+        if (ClientConnection.of(channel) != null) {
+            return; // it has upgraded to HTTP/2
+        }
+        ClientConnection connection = new ClientConnection(this, channel);
+        Set<ClientConnection> open = byLoop.computeIfAbsent(channel.eventLoop(), loop -> {
+            checkLater(loop);
+            return new LinkedHashSet<>();
+        });
+        open.add(connection);
+        var unused = channel.closeFuture().addListener(closed -> {
+            open.remove(connection);
+            connection.holder.close();
+        });
+        connection.admit();
+    }
+
+    private void checkLater(EventLoop loop) {
+        var unused = loop.schedule(() -> check(loop), 1, TimeUnit.SECONDS);
+    }
+
+    private void check(EventLoop loop) {
+        List<ClientConnection> open = List.copyOf(byLoop.getOrDefault(loop, Set.of()));
+        if (open.isEmpty()) {
+            byLoop.remove(loop);
+            return;
+        }
+        checkLater(loop);
+        open.forEach(connection -> connection.holder.onSecond());
+        heap.onSecond();
+    }
+}

@@ -1,0 +1,176 @@
+package dev.akkad.heap;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one call holds of the pool, or one connection for itself. Closing it returns all, and later changes count for
+ * nothing. Thread-safe.
+ */
+public final class Holding implements AutoCloseable {
+    /** A client that has neither read nor sent for so long gives way to others. */
+    public static final int STALL_SECONDS = 5;
+
+    /** The call or connection. */
+    public interface Owner {
+        long NOT_WAITING = -1;
+
+        /**
+         * While the member waits for the client, this is a number that changes whenever the client advances. Otherwise
+         * it is {@link #NOT_WAITING}. It is asked in {@link Holder#onSecond}.
+         */
+        long progress();
+
+        /** Called there too, after each second in which the client has not advanced. */
+        default void onStalled(int seconds) {}
+
+        /** Whether it may be ended for another client although it is not stalled. Asked on any thread. */
+        boolean isInterruptible();
+
+        /** Its holding was closed, so it must end with an error. Called on any thread. */
+        void onReclaimed(Budget largest, Reason reason);
+    }
+
+    /** Why a holding is reclaimed. */
+    public enum Reason {
+        STALLED("its client has stalled"),
+        HOLDS_MOST("its client holds the most");
+
+        private final String text;
+
+        Reason(String text) {
+            this.text = text;
+        }
+
+        public String text() {
+            return text;
+        }
+    }
+
+    final Holder holder;
+    final Owner owner;
+
+    // Guarded by the holder.
+    @Nullable
+    Holding older;
+
+    @Nullable
+    Holding newer;
+
+    // Guarded by this.
+    private final long[] bytes = new long[Budget.ALL.size()];
+    private boolean isClosed;
+
+    // Written in onSecond only.
+    private long progress = Owner.NOT_WAITING;
+    private volatile int stalledSeconds;
+
+    Holding(Holder holder, Owner owner) {
+        this.holder = holder;
+        this.owner = owner;
+    }
+
+    /** For the member's own streams, which are bounded by the calls that open them. It always has room. */
+    public static Holding unlimited() {
+        return new Holder(HeapPool.UNLIMITED, new Client(""), "").hold(new Owner() {
+            @Override
+            public long progress() {
+                return NOT_WAITING;
+            }
+
+            @Override
+            public boolean isInterruptible() {
+                return false;
+            }
+
+            @Override
+            public void onReclaimed(Budget largest, Reason reason) {}
+        });
+    }
+
+    /** Whether the budget has room for so much more. To make room, other holdings may be reclaimed. */
+    public boolean hasRoom(Budget budget, long more) {
+        return !isClosed() && holder.pool.hasRoom(budget, more, holder);
+    }
+
+    /** Returns false, and takes nothing, if there is no room. */
+    public boolean take(Budget budget, long more) {
+        boolean hasRoom = hasRoom(budget, more);
+        if (hasRoom) {
+            add(budget, more);
+        }
+        return hasRoom;
+    }
+
+    /** Counts what is in memory already, even beyond the limit. A negative change gives bytes back. */
+    public synchronized void add(Budget budget, long change) {
+        if (!isClosed && change != 0) {
+            bytes[budget.ordinal()] += change;
+            holder.add(budget, change);
+        }
+    }
+
+    /** Like {@link #add}, for the total in that budget. */
+    public synchronized void set(Budget budget, long total) {
+        add(budget, total - bytes[budget.ordinal()]);
+    }
+
+    public synchronized long bytes(Budget budget) {
+        return bytes[budget.ordinal()];
+    }
+
+    synchronized long bytes(Set<Budget> budgets) {
+        return budgets.stream().mapToLong(this::bytes).sum();
+    }
+
+    public synchronized Budget largestBudget() {
+        return Collections.max(Budget.ALL, Comparator.comparingLong(this::bytes));
+    }
+
+    public boolean isStalled() {
+        return stalledSeconds >= STALL_SECONDS;
+    }
+
+    public synchronized boolean isClosed() {
+        return isClosed;
+    }
+
+    void onSecond() {
+        long before = progress;
+        progress = owner.progress();
+        boolean wasStalled = isStalled();
+        int seconds = progress == Owner.NOT_WAITING || progress != before ? 0 : stalledSeconds + 1;
+        stalledSeconds = seconds;
+        if (wasStalled != isStalled()) {
+            holder.pool.reclaimer.onStallChanged(this);
+        }
+        if (seconds > 0) {
+            owner.onStalled(seconds);
+        }
+    }
+
+    @Override
+    public void close() {
+        closeIfOpen();
+    }
+
+    /** Returns whether it was open. */
+    boolean closeIfOpen() {
+        synchronized (this) {
+            if (isClosed) {
+                return false;
+            }
+            for (int i = 0; i < bytes.length; i++) {
+                add(Budget.ALL.get(i), -bytes[i]);
+            }
+            isClosed = true;
+        }
+        holder.unlink(this);
+        if (isStalled()) {
+            holder.pool.reclaimer.onStallChanged(this);
+        }
+        return true;
+    }
+}

@@ -1,0 +1,284 @@
+package dev.akkad.heap;
+
+import dev.akkad.base.ByteCounts;
+import dev.akkad.heap.Holding.Reason;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides who gives way when a budget is at its limit. Thread-safe.
+ *
+ * <ol>
+ *   <li>Holdings whose clients have stalled are reclaimed, the longest stall first.
+ *   <li>A client that holds far less than another gets the budget's headroom. Among the connections of one client, the
+ *       same holds for a connection.
+ *   <li>When that is used up too, the interruptible holdings of that other are reclaimed, down to the limit. The other
+ *       cannot take the headroom back, so it is not interrupted again until the rest have grown by as much.
+ *   <li>Otherwise the request is refused. So a crowd of equal clients does not displace those that came first.
+ * </ol>
+ */
+final class Reclaimer {
+    /** A search visits every client and stalled holding, so each refusal pays for only this many of those visits. */
+    private static final int VISITS_PER_REFUSAL = 64;
+
+    private record Search(Budget budget, boolean isOutweighed) {}
+
+    final Tally refusals = new Tally();
+    final Tally reclaims = new Tally();
+
+    private final HeapPool pool;
+
+    // Guarded by this.
+    private final Map<String, Client> clients = new LinkedHashMap<>();
+
+    /** The longest stall first. */
+    private final Set<Holding> stalled = new LinkedHashSet<>();
+
+    /** By budget, the connection that the last search has found. */
+    private final Map<Budget, Holder> heaviest = new EnumMap<>(Budget.class);
+
+    /** What is left to pay for the last search of each kind that found nothing. */
+    private final Map<Search, Integer> unpaidVisits = new HashMap<>();
+
+    private int holders;
+
+    Reclaimer(HeapPool pool) {
+        this.pool = pool;
+    }
+
+    synchronized Holder add(String name, String address) {
+        Client client = clients.computeIfAbsent(name, Client::new);
+        Holder holder = new Holder(pool, client, address);
+        client.holders.add(holder);
+        holders++;
+        return holder;
+    }
+
+    synchronized void remove(Holder holder) {
+        if (holder.client.holders.remove(holder)) {
+            holders--;
+            if (holder.client.holders.isEmpty()) {
+                clients.remove(holder.client.name);
+            }
+        }
+    }
+
+    synchronized void onStallChanged(Holding holding) {
+        if (holding.isStalled() && !holding.isClosed()) {
+            stalled.add(holding);
+        } else {
+            stalled.remove(holding);
+        }
+    }
+
+    /** @param asker null = what no connection holds */
+    synchronized boolean makeRoom(Budget budget, long bytes, @Nullable Holder asker) {
+        Claim claim = new Claim(budget, bytes, asker);
+        boolean hasRoom = claim.canEverFit() && (claim.fitsHeadroom() || search(claim));
+        if (!hasRoom) {
+            refusals.add(budget, 1);
+        }
+        return hasRoom;
+    }
+
+    private boolean search(Claim claim) {
+        Search kind = new Search(claim.budget, claim.isOutweighed());
+        if (unpaidVisits.merge(kind, -VISITS_PER_REFUSAL, Integer::sum) > 0) {
+            return false;
+        }
+        // As much as the headroom is freed besides, so that the next requests need no search.
+        reclaimStalled(claim.rivals, () -> claim.fits(-claim.headroom));
+        heaviest.compute(claim.budget, (budget, former) -> heaviestFor(claim));
+        // A burst of writes passes, so nobody is interrupted for what that has taken.
+        long passing = pool.takenByWrites(claim.budget);
+        if (claim.isOutweighed() && !claim.fits(claim.headroom + passing)) {
+            reclaimHeaviest(
+                    claim.rivals,
+                    claim::isOutweighedBy,
+                    holding -> holding.owner.isInterruptible(),
+                    () -> claim.fits(passing));
+        }
+        boolean hasRoom = claim.fits(0) || claim.fitsHeadroom();
+        Holder found = heaviest.get(claim.budget);
+        int visits = holders + stalled.size() + (found != null && claim.isOutweighed() ? found.holdingCount() : 0);
+        unpaidVisits.put(kind, hasRoom ? 0 : visits);
+        return hasRoom;
+    }
+
+    /** By now other holdings may have stalled, so a search may find more. */
+    synchronized void onSecond() {
+        unpaidVisits.clear();
+    }
+
+    /** The heaviest connection of the heaviest client, or else of the asker's own. */
+    private @Nullable Holder heaviestFor(Claim claim) {
+        Holder found = heaviestOf(heaviestClient(claim.rivals), claim.rivals);
+        return found != null && claim.isOutweighedBy(found) || claim.asker == null
+                ? found
+                : heaviestOf(claim.asker.client, claim.rivals);
+    }
+
+    /** The last resort, which ends even a download that advances. */
+    synchronized void reclaimAny(Set<Budget> budgets, BooleanSupplier isEnough) {
+        reclaimStalled(budgets, isEnough);
+        reclaimHeaviest(
+                budgets,
+                any -> true,
+                holding -> holding.owner.isInterruptible() || holding.bytes(Budget.SNAPSHOTS) > 0,
+                isEnough);
+    }
+
+    synchronized void reclaimStalled(Set<Budget> budgets, BooleanSupplier isEnough) {
+        for (Holding holding : List.copyOf(stalled)) {
+            if (isEnough.getAsBoolean()) {
+                return;
+            }
+            if (holding.bytes(budgets) > 0) {
+                reclaim(holding, Reason.STALLED);
+            }
+        }
+    }
+
+    private void reclaimHeaviest(
+            Set<Budget> budgets, Predicate<Holder> mustGiveWay, Predicate<Holding> mayEnd, BooleanSupplier isEnough) {
+        for (Client client : heaviestFirst(clients.values(), each -> each.held.of(budgets))) {
+            for (Holder holder : heaviestFirst(client.holders, each -> each.held.of(budgets))) {
+                if (isEnough.getAsBoolean()) {
+                    return;
+                }
+                for (Holding holding : mustGiveWay.test(holder) ? largestFirst(holder, budgets) : List.<Holding>of()) {
+                    boolean isDue = !isEnough.getAsBoolean() && mustGiveWay.test(holder);
+                    if (isDue && holding.bytes(budgets) > 0 && mayEnd.test(holding)) {
+                        reclaim(holding, Reason.HOLDS_MOST);
+                    }
+                }
+            }
+        }
+    }
+
+    /** Of equal calls the oldest is first, because a leak has forgotten that one. The connection's own holding is last. */
+    private static List<Holding> largestFirst(Holder holder, Set<Budget> budgets) {
+        List<Holding> oldestFirst = holder.holdings();
+        Collections.reverse(oldestFirst);
+        return heaviestFirst(oldestFirst, each -> each.bytes(Budget.CONNECTIONS) > 0 ? 0 : each.bytes(budgets));
+    }
+
+    private void reclaim(Holding holding, Reason reason) {
+        Budget largest = holding.largestBudget();
+        if (holding.closeIfOpen()) {
+            reclaims.add(largest, 1);
+            holding.owner.onReclaimed(largest, reason);
+        }
+    }
+
+    synchronized String describe(Budget budget) {
+        Set<Budget> only = EnumSet.of(budget);
+        String total = "%s take %s of %s"
+                .formatted(
+                        budget.text(),
+                        ByteCounts.text(pool.heldBytes(budget)),
+                        ByteCounts.text(pool.limitBytes(budget)));
+        Client client = heaviestClient(only);
+        Holder holder = heaviestOf(client, only);
+        if (client == null || holder == null || client.held.of(budget) == 0) {
+            return total;
+        }
+        return "%s. The client %s holds the most, %s; its largest connection, %s, holds %s"
+                .formatted(
+                        total,
+                        client.name,
+                        ByteCounts.text(client.held.of(budget)),
+                        holder.address,
+                        ByteCounts.text(holder.held.of(budget)));
+    }
+
+    private @Nullable Client heaviestClient(Set<Budget> budgets) {
+        return clients.values().stream()
+                .max(Comparator.comparingLong(client -> client.held.of(budgets)))
+                .orElse(null);
+    }
+
+    private static @Nullable Holder heaviestOf(@Nullable Client client, Set<Budget> budgets) {
+        return client == null
+                ? null
+                : client.holders.stream()
+                        .max(Comparator.comparingLong(holder -> holder.held.of(budgets)))
+                        .orElse(null);
+    }
+
+    /** Each is weighed once, because other threads change the weights. Equal ones keep their order. */
+    private static <T> List<T> heaviestFirst(Collection<T> all, ToLongFunction<T> weigh) {
+        record Weighed<T>(T item, long bytes) {}
+        List<Weighed<T>> weighed = new ArrayList<>();
+        all.forEach(item -> weighed.add(new Weighed<>(item, weigh.applyAsLong(item))));
+        weighed.sort(Comparator.comparingLong(each -> -each.bytes()));
+        return weighed.stream().map(Weighed::item).toList();
+    }
+
+    /** A request for more than a budget's limit leaves. */
+    private final class Claim {
+        final Budget budget;
+        final long bytes;
+        final @Nullable Holder asker;
+        final long headroom;
+        final Set<Budget> rivals;
+
+        Claim(Budget budget, long bytes, @Nullable Holder asker) {
+            this.budget = budget;
+            this.bytes = bytes;
+            this.asker = asker;
+            this.headroom = pool.headroomBytes(budget);
+            this.rivals = pool.rivalsOf(budget);
+        }
+
+        /** Nothing is reclaimed for a request that is too large even for an empty pool. */
+        boolean canEverFit() {
+            return bytes <= pool.plan().maximumBytes(budget, pool.dataBytes()) + headroom;
+        }
+
+        boolean fits(long beyondLimit) {
+            return pool.heldBytes(budget) + bytes <= pool.limitBytes(budget) + beyondLimit;
+        }
+
+        /**
+         * A new connection gets the headroom too, because nothing tells yet whether it will hold much. One of a leak
+         * gets no stream, so it stays idle, and makes room for the next.
+         */
+        boolean fitsHeadroom() {
+            return (asker == null || budget == Budget.CONNECTIONS || isOutweighed()) && fits(headroom);
+        }
+
+        boolean isOutweighed() {
+            Holder heavy = heaviest.get(budget);
+            return heavy != null && isOutweighedBy(heavy);
+        }
+
+        /** What no connection holds is weighed as if one client held the whole budget. */
+        boolean isOutweighedBy(Holder other) {
+            if (asker == null) {
+                return isFarMore(other.client.held.of(rivals), pool.heldBytes(budget));
+            }
+            return other.client == asker.client
+                    ? isFarMore(other.held.of(rivals), asker.held.of(rivals))
+                    : isFarMore(other.client.held.of(rivals), asker.client.held.of(rivals));
+        }
+
+        private boolean isFarMore(long theirs, long own) {
+            return theirs > 2 * (own + bytes) + headroom;
+        }
+    }
+}

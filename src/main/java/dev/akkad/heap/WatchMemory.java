@@ -1,0 +1,129 @@
+package dev.akkad.heap;
+
+/**
+ * The three budgets of a member's watchers. Thread-safe.
+ *
+ * <ul>
+ *   <li>{@link Budget#WATCHES}: further watches are refused.
+ *   <li>{@link Budget#EVENTS}: first each stream queues little, and then watchers that are behind wait.
+ *   <li>{@link Budget#WATCH_RESPONSES}: further long responses wait.
+ * </ul>
+ *
+ * <p>While anything waits, streams whose clients do not read are ended.
+ */
+public final class WatchMemory {
+    /** A stream with its call and its session actor. */
+    public static final int STREAM_BYTES = 6 << 10;
+
+    /** What each stream may queue however little memory is left. */
+    public static final int QUEUED_BYTES_MIN = 32 << 10;
+
+    private static final int WATCHER_BYTES = 800;
+    private static final int REFUSAL_BYTES = 300;
+
+    private final HeapPool pool;
+
+    WatchMemory(HeapPool pool) {
+        this.pool = pool;
+    }
+
+    /** For the member's own watches, which are bounded by the calls that open them. */
+    public static Share unlimited() {
+        return HeapPool.UNLIMITED.watches().of(Holding.unlimited());
+    }
+
+    /** @param holding that of the stream's call */
+    public Share of(Holding holding) {
+        return new Share(holding);
+    }
+
+    /** An event counts for each stream that it waits in. */
+    public long heldBytes() {
+        return pool.heldBytes(Budget.WATCHES) + pool.heldBytes(Budget.EVENTS) + pool.heldBytes(Budget.WATCH_RESPONSES);
+    }
+
+    public boolean hasRoomForHistory() {
+        long bytes = pool.heldBytes(Budget.EVENTS);
+        return bytes <= QUEUED_BYTES_MIN || bytes <= pool.limitBytes(Budget.EVENTS);
+    }
+
+    private boolean hasRoomForFrames() {
+        return pool.heldBytes(Budget.WATCH_RESPONSES) <= pool.limitBytes(Budget.WATCH_RESPONSES);
+    }
+
+    /** What one stream holds. Once its holding is closed, changes count for nothing. */
+    public final class Share {
+        private final Holding holding;
+        private boolean isClosed;
+
+        private Share(Holding holding) {
+            this.holding = holding;
+        }
+
+        public boolean hasRoomForWatcher() {
+            return holding.hasRoom(Budget.WATCHES, WATCHER_BYTES);
+        }
+
+        /**
+         * Whether other streams have used up the budget, so that its client may find room later or on another member.
+         */
+        public boolean isCrowdedOut() {
+            return 2 * holding.bytes(Budget.WATCHES) < pool.heldBytes(Budget.WATCHES)
+                    || pool.takenByWrites(Budget.WATCHES) > pool.headroomBytes(Budget.WATCHES);
+        }
+
+        /** @param change 1 or −1 */
+        public void countWatcher(long keyBytes, int change) {
+            holding.add(Budget.WATCHES, change * (WATCHER_BYTES + keyBytes));
+        }
+
+        /** The same for a refused watch, until its client has room for the response. */
+        public void countRefusal(long keyBytes, int change) {
+            holding.add(Budget.WATCHES, change * (REFUSAL_BYTES + keyBytes));
+            if (change > 0) {
+                pool.reclaimExcess();
+            }
+        }
+
+        /** @param bytes negative for events that have left a queue */
+        public synchronized void addEvents(long bytes) {
+            holding.add(Budget.EVENTS, isClosed ? 0 : bytes);
+        }
+
+        /** Whether the stream must queue no more events for now. Half of the budget is left for those that are behind. */
+        public boolean isFull() {
+            return holding.bytes(Budget.EVENTS) > QUEUED_BYTES_MIN
+                    && pool.heldBytes(Budget.EVENTS) > pool.limitBytes(Budget.EVENTS) / 2;
+        }
+
+        /** If not, even an empty stream may queue only {@link #QUEUED_BYTES_MIN}. */
+        public boolean takesLongResponses() {
+            return hasRoomForHistory();
+        }
+
+        /** Returns false, and takes nothing, if the response must wait. */
+        public boolean takeFrame(long bytes) {
+            boolean hasRoom = hasRoomForFrames();
+            if (hasRoom) {
+                holding.add(Budget.WATCH_RESPONSES, bytes);
+            }
+            return hasRoom;
+        }
+
+        public void releaseFrames() {
+            holding.set(Budget.WATCH_RESPONSES, 0);
+        }
+
+        /** For a stream that has ended. Its call goes on holding until the client has read the end. */
+        public synchronized void close() {
+            isClosed = true;
+            holding.set(Budget.EVENTS, 0);
+        }
+
+        /** Whether it holds memory that other streams may be waiting for. */
+        public boolean blocksOthers() {
+            boolean blocksEvents = holding.bytes(Budget.EVENTS) > 0 && !hasRoomForHistory();
+            return blocksEvents || (holding.bytes(Budget.WATCH_RESPONSES) > 0 && !hasRoomForFrames());
+        }
+    }
+}

@@ -1,0 +1,310 @@
+package dev.akkad.api.call;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import dev.akkad.api.FakeMember;
+import dev.akkad.api.Services;
+import dev.akkad.api.metrics.Metrics;
+import dev.akkad.base.Bytes;
+import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.Holding;
+import dev.akkad.machine.request.Response;
+import dev.akkad.mvcc.KeyValue;
+import dev.akkad.wire.GrpcCode;
+import dev.akkad.wire.GrpcError;
+import dev.akkad.wire.Origin;
+import dev.akkad.wire.pb.etcdserverpb.Compare;
+import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.PutRequest;
+import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.RequestOp;
+import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Calls and connections on a heap of 64 MiB, with a clock that the test moves. */
+final class CallMemoryTest {
+    private static final ByteString KEY = ByteString.copyFromUtf8("k");
+    private static final PutRequest PUT = PutRequest.newBuilder().setKey(KEY).build();
+    private static final RangeRequest GET =
+            RangeRequest.newBuilder().setKey(KEY).build();
+    private static final DeleteRangeRequest DELETE =
+            DeleteRangeRequest.newBuilder().setKey(KEY).build();
+
+    private final FakeMember member = new FakeMember(new HeapPlan(64 << 20));
+    private final ClientConnections connections = new ClientConnections(member.heap());
+    private final List<EmbeddedChannel> channels = new ArrayList<>();
+    private final EmbeddedChannel channel = connect();
+    private final ApiSettings settings = ApiSettings.on(new ListenAddress("127.0.0.1", 0));
+    private final Metrics metrics = new Metrics(settings.version());
+    private final MethodTable methods = Services.table(metrics);
+    private final Loop loop = new Loop(new TestLoop(), member, settings, metrics, AnswerLoss.NONE, Oversight.topOnly());
+
+    CallMemoryTest() {
+        member.silent = true;
+    }
+
+    @AfterEach
+    void close() {
+        channels.forEach(EmbeddedChannel::finishAndReleaseAll);
+        member.close();
+        assertThat(Budget.ALL).allMatch(budget -> member.heap().heldBytes(budget) == 0);
+    }
+
+    @Test
+    void whileCallsAreRefusedWithTheirCodesLocksAreStillReleased() {
+        TestTransport put = fillWithPuts(channel);
+
+        assertThat(put.error).isEqualTo(new GrpcError(GrpcCode.UNKNOWN, "etcdserver: too many requests"));
+        assertThat(call(channel, "KV/Range", GET).error)
+                .isEqualTo(new GrpcError(GrpcCode.UNAVAILABLE, "etcdserver: too many requests; try again"));
+        assertThat(call(channel, "KV/Txn", txn(RequestOp.newBuilder().setRequestPut(PUT))).error)
+                .isEqualTo(put.error);
+        assertThat(List.of(
+                        call(channel, "KV/DeleteRange", DELETE),
+                        call(channel, "KV/Txn", txn(RequestOp.newBuilder().setRequestDeleteRange(DELETE))),
+                        open(channel, "Lease/LeaseKeepAlive")))
+                .allMatch(admitted -> admitted.error == null);
+    }
+
+    @Test
+    void noWriteThatMayBeInTheLogIsEndedForAnotherClient() {
+        fillWithPuts(channel);
+
+        EmbeddedChannel other = connect();
+        assertThat(call(other, "KV/Put", PUT).error).isNull();
+        fillWithPuts(other);
+        pass(60);
+
+        assertThat(member.heap().reclaims(Budget.CALLS)).isZero();
+    }
+
+    @Test
+    void callsWhoseRequestsNeverArriveGiveWayEvenToTheirOwnConnection() {
+        TestTransport oldest = open(channel, "KV/Put");
+        while (open(channel, "KV/Put").error == null) {
+            assertThat(oldest.error).isNull();
+        }
+
+        pass(Holding.STALL_SECONDS + 1);
+
+        assertThat(call(channel, "KV/Put", PUT).error).isNull();
+        assertThat(member.heap().reclaims(Budget.CALLS)).isPositive();
+    }
+
+    @Test
+    void aDownloadIsDroppedOnlyAfterItHasMadeNoProgressForLong() {
+        KeyValue large = new KeyValue(Bytes.utf8("k"), 2, 2, 1, Bytes.wrap(new byte[1 << 20]), 0);
+        member.first = (request, reply) -> {
+            reply.complete(FakeMember.done(new Response.Range(2, List.of(large), false, 1)));
+            return true;
+        };
+        TestTransport download = call(channel, "KV/Range", GET);
+        for (int i = 0; i < 3; i++) {
+            download.bytesRead++;
+            pass(CallMemory.DOWNLOAD_PATIENCE_SECONDS);
+        }
+        assertThat(download.isDropped).isFalse();
+        assertThat(member.answers().heldBytes()).isPositive();
+
+        pass(1);
+
+        assertThat(download.isDropped).isTrue();
+        assertThat(download.error).isNotNull();
+        assertThat(member.answers().heldBytes()).isZero();
+    }
+
+    @Test
+    void anIdleConnectionMakesRoomForANewOneAndABusyOneStays() {
+        open(channel, "Lease/LeaseKeepAlive");
+        EmbeddedChannel idle = connect();
+        while (connect().isOpen()) {
+            assertThat(channels).hasSizeLessThan(10_000);
+        }
+
+        pass(Holding.STALL_SECONDS + 1);
+
+        assertThat(connect().isOpen()).isTrue();
+        idle.runPendingTasks();
+        channel.runPendingTasks();
+        assertThat(idle.isOpen()).isFalse();
+        assertThat(channel.isOpen()).isTrue();
+    }
+
+    private static TxnRequest txn(RequestOp.Builder operation) {
+        return TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder().setKey(KEY))
+                .addSuccess(operation)
+                .build();
+    }
+
+    /** Returns the one that is refused. */
+    private TestTransport fillWithPuts(EmbeddedChannel on) {
+        while (true) {
+            TestTransport put = call(on, "KV/Put", PUT);
+            if (put.error != null) {
+                return put;
+            }
+        }
+    }
+
+    private EmbeddedChannel connect() {
+        EmbeddedChannel opened = new EmbeddedChannel();
+        opened.freezeTime();
+        channels.add(opened);
+        connections.admit(opened);
+        opened.runPendingTasks();
+        return opened;
+    }
+
+    private void pass(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            channels.forEach(each -> {
+                each.advanceTimeBy(1, TimeUnit.SECONDS);
+                each.runPendingTasks();
+            });
+            channel.runPendingTasks();
+        }
+    }
+
+    private TestTransport open(EmbeddedChannel on, String method) {
+        TestTransport transport = new TestTransport(on);
+        new GrpcCall(loop, Objects.requireNonNull(methods.find("/etcdserverpb." + method)), transport).start();
+        return transport;
+    }
+
+    private TestTransport call(EmbeddedChannel on, String method, MessageLite request) {
+        TestTransport transport = open(on, method);
+        Transport.Receiver call = Objects.requireNonNull(transport.receiver);
+        call.onMessage(request.toByteArray());
+        call.onRequestEnd();
+        channel.runPendingTasks();
+        return transport;
+    }
+
+    /** A client that reads only errors. */
+    private static final class TestTransport implements Transport {
+        private final EmbeddedChannel channel;
+        private @Nullable Receiver receiver;
+        private @Nullable GrpcError error;
+        private boolean hasUnread;
+        private long bytesRead;
+        private boolean isDropped;
+
+        TestTransport(EmbeddedChannel channel) {
+            this.channel = channel;
+        }
+
+        @Override
+        public @Nullable ClientConnection connection() {
+            return ClientConnection.of(channel);
+        }
+
+        @Override
+        public long progress(boolean awaitsRequest) {
+            return hasUnread || awaitsRequest ? bytesRead : Holding.Owner.NOT_WAITING;
+        }
+
+        @Override
+        public void drop() {
+            isDropped = true;
+        }
+
+        @Override
+        public void fail(GrpcError status) {
+            error = status;
+            Objects.requireNonNull(receiver).onClosed();
+        }
+
+        @Override
+        public void answer(GrpcCall call, Origin origin, Response.Range range) {
+            hasUnread = true;
+        }
+
+        @Override
+        public void answer(MessageLite message) {
+            hasUnread = true;
+        }
+
+        @Override
+        public boolean isWritable() {
+            return !hasUnread;
+        }
+
+        @Override
+        public void receiver(Receiver first) {
+            receiver = first;
+        }
+
+        @Override
+        public @Nullable String header(CharSequence name) {
+            return null;
+        }
+
+        @Override
+        public @Nullable String peerCommonName() {
+            return null;
+        }
+
+        @Override
+        public void pause() {}
+
+        @Override
+        public void resume() {}
+
+        @Override
+        public void onRoom(Runnable task) {}
+
+        @Override
+        public void send(MessageLite message) {}
+
+        @Override
+        public void send(ByteBuf piece) {}
+
+        @Override
+        public void end() {}
+    }
+
+    /** Runs on the first channel's loop, and has no timers. */
+    private final class TestLoop implements EventLoop {
+        @Override
+        public void execute(Runnable task) {
+            channel.eventLoop().execute(task);
+        }
+
+        @Override
+        public void afterReading(Runnable task) {
+            execute(task);
+        }
+
+        @Override
+        public void offload(Runnable task) {
+            execute(task);
+        }
+
+        @Override
+        public long after(long millis, Runnable task) {
+            throw new UnsupportedOperationException("these calls have no deadline");
+        }
+
+        @Override
+        public boolean cancel(long timer) {
+            return false;
+        }
+
+        @Override
+        public long nanos() {
+            return 0;
+        }
+    }
+}
