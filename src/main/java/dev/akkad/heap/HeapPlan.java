@@ -11,9 +11,9 @@ import dev.akkad.base.SizeLimits;
  * sake of a delete into the reserve above it. What the program and the data leave is the <em>working heap</em>. A
  * quarter of that stays free for the garbage collector and for short-lived copies. The rest is the <em>pool</em>.
  *
- * <p>Each {@link Budget} has a minimum in the pool, and a headroom for the clients that hold little. No other budget can
- * take those. The rest of the pool is <em>shared</em>, and each budget may draw from it up to its maximum. The maximums
- * add up to far more than the pool, so that one kind of load alone can use most of it.
+ * <p>Each {@link Budget} has a minimum in the pool, and a headroom for the clients that hold little. No other budget
+ * can take those. The rest of the pool is <em>shared</em>, and each budget may draw from it up to its maximum. The
+ * maximums add up to far more than the pool, so that one kind of load alone can use most of it.
  *
  * <p>For example, a heap of 256 MiB is divided as follows, in MiB:
  *
@@ -193,8 +193,8 @@ public record HeapPlan(long heapBytes) {
     }
 
     /**
-     * The limit of a queue while so much of the working heap is taken. It shrinks faster than the free heap, because the
-     * copies between the queues do not shrink.
+     * The limit of a queue while so much of the working heap is taken. It shrinks faster than the free heap, because
+     * the copies between the queues do not shrink.
      */
     public long queueBytes(long fullBytes, long takenBytes) {
         double share = queueShare(takenBytes);
@@ -223,7 +223,9 @@ public record HeapPlan(long heapBytes) {
         return workingBytes(takenBytes) / 12;
     }
 
-    /** How many removals of a compaction may wait for the store. Each takes about 100 bytes, and two writes may wait. */
+    /**
+     * How many removals of a compaction may wait for the store. Each takes about 100 bytes, and two writes may wait.
+     */
     public long pendingRemovals(long takenBytes) {
         return workingBytes(takenBytes) / (2 * KIB);
     }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a member holds for its clients, by {@link Budget}, within the limits of its {@link HeapPlan}. Thread-safe.
  *
- * <p>A budget's limit is its minimum, and what the other budgets leave of the shared part, up to its maximum. Asking for
- * room and counting the bytes are two steps without a lock, so each thread may exceed a limit by one request.
+ * <p>A budget's limit is its minimum, and what the other budgets leave of the shared part, up to its maximum. Asking
+ * for room and counting the bytes are two steps without a lock, so each thread may exceed a limit by one request.
  */
 public final class HeapPool {
     /** For what is bounded elsewhere. */

@@ -170,7 +170,9 @@ final class Reclaimer {
         }
     }
 
-    /** Of equal calls the oldest is first, because a leak has forgotten that one. The connection's own holding is last. */
+    /**
+     * Of equal calls the oldest is first, because a leak has forgotten that one. The connection's own holding is last.
+     */
     private static List<Holding> largestFirst(Holder holder, Set<Budget> budgets) {
         List<Holding> oldestFirst = holder.holdings();
         Collections.reverse(oldestFirst);

@@ -90,7 +90,9 @@ public final class WatchMemory {
             holding.add(Budget.EVENTS, isClosed ? 0 : bytes);
         }
 
-        /** Whether the stream must queue no more events for now. Half of the budget is left for those that are behind. */
+        /**
+         * Whether the stream must queue no more events for now. Half of the budget is left for those that are behind.
+         */
         public boolean isFull() {
             return holding.bytes(Budget.EVENTS) > QUEUED_BYTES_MIN
                     && pool.heldBytes(Budget.EVENTS) > pool.limitBytes(Budget.EVENTS) / 2;

@@ -12,8 +12,8 @@
  *
  * <p>When a {@link dev.akkad.heap.Budget} is full, {@link dev.akkad.heap.Reclaimer} decides who gives way.
  *
- * <p>No other package divides the heap. What the data take is counted in {@code machine.heap}. Nothing here has a clock:
- * time passes as the client port calls {@link dev.akkad.heap.Holder#onSecond}.
+ * <p>No other package divides the heap. What the data take is counted in {@code machine.heap}. Nothing here has a
+ * clock: time passes as the client port calls {@link dev.akkad.heap.Holder#onSecond}.
  */
 @NullMarked
 package dev.akkad.heap;
