@@ -19,7 +19,13 @@ final class CallMemory implements Holding.Owner {
     static final int DOWNLOAD_PATIENCE_SECONDS = 300;
 
     /** A call with its stream, its record and a short message, but without its headers. */
-    private static final int CALL_BYTES = 900;
+    private static final int CALL_BYTES = 1000;
+
+    /** What the figure for a stream with a session includes of headers. */
+    private static final int USUAL_HEAD_BYTES = 1 << 10;
+
+    /** The watch and the seat of a call that waits for a lock. */
+    private static final int WAITER_BYTES = 2 << 10;
 
     /** A request that lasts is in memory as its message, as its fields, and as the keys that are made of those. */
     private static final int COPIES_OF_LASTING_REQUEST = 3;
@@ -32,6 +38,7 @@ final class CallMemory implements Holding.Owner {
     private final Transport transport;
     private final boolean isOpenEnded;
     private Budget budget;
+    private boolean isCountedByMember;
 
     /** Whether its handler has the request, so that it may have taken effect. */
     private volatile boolean isDispatched;
@@ -48,8 +55,7 @@ final class CallMemory implements Holding.Owner {
 
     /** Returns whether the call goes on. If there is no room for it, it is refused. */
     boolean admit() {
-        boolean hasSession = budget == Budget.WATCHES || budget == Budget.WAITERS;
-        long bytes = transport.headBytes() + (hasSession ? WatchMemory.STREAM_BYTES : CALL_BYTES);
+        long bytes = weigh(transport.headBytes());
         boolean isAdmitted = holding.take(budget, bytes);
         if (!isAdmitted && method.policy() == CallPolicy.TXN) {
             budget = Budget.DELETES; // only its message will tell whether it releases a lock
@@ -65,6 +71,27 @@ final class CallMemory implements Holding.Owner {
             call.refuse(refusal());
         }
         return isAdmitted;
+    }
+
+    private long weigh(long headBytes) {
+        if (budget != Budget.WATCHES && budget != Budget.WAITERS) {
+            return CALL_BYTES + headBytes;
+        }
+        long streamBytes = WatchMemory.STREAM_BYTES + Math.max(0, headBytes - USUAL_HEAD_BYTES);
+        return budget == Budget.WAITERS ? streamBytes + WAITER_BYTES : streamBytes;
+    }
+
+    /** The member counts a request that waits there with its call, which it keeps even if the client gives up. */
+    void onSubmitted() {
+        if (!isCountedByMember && method.isUnary() && !isOpenEnded) {
+            isCountedByMember = true;
+            holding.add(budget, -CALL_BYTES);
+        }
+    }
+
+    /** Call when the member has answered, and the response waits for the client. */
+    void onUnread(long responseBytes) {
+        holding.add(Budget.RESPONSES, responseBytes + (isCountedByMember ? CALL_BYTES : 0));
     }
 
     /** Whether the request may use the budget from which its call was admitted. */
@@ -83,7 +110,7 @@ final class CallMemory implements Holding.Owner {
             holding.add(budget, bytes); // kept for the log of slow requests
             return true;
         }
-        return method.policy().isCountedByMember() || holding.take(budget, (long) COPIES_OF_LASTING_REQUEST * bytes);
+        return method.policy().isKeptByMemberOnly() || holding.take(budget, (long) COPIES_OF_LASTING_REQUEST * bytes);
     }
 
     @Override

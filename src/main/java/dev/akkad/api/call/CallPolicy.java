@@ -61,7 +61,7 @@ public enum CallPolicy {
     }
 
     /** Whether only the member keeps its request, and counts it until the response. */
-    boolean isCountedByMember() {
+    boolean isKeptByMemberOnly() {
         return this == PUT || this == DELETE || this == TXN;
     }
 

@@ -23,7 +23,7 @@ public final class ClientConnection implements Holding.Owner {
     private static final AttributeKey<ClientConnection> KEY = AttributeKey.valueOf(ClientConnection.class, "own");
 
     /** A channel with its handlers and its codec, whose tables of headers grow with use. */
-    private static final int PLAIN_BYTES = 10 << 10;
+    private static final int PLAIN_BYTES = 12 << 10;
 
     private static final int TLS_BYTES = 16 << 10;
 

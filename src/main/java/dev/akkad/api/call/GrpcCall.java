@@ -110,6 +110,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     public void submit(Request parsed, Reply<Outcome> reply) {
         record.onRequest(parsed);
         if (memory.permits(parsed)) {
+            memory.onSubmitted();
             member().submit(parsed, reply);
         } else {
             refuse(EtcdError.TOO_MANY_REQUESTS);
@@ -342,7 +343,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     /** Accounts for a response that is large or has to wait for the client. */
     private void hold(long bytes) {
         if (bytes > AnswerMemory.SMALL_BYTES || !transport.isWritable()) {
-            holding().add(Budget.RESPONSES, bytes);
+            memory.onUnread(bytes);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.akkad.api.http2;
 
+import io.netty.util.concurrent.FastThreadLocal;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import dev.akkad.api.call.Frames;
@@ -34,9 +35,16 @@ final class AnswerBuffer {
 
     private static final byte[] TAIL = tail();
 
+    /** One for each event loop, because thousands of connections would each keep the largest that they have needed. */
+    private static final FastThreadLocal<byte[]> SCRATCH = new FastThreadLocal<>() {
+        @Override
+        protected byte[] initialValue() {
+            return new byte[FRAME_BYTES_MAX];
+        }
+    };
+
     private final ChannelHandlerContext context;
     private @Nullable ByteBuf out;
-    private byte[] scratch = new byte[512];
     private boolean isTableSizeAnnounced;
     /** The stream whose DATA frame ends the buffer, 0 = none; and where that frame begins. */
     private int openStream;
@@ -154,9 +162,7 @@ final class AnswerBuffer {
     }
 
     private void body(ByteBuf buffer, MessageLite message, int size) {
-        if (size > scratch.length) {
-            scratch = new byte[Math.min(FRAME_BYTES_MAX, 2 * size)];
-        }
+        byte[] scratch = SCRATCH.get();
         try {
             CodedOutputStream coded = CodedOutputStream.newInstance(scratch, 0, size);
             message.writeTo(coded);

@@ -32,8 +32,8 @@ public final class PendingRequests {
     /** Lease requests have their own limit, so that a flood of other requests cannot starve keep-alives. */
     static final int LEASE_REQUESTS_MAX = 50_000;
 
-    /** A request in the tables and queues, and the remains of its call if its client has given up. */
-    static final int WAITING_BYTES = 600;
+    /** A request in the tables and queues, and its call, which stays until the response even if it is cancelled. */
+    static final int WAITING_BYTES = 1450;
 
     /** A longer delete counts as any other write. */
     private static final int DELETE_BYTES_MAX = 8 << 10;

@@ -211,6 +211,11 @@ final class CallMemoryTest {
         }
 
         @Override
+        public int headBytes() {
+            return 600;
+        }
+
+        @Override
         public long progress(boolean awaitsRequest) {
             return hasUnread || awaitsRequest ? bytesRead : Holding.Owner.NOT_WAITING;
         }
