@@ -12,10 +12,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code deploy/version}, and the places that follow it. */
 final class VersionScriptTest {
     private static final String COMMIT = "git -c user.name=a -c user.email=a@example.org commit -q --allow-empty -m c";
+    private static final String WITH_LAUNCHER = "mkdir bin; echo readonly etcd_version=3.7.4 >bin/akkad; ";
 
     @TempDir
     Path directory;
@@ -70,10 +74,34 @@ final class VersionScriptTest {
 
     @Test
     void kubeadmGetsNumbersThatItCanCompare() throws Exception {
-        String script = "mkdir bin; echo readonly etcd_version=3.7.4 >bin/akkad; deploy/version --kubeadm;"
-                + " AKKAD_VERSION=0.2.0~708+gabc deploy/version --kubeadm";
+        String script =
+                WITH_LAUNCHER + "deploy/version --kubeadm; AKKAD_VERSION=0.2.0~708+gabc deploy/version --kubeadm";
 
         assertThat(run("0.2.0", script).lines()).containsExactly("3.7.4-akkad.0.2.0.release", "3.7.4-akkad.0.2.0.708");
+    }
+
+    /** Nodes keep an image that they have, so a patched one needs a tag of its own. */
+    @ParameterizedTest
+    @CsvSource({
+        "0.2.0+site1, 0.2.0.release.site1",
+        "0.2.0+site.2+b, 0.2.0.release.site.2.b",
+        "0.2.0+gabc, 0.2.0.release.gabc",
+        "0.2.0+site~1, 0.2.0.release.site.1",
+        "0.2.0~708+site1, 0.2.0.708.site1",
+        "0.2.0~708+gamma, 0.2.0.708.gamma",
+        "0.2.0~708+gabc+site1, 0.2.0.708.site1",
+        "0.2.0~708+gabc.site1, 0.2.0.708.site1"
+    })
+    void kubeadmsTagKeepsTheSuffixOfAPatchedBuild(String version, String tag) throws Exception {
+        assertThat(run("0.2.0", WITH_LAUNCHER + "AKKAD_VERSION=" + version + " deploy/version --kubeadm"))
+                .isEqualTo("3.7.4-akkad." + tag);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.2.0+", "0.2.0+site..1", "0.2.0+site.01"})
+    void kubeadmGetsNoTagThatIsNoSemanticVersion(String version) throws Exception {
+        assertThat(run("0.2.0", WITH_LAUNCHER + "! AKKAD_VERSION=" + version + " deploy/version --kubeadm"))
+                .startsWith("deploy/version: kubeadm cannot read");
     }
 
     @Test
