@@ -2,6 +2,7 @@ package dev.akkad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.machine.request.EtcdError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,8 +11,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The manual's links resolve, and the errors that it quotes exist. */
+/** The manual's links resolve, the errors that it quotes exist, and it explains akkad's own. */
 final class ManualTest {
+    private static final Path ERRORS = Path.of("docs/repair/errors.md");
+    private static final String OWN_ERROR = "akkad: ";
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| ([^|]*) \\|");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
@@ -66,13 +69,33 @@ final class ManualTest {
         List<String> literals = Manual.files("src/main/java", ".java").stream()
                 .flatMap(source -> Manual.found(STRING_LITERAL, Manual.read(source)).stream())
                 .toList();
-        List<String> errors = Manual.found(FIRST_CELL, Manual.read(Path.of("docs/repair/errors.md"))).stream()
-                .flatMap(cell -> Manual.found(CODE, cell).stream())
-                .toList();
 
-        assertThat(errors)
+        assertThat(quotedErrors())
                 .isNotEmpty()
                 .allMatch(error -> literals.stream().anyMatch(literal -> literal.contains(error)));
+    }
+
+    /** A reader searches for an error's first words, so a row must quote those. */
+    @Test
+    void everyErrorThatEtcdLacksIsExplained() {
+        List<String> quoted = quotedErrors();
+        List<String> own = Stream.of(EtcdError.values())
+                .map(EtcdError::text)
+                .filter(text -> text.startsWith(OWN_ERROR))
+                .map(text -> text.substring(OWN_ERROR.length()))
+                .toList();
+
+        assertThat(own)
+                .isNotEmpty()
+                .filteredOn(text -> quoted.stream().noneMatch(text::startsWith))
+                .as("errors without a row in %s", ERRORS)
+                .isEmpty();
+    }
+
+    private static List<String> quotedErrors() {
+        return Manual.found(FIRST_CELL, Manual.read(ERRORS)).stream()
+                .flatMap(cell -> Manual.found(CODE, cell).stream())
+                .toList();
     }
 
     private static boolean resolves(Path page, String link) {
