@@ -35,6 +35,12 @@ public enum Release {
     /** The first one with history ids and the index cache. */
     FOURTH("12081054", """
             ./mvnw -q -Dmaven.test.skip=true package
+            """),
+    /** 0.2.0. */
+    FIFTH("f81ed710", """
+            git -C "$CHECKOUT" archive "$COMMIT" src/build | tar x
+            ./mvnw -q -Dmaven.test.skip=true -Dakkad.packages.skip -Pcluster package
+            mv target/akkad-ctl.jar done/target
             """);
 
     private static final Duration LIMIT = Duration.ofMinutes(10);

@@ -43,7 +43,7 @@ final class UpgradeIT {
 
     /** They have the same format, so each member keeps its directory. */
     @ParameterizedTest
-    @CsvSource({"THIRD, false", "THIRD, true", "FOURTH, false", "FOURTH, true"})
+    @CsvSource({"THIRD, false", "THIRD, true", "FOURTH, false", "FOURTH, true", "FIFTH, false", "FIFTH, true"})
     void rollsFromAReleaseToThisOneAndBack(Release release, boolean hasAutopilot) {
         Path released = release.executable();
         rollThereAndBack(
