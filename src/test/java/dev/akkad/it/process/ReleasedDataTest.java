@@ -41,7 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ReleasedDataTest {
     private static final long LIMIT_SECONDS = 60;
     private static final Path BACKUPS = Path.of("src/test/resources/released-backups");
-    private static final Map<String, Long> HISTORIES = Map.of("12081054", 0x1dbe7bfa12e32321L);
+    private static final Map<String, Long> HISTORIES =
+            Map.of("12081054", 0x1dbe7bfa12e32321L, "f81ed710", 0x9392b75b86b58d93L);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root;

@@ -1,0 +1,162 @@
+package dev.akkad.it.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.akkad.Group;
+import dev.akkad.Judges;
+import dev.akkad.SharesTheMachine;
+import dev.akkad.cli.parser.Command;
+import dev.akkad.cli.utl.UtlTree;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.Shell;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What {@code akkadutl init} of 0.2.0 has written must keep working: the folders of three members, which were killed
+ * and have their data there, and their encrypted backup. The sample's keys protect nothing else. Its authorities and
+ * the members' certificates last until 2036.
+ */
+@Timeout(900)
+@SharesTheMachine
+@Group.Upgrade
+final class ReleasedSiteIT {
+    private static final List<String> ISOLATED = List.of("unshare", "--map-root-user", "--net");
+    private static final Path RESOURCES = Program.CHECKOUT.resolve("src/test/resources");
+    private static final Duration LIMIT = Duration.ofMinutes(4);
+    private static final List<Integer> CLIENT_PORTS = List.of(2379, 22379, 32379);
+
+    private final List<String> scripts = new ArrayList<>();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    private BashSession session;
+
+    @BeforeEach
+    void enterANetworkOfOurOwn() {
+        Map<String, String> environment = new HashMap<>(Program.AKKAD.environment());
+        environment.put("CHECKOUT", Program.CHECKOUT.toString());
+        environment.put(
+                "SITE", RESOURCES.resolve("released-sites/f81ed710.tar.gz").toString());
+        environment.put("ETCDCTL", Judges.etcdctl().toString());
+        environment.put("OPENSSL", Judges.openssl().toString());
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        Shell.Result probe = Shell.run(
+                LIMIT,
+                Map.of(),
+                Stream.concat(ISOLATED.stream(), Stream.of("true")).toList());
+        assumeTrue(probe.exit() == 0, "this machine allows no network namespaces: " + probe.stderr());
+        session = new BashSession(directory, environment, ISOLATED);
+        run(". \"$CHECKOUT/src/test/resources/walks/released-site.sh\"");
+    }
+
+    @AfterEach
+    void endTheSession() {
+        if (session != null) {
+            session.close();
+        }
+    }
+
+    @Test
+    void itStartsUnchangedIsMaintainedAndIsRecovered() {
+        run("unpack running && start n1 n2 n3 && await serves 3");
+        CLIENT_PORTS.forEach(this::hasTheReleasedData);
+        String released = run("keys");
+
+        theClientWritesOnlyUnderItsPrefix();
+        theBackupGoesOn();
+        theDirectoryIsMaintained();
+        String later = run("keys");
+
+        run("kill_started && rm -r prod/*/data");
+        assertThat(recoveredKeys()).as("from the backup that went on").isEqualTo(later);
+        run("kill_started && unpack untouched && rm -r prod/*/data");
+        assertThat(recoveredKeys()).as("from the backup as it was released").isEqualTo(released);
+    }
+
+    private void hasTheReleasedData(int port) {
+        assertThat(run("at %d akkadctl autopilot status".formatted(port))).endsWith("history 2205b0caf1819335");
+        assertThat(run("at %d etcdctl get --prefix '' -w fields".formatted(port))
+                        .lines())
+                .contains("\"Revision\" : 54", "\"Count\" : 41");
+        assertThat(run("at %d etcdctl endpoint hashkv".formatted(port))).contains(", 3196077294");
+    }
+
+    private void theClientWritesOnlyUnderItsPrefix() {
+        // This certificate alone ends in January 2028. From then on, it is renewed first, as its owner would do.
+        run("\"$OPENSSL\" x509 -checkend 3600 -in prod/clients/app/cert.pem || akkadutl renew prod");
+
+        assertThat(run("as app etcdctl put app/later 1")).isEqualTo("OK");
+        assertThat(List.of("app", "app0", "k1"))
+                .allSatisfy(key -> assertThat(run("! as app etcdctl put " + key + " 1 2>&1"))
+                        .endsWith("etcdserver: permission denied"));
+    }
+
+    private void theBackupGoesOn() {
+        run("start_backup && await has_backup 55");
+
+        assertThat(run("akkadutl backup list prod/admin/backup.yml").lines())
+                .singleElement()
+                .asString()
+                .startsWith("generation 1: ");
+    }
+
+    private void theDirectoryIsMaintained() {
+        run("akkadutl issue prod root");
+        assertThat(run("as root etcdctl put issued 1")).isEqualTo("OK");
+
+        run("cp -r prod/n2 n2.before && akkadutl renew prod && ! cmp n2.before/server.pem prod/n2/server.pem");
+        run("await presents 22379 prod/n2/server.pem && await presents 22380 prod/n2/peer.pem");
+        assertThat(run("as app etcdctl put app/renewed 1")).isEqualTo("OK");
+
+        run("akkadutl add-member prod n4=127.0.0.1:12379 && start n4 && await serves 4");
+        assertThat(run("at 12379 keys")).isEqualTo(run("keys"));
+
+        run("await has_backup 57 | grep '^generation 1: '");
+        assertThat(commandsForADirectory())
+                .as("every command for a directory of akkadutl init is tried on this one")
+                .isNotEmpty()
+                .allMatch(name -> scripts.stream().anyMatch(script -> script.contains("akkadutl " + name + " prod")));
+    }
+
+    private static List<String> commandsForADirectory() {
+        return UtlTree.of("akkadutl").children().stream()
+                .flatMap(ReleasedSiteIT::commandsForADirectory)
+                .filter(name -> !name.equals("init"))
+                .toList();
+    }
+
+    private static Stream<String> commandsForADirectory(Command<?> command) {
+        return command.synopsis().startsWith("<directory>")
+                ? Stream.of(command.name())
+                : command.children().stream()
+                        .flatMap(ReleasedSiteIT::commandsForADirectory)
+                        .map(name -> command.name() + " " + name);
+    }
+
+    private String recoveredKeys() {
+        run("akkadutl recover --config-file prod/n1/akkad.yml --identity prod/backup.key");
+        run("start n1 && await at 2379 serves 1");
+        return run("at 2379 keys");
+    }
+
+    private String run(String script) {
+        scripts.add(script);
+        BashSession.Output output = session.run(script, LIMIT);
+        assertThat(output.status()).as("%s%n%s", script, output).isZero();
+        return output.stdout().strip();
+    }
+}

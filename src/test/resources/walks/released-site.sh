@@ -1,0 +1,69 @@
+# What ReleasedSiteIT does with a site that a release has made. It runs in a network namespace of its own, so the members keep the
+# ports that their files and their data name.
+# shellcheck shell=bash
+set -o pipefail
+export PATH=$CHECKOUT/bin:$PATH:/usr/sbin:/sbin TMPDIR=$PWD AKKAD_NO_BUILD=1 ETCDCTL_DIAL_TIMEOUT=60s ETCDCTL_COMMAND_TIMEOUT=60s
+unset {http,https}_proxy {HTTP,HTTPS}_PROXY
+started=()
+
+etcdctl() { "$ETCDCTL" "$@"; }
+
+# Only the path of the backup is changed.
+unpack() { # DIRECTORY
+  local file text
+  mkdir "$TMPDIR/$1" && cd "$TMPDIR/$1" && tar xf "$SITE" || return
+  for file in prod/*/backup.yml; do
+    text=$(<"$file") && echo "${text/\/var\/tmp\/akkad-sample/"$PWD"}" >"$file" || return
+  done
+  # shellcheck source=/dev/null
+  . prod/admin/env
+}
+
+start() { # MEMBER...
+  local member
+  for member; do
+    akkad --config-file "prod/$member/akkad.yml" >>"$member.log" 2>&1 &
+    started+=($!)
+  done
+}
+
+start_backup() {
+  akkadctl backup run prod/n1/backup.yml >backup.log 2>&1 &
+  started+=($!)
+}
+
+kill_started() {
+  kill -KILL "${started[@]}" || return
+  wait "${started[@]}"
+  started=()
+}
+
+await() { # COMMAND...
+  local end=$((SECONDS + 150))
+  until "$@"; do
+    ((SECONDS < end)) || { tail -n 8 ./*.log; return 1; }
+    sleep 0.5
+  done
+}
+
+serves() { # VOTERS
+  local quick=(env ETCDCTL_DIAL_TIMEOUT=5s ETCDCTL_COMMAND_TIMEOUT=5s "$ETCDCTL")
+  [ "$("${quick[@]}" member list | grep -c ', started, .*false$')" = "$1" ] && "${quick[@]}" endpoint health --cluster
+}
+
+at() { ETCDCTL_ENDPOINTS=https://127.0.0.1:$1 "${@:2}"; } # PORT COMMAND...
+
+as() { # CLIENT COMMAND...
+  # shellcheck source=/dev/null
+  (. "prod/clients/$1/env" && "${@:2}")
+}
+
+keys() { etcdctl get --prefix '' -w fields | grep -E '^"(Key|Value|CreateRevision|ModRevision|Version|Lease)"'; }
+
+has_backup() { akkadutl backup list prod/admin/backup.yml | grep "to $1,"; } # REVISION
+
+presents() { # PORT CERTIFICATE
+  { "$OPENSSL" s_client -connect "127.0.0.1:$1" </dev/null || true; } | "$OPENSSL" x509 | cmp - "$2"
+}
+
+ip link set lo up
