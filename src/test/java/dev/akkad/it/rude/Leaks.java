@@ -144,6 +144,7 @@ final class Leaks {
     record DeadHalfClosed(int streams, int connections) implements Behaviour {
         @Override
         public void act(Scene scene) {
+            List<Call<?>> dead = new ArrayList<>();
             scene.spread(streams, connections, (connection, i) -> {
                 if (i % 10 == 0) {
                     AtomicBoolean isAnswered = new AtomicBoolean();
@@ -154,9 +155,11 @@ final class Leaks {
                             .send(Api.keepAlive(Scene.LEASE))
                             .halfClose();
                 } else {
-                    connection.open(Api.WATCH).read().halfClose();
+                    dead.add(connection.open(Api.WATCH).read().halfClose());
                 }
             });
+            scene.whenTheMajorityIsThere(
+                    () -> scene.await("the dead streams end", () -> dead.stream().allMatch(Call::hasEnded)));
         }
     }
 

@@ -24,17 +24,19 @@ final class Outcomes {
     /** As in etcd, the errors of their inner calls lose their codes. */
     private static final Set<String> COMPOSED = Set.of("Lock", "Observe");
 
-    private static final Map<String, Status.Code> CLEAR = Map.of(
-            EtcdError.NO_LEADER.text(), Status.Code.UNAVAILABLE,
-            EtcdError.LEADER_CHANGED.text(), Status.Code.UNAVAILABLE,
-            EtcdError.TIMEOUT.text(), Status.Code.UNAVAILABLE,
-            EtcdError.TIMEOUT_LEADER_FAIL.text(), Status.Code.UNAVAILABLE,
-            EtcdError.WATCH_INTERRUPTED.text(), Status.Code.UNAVAILABLE,
-            EtcdError.DEADLINE_EXCEEDED.text(), Status.Code.DEADLINE_EXCEEDED,
-            EtcdError.NO_SPACE.text(), Status.Code.RESOURCE_EXHAUSTED,
-            EtcdError.NO_HEAP_TO_DELETE.text(), Status.Code.RESOURCE_EXHAUSTED,
-            EtcdError.ANSWERS_TOO_LARGE.text(), Status.Code.RESOURCE_EXHAUSTED,
-            EtcdError.COMPACTED.text(), Status.Code.OUT_OF_RANGE);
+    private static final Map<String, Status.Code> CLEAR = Map.ofEntries(
+            Map.entry(EtcdError.NO_LEADER.text(), Status.Code.UNAVAILABLE),
+            Map.entry(EtcdError.LEADER_CHANGED.text(), Status.Code.UNAVAILABLE),
+            Map.entry(EtcdError.TIMEOUT.text(), Status.Code.UNAVAILABLE),
+            Map.entry(EtcdError.TIMEOUT_LEADER_FAIL.text(), Status.Code.UNAVAILABLE),
+            Map.entry(EtcdError.WATCH_INTERRUPTED.text(), Status.Code.UNAVAILABLE),
+            Map.entry(EtcdError.CALL_RECLAIMED.text(), Status.Code.UNAVAILABLE),
+            Map.entry(EtcdError.WATCH_STREAM_DEAD.text(), Status.Code.FAILED_PRECONDITION),
+            Map.entry(EtcdError.DEADLINE_EXCEEDED.text(), Status.Code.DEADLINE_EXCEEDED),
+            Map.entry(EtcdError.NO_SPACE.text(), Status.Code.RESOURCE_EXHAUSTED),
+            Map.entry(EtcdError.NO_HEAP_TO_DELETE.text(), Status.Code.RESOURCE_EXHAUSTED),
+            Map.entry(EtcdError.ANSWERS_TOO_LARGE.text(), Status.Code.RESOURCE_EXHAUSTED),
+            Map.entry(EtcdError.COMPACTED.text(), Status.Code.OUT_OF_RANGE));
 
     private final Map<String, Integer> counts = new ConcurrentSkipListMap<>();
     private final Set<String> faults = ConcurrentHashMap.newKeySet();
