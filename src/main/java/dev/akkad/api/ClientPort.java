@@ -123,8 +123,8 @@ public final class ClientPort {
         if (tls != null) {
             PortVerticle.secure(options, tls, new RejectionLog());
         }
-        return vertx.createHttpServer(options)
-                .connectionHandler(PortVerticle.counted(new ClientConnections(heap), PortVerticle::onPageConnection));
+        GuardedTransport.countConnections(vertx, heap);
+        return vertx.createHttpServer(options).connectionHandler(PortVerticle::onPageConnection);
     }
 
     /** Starts the port with a new {@link Metrics}. */
@@ -150,11 +150,11 @@ public final class ClientPort {
         List<PortVerticle.Bind> listen = PortVerticle.binds(settings.listen());
         List<PortVerticle.Bind> metricsListen = PortVerticle.binds(settings.metricsListen());
         Function<EventLoop, Loop> loops = thread -> new Loop(thread, member, settings, metrics, answerLoss, oversight);
-        ClientConnections connections = new ClientConnections(member.heap());
+        GuardedTransport.countConnections(vertx, member.heap());
         Queue<PortVerticle> started = new ConcurrentLinkedQueue<>();
         DeploymentOptions options = new DeploymentOptions().setInstances(settings.eventLoops());
         Supplier<PortVerticle> verticles = () -> {
-            PortVerticle verticle = new PortVerticle(settings, listen, metricsListen, methods, loops, connections);
+            PortVerticle verticle = new PortVerticle(settings, listen, metricsListen, methods, loops);
             started.add(verticle);
             return verticle;
         };

@@ -1,7 +1,7 @@
 package dev.akkad.api;
 
+import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.ApiSettings;
-import dev.akkad.api.call.ClientConnections;
 import dev.akkad.api.call.Drain;
 import dev.akkad.api.call.EventLoop;
 import dev.akkad.api.call.ListenAddress;
@@ -64,7 +64,6 @@ final class PortVerticle extends VerticleBase {
 
     private final MethodTable methods;
     private final Function<EventLoop, Loop> loops;
-    private final ClientConnections connections;
     private final RejectionLog rejections = new RejectionLog();
     private volatile List<Integer> ports = List.of();
     private final List<HttpServer> clientServers = new ArrayList<>();
@@ -78,14 +77,12 @@ final class PortVerticle extends VerticleBase {
             List<Bind> listen,
             List<Bind> metricsListen,
             MethodTable methods,
-            Function<EventLoop, Loop> loops,
-            ClientConnections connections) {
+            Function<EventLoop, Loop> loops) {
         this.settings = settings;
         this.listen = listen;
         this.metricsListen = metricsListen;
         this.methods = methods;
         this.loops = loops;
-        this.connections = connections;
     }
 
     /** Vert.x requires key material; {@link ListenTls} uses its own instead. Only a TLS port pays for loading it. */
@@ -134,17 +131,16 @@ final class PortVerticle extends VerticleBase {
         List<Future<HttpServer>> servers = new ArrayList<>();
         for (Bind bind : listen) {
             HttpServer server = server(bind.listen().has(Option.NO_HTTP) ? HttpPages::grpcOnly : pages, bind)
-                    .connectionHandler(counted(
-                            connections,
+                    .connectionHandler(
                             bind.listen().has(Option.NO_GRPC)
                                     ? connection -> onHttpConnection(loop, connection)
-                                    : connection -> onConnection(loop, router, bind.listen(), connection)));
+                                    : connection -> onConnection(loop, router, bind.listen(), connection));
             clientServers.add(server);
             servers.add(server.listen(bind.address()));
         }
         for (Bind bind : metricsListen) {
             servers.add(server(HttpPages.forMetrics(loop), bind)
-                    .connectionHandler(counted(connections, PortVerticle::onPageConnection))
+                    .connectionHandler(PortVerticle::onPageConnection)
                     .listen(bind.address()));
         }
         return Future.all(servers)
@@ -222,18 +218,9 @@ final class PortVerticle extends VerticleBase {
         return options;
     }
 
-    /** A connection that is refused gets its handlers too, because it may have sent calls that need an answer. */
-    static Handler<HttpConnection> counted(ClientConnections connections, Handler<HttpConnection> then) {
-        return connection -> {
-            if (connection instanceof ConnectionBase base) {
-                connections.admit(base.channel());
-            }
-            then.handle(connection);
-        };
-    }
-
     private static void onConnection(Loop loop, GrpcRouter router, ListenAddress listen, HttpConnection connection) {
         if (connection instanceof ConnectionBase base) {
+            onHandshake(base);
             ChannelHandlerContext context = base.channelHandlerContext();
             if (context.handler() instanceof Http2ConnectionHandler handler) {
                 GrpcConnection.install(loop, router, handler, context, listen);
@@ -241,6 +228,13 @@ final class PortVerticle extends VerticleBase {
                 ConnectionLimiter.expectRequests(context.pipeline());
                 context.pipeline().addFirst(loop.drain().untilShutdown());
             }
+        }
+    }
+
+    private static void onHandshake(ConnectionBase base) {
+        ClientConnection counted = ClientConnection.of(base.channel());
+        if (counted != null) {
+            counted.onHandshake();
         }
     }
 
@@ -255,6 +249,7 @@ final class PortVerticle extends VerticleBase {
     /** For listeners without gRPC, where Vert.x handles HTTP/2 by itself. */
     static void onPageConnection(HttpConnection connection) {
         if (connection instanceof ConnectionBase base) {
+            onHandshake(base);
             ChannelPipeline pipeline = base.channelHandlerContext().pipeline();
             if (base.channelHandlerContext().handler() instanceof Http2ConnectionHandler) {
                 ConnectionLimiter.admit(pipeline);

@@ -169,6 +169,11 @@ public record HeapPlan(long heapBytes) {
         return poolBytes(dataBytes) / 8 * 7;
     }
 
+    /** What is reclaimed stays in memory until its owner has ended. So a flood may replace its stalled calls only so fast. */
+    public long reclaimedBytesPerSecond(long dataBytes) {
+        return poolBytes(dataBytes) / 8;
+    }
+
     /** The largest request that all members can take at the same time. */
     public long concurrentRequestBytes() {
         return Math.max(SizeLimits.ENTRY_BYTES_MIN, heapBytes / HEAP_PER_CONCURRENT_REQUEST);
@@ -230,7 +235,7 @@ public record HeapPlan(long heapBytes) {
         return workingBytes(takenBytes) / (2 * KIB);
     }
 
-    // Counts of what cannot be weighed in the pool
+    // Counts that apply in addition
 
     /** How many logins may wait for bcrypt, including those whose clients have gone. */
     public long waitingLogins() {
@@ -240,16 +245,6 @@ public record HeapPlan(long heapBytes) {
     /** How many TLS handshakes may run at once. Each is allowed several times what one of the JDK holds. */
     public long handshakes() {
         return heapBytes / (128 * KIB);
-    }
-
-    /** How many other connections may not have sent a request yet. */
-    public long pendingConnections() {
-        return heapBytes / (32 * KIB);
-    }
-
-    /** What the unusually long request heads of those connections may take together. */
-    public long pendingHeadBytes() {
-        return heapBytes / 64;
     }
 
     // Buffers

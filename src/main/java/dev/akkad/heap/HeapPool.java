@@ -134,6 +134,11 @@ public final class HeapPool {
         return other == Budget.LOG && (budget == Budget.WRITES || budget == Budget.LARGE_REQUESTS);
     }
 
+    /** Whether less than half of the budget's minimum is taken. */
+    public boolean isMostlyFree(Budget budget) {
+        return heldBytes(budget) < plan.minimumBytes(budget, dataBytes()) / 2;
+    }
+
     long headroomBytes(Budget budget) {
         return plan.headroomBytes(budget, dataBytes());
     }
@@ -187,7 +192,7 @@ public final class HeapPool {
         }
         if (held.of(BESIDE_WRITE_PATH) > plan.poolBytes(data)) {
             long bytesMax = plan.reclaimedPoolBytes(data);
-            reclaimer.reclaimStalled(BESIDE_WRITE_PATH, () -> held.of(BESIDE_WRITE_PATH) <= bytesMax);
+            reclaimer.reclaimStalled(BESIDE_WRITE_PATH, any -> true, () -> held.of(BESIDE_WRITE_PATH) <= bytesMax);
             if (held.of(LASTING) > plan.poolBytes(data)) {
                 reclaimer.reclaimAny(LASTING, () -> held.of(LASTING) <= bytesMax);
             }

@@ -13,6 +13,12 @@ public final class Holding implements AutoCloseable {
     /** A client that has neither read nor sent for so long gives way to others. */
     public static final int STALL_SECONDS = 5;
 
+    /** No client gets longer, and only after so long does it give way to a client that holds far more. */
+    public static final int STALL_SECONDS_MAX = 60;
+
+    /** A response that its client does not read for so long is dropped, even if nobody needs its memory. */
+    public static final int DOWNLOAD_PATIENCE_SECONDS = 300;
+
     /** The call or connection. */
     public interface Owner {
         long NOT_WAITING = -1;
@@ -22,6 +28,11 @@ public final class Holding implements AutoCloseable {
          * it is {@link #NOT_WAITING}. It is asked in {@link Holder#onSecond}.
          */
         long progress();
+
+        /** After how many seconds without progress the client has stalled. It is asked there too. */
+        default int stallSeconds() {
+            return STALL_SECONDS;
+        }
 
         /** Called there too, after each second in which the client has not advanced. */
         default void onStalled(int seconds) {}
@@ -65,7 +76,8 @@ public final class Holding implements AutoCloseable {
 
     // Written in onSecond only.
     private long progress = Owner.NOT_WAITING;
-    private volatile int stalledSeconds;
+    private volatile int silentSeconds;
+    private volatile boolean isStalled;
 
     Holding(Holder holder, Owner owner) {
         this.holder = holder;
@@ -130,7 +142,11 @@ public final class Holding implements AutoCloseable {
     }
 
     public boolean isStalled() {
-        return stalledSeconds >= STALL_SECONDS;
+        return isStalled;
+    }
+
+    boolean isStalledForLong() {
+        return silentSeconds >= STALL_SECONDS_MAX;
     }
 
     public synchronized boolean isClosed() {
@@ -140,10 +156,11 @@ public final class Holding implements AutoCloseable {
     void onSecond() {
         long before = progress;
         progress = owner.progress();
-        boolean wasStalled = isStalled();
-        int seconds = progress == Owner.NOT_WAITING || progress != before ? 0 : stalledSeconds + 1;
-        stalledSeconds = seconds;
-        if (wasStalled != isStalled()) {
+        int seconds = progress == Owner.NOT_WAITING || progress != before ? 0 : silentSeconds + 1;
+        silentSeconds = seconds;
+        boolean isStalledNow = seconds >= STALL_SECONDS && seconds >= owner.stallSeconds();
+        if (isStalled != isStalledNow) {
+            isStalled = isStalledNow;
             holder.pool.reclaimer.onStallChanged(this);
         }
         if (seconds > 0) {

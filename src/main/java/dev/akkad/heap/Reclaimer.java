@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Decides who gives way when a budget is at its limit. Thread-safe.
  *
  * <ol>
- *   <li>Holdings whose clients have stalled are reclaimed, the longest stall first.
+ *   <li>Holdings whose clients have stalled are reclaimed, the longest stall first. A client that holds far more
+ *       than theirs has to wait longer for that.
  *   <li>A client that holds far less than another gets the budget's headroom. Among the connections of one client, the
  *       same holds for a connection.
  *   <li>When that is used up too, the interruptible holdings of that other are reclaimed, down to the limit. The other
@@ -55,6 +56,9 @@ final class Reclaimer {
     private final Map<Search, Integer> unpaidVisits = new HashMap<>();
 
     private int holders;
+
+    /** In this second. */
+    private long reclaimedBytes;
 
     Reclaimer(HeapPool pool) {
         this.pool = pool;
@@ -100,8 +104,10 @@ final class Reclaimer {
         if (unpaidVisits.merge(kind, -VISITS_PER_REFUSAL, Integer::sum) > 0) {
             return false;
         }
-        // As much as the headroom is freed besides, so that the next requests need no search.
-        reclaimStalled(claim.rivals, () -> claim.fits(-claim.headroom));
+        if (kind.isOutweighed() || reclaimedBytes < pool.plan().reclaimedBytesPerSecond(pool.dataBytes())) {
+            // As much as the headroom is freed besides, so that the next requests need no search.
+            reclaimStalled(claim.rivals, claim::mayTakeFrom, () -> claim.fits(-claim.headroom));
+        }
         heaviest.compute(claim.budget, (budget, former) -> heaviestFor(claim));
         // A burst of writes passes, so nobody is interrupted for what that has taken.
         long passing = pool.takenByWrites(claim.budget);
@@ -122,6 +128,7 @@ final class Reclaimer {
     /** By now other holdings may have stalled, so a search may find more. */
     synchronized void onSecond() {
         unpaidVisits.clear();
+        reclaimedBytes = 0;
     }
 
     /** The heaviest connection of the heaviest client, or else of the asker's own. */
@@ -134,7 +141,7 @@ final class Reclaimer {
 
     /** The last resort, which ends even a download that advances. */
     synchronized void reclaimAny(Set<Budget> budgets, BooleanSupplier isEnough) {
-        reclaimStalled(budgets, isEnough);
+        reclaimStalled(budgets, any -> true, isEnough);
         reclaimHeaviest(
                 budgets,
                 any -> true,
@@ -142,12 +149,12 @@ final class Reclaimer {
                 isEnough);
     }
 
-    synchronized void reclaimStalled(Set<Budget> budgets, BooleanSupplier isEnough) {
+    synchronized void reclaimStalled(Set<Budget> budgets, Predicate<Holding> mayEnd, BooleanSupplier isEnough) {
         for (Holding holding : List.copyOf(stalled)) {
             if (isEnough.getAsBoolean()) {
                 return;
             }
-            if (holding.bytes(budgets) > 0) {
+            if (holding.bytes(budgets) > 0 && mayEnd.test(holding)) {
                 reclaim(holding, Reason.STALLED);
             }
         }
@@ -181,7 +188,9 @@ final class Reclaimer {
 
     private void reclaim(Holding holding, Reason reason) {
         Budget largest = holding.largestBudget();
+        long bytes = holding.bytes(largest);
         if (holding.closeIfOpen()) {
+            reclaimedBytes += bytes;
             reclaims.add(largest, 1);
             holding.owner.onReclaimed(largest, reason);
         }
@@ -267,6 +276,17 @@ final class Reclaimer {
         boolean isOutweighed() {
             Holder heavy = heaviest.get(budget);
             return heavy != null && isOutweighedBy(heavy);
+        }
+
+        /** A leak must not grow at the cost of a client that holds little and has only paused. */
+        boolean mayTakeFrom(Holding stalled) {
+            if (asker == null || stalled.isStalledForLong()) {
+                return true;
+            }
+            Holder other = stalled.holder;
+            return other.client == asker.client
+                    ? !isFarMore(asker.held.of(rivals), other.held.of(rivals))
+                    : !isFarMore(asker.client.held.of(rivals), other.client.held.of(rivals));
         }
 
         /** What no connection holds is weighed as if one client held the whole budget. */

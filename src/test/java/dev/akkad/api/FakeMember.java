@@ -67,7 +67,7 @@ public final class FakeMember implements Member, AutoCloseable {
     /** Called first, on the call's event loop; returns true if it has handled the request. */
     public volatile BiPredicate<Request, Reply<Outcome>> first = (request, reply) -> false;
 
-    final AtomicInteger keepAlives = new AtomicInteger();
+    public final AtomicInteger keepAlives = new AtomicInteger();
     public final Queue<Credentials> callers = new ConcurrentLinkedQueue<>();
     public volatile boolean authEnabled;
 
@@ -76,6 +76,9 @@ public final class FakeMember implements Member, AutoCloseable {
 
     /** While set, requests are kept instead of answered. */
     public volatile boolean silent;
+
+    /** The same for keep-alives. */
+    public volatile boolean keepsRenewals;
 
     private final MemberMeters meters = new MemberMeters();
     private final HeapPool heap;
@@ -148,7 +151,9 @@ public final class FakeMember implements Member, AutoCloseable {
     @Override
     public void keepAlive(long leaseId, Reply<Outcome> reply) {
         keepAlives.incrementAndGet();
-        thread.execute(() -> reply.complete(lessor.apply(leaseId)));
+        if (!keepsRenewals) {
+            thread.execute(() -> reply.complete(lessor.apply(leaseId)));
+        }
     }
 
     @Override

@@ -86,6 +86,22 @@ final class ReclaimerTest {
     }
 
     @Test
+    void aLeakDoesNotGrowAtTheCostOfAClientThatHasOnlyPaused() {
+        TestCall paused = TestCall.on(other);
+        paused.progress = 0;
+        paused.holding.add(Budget.WATCHES, MIB);
+        IntStream.range(0, Holding.STALL_SECONDS_MAX).forEach(second -> other.onSecond());
+
+        TestCall.fill(leak, Budget.WATCHES, STREAM);
+        assertThat(paused.reclaimed).isNull();
+
+        other.onSecond();
+        pool.onSecond();
+        TestCall.fill(leak, Budget.WATCHES, STREAM);
+        assertThat(paused.reclaimed).isEqualTo(Reason.STALLED);
+    }
+
+    @Test
     void aClientThatReadsAgainIsNoLongerStalled() {
         List<TestCall> downloads = List.of(download(leak), download(leak), download(leak));
         pass(Holding.STALL_SECONDS + 1);

@@ -12,12 +12,6 @@ import dev.akkad.machine.request.Request;
  * when that is reclaimed. On the call's event loop, unless a method says otherwise.
  */
 final class CallMemory implements Holding.Owner {
-    /**
-     * A response that its client does not read for so long is ended, even if nobody needs its memory. It is generous,
-     * because Go's client tells of its progress only every few megabytes.
-     */
-    static final int DOWNLOAD_PATIENCE_SECONDS = 300;
-
     /** A call with its stream, its record and a short message, but without its headers. */
     private static final int CALL_BYTES = 1000;
 
@@ -29,6 +23,9 @@ final class CallMemory implements Holding.Owner {
 
     /** A request that lasts is in memory as its message, as its fields, and as the keys that are made of those. */
     private static final int COPIES_OF_LASTING_REQUEST = 3;
+
+    /** Go's client grants a quarter of its window at a time, so one that reads 128 KiB a second never stalls. */
+    private static final int WINDOW_BYTES_PER_SECOND = 512 << 10;
 
     final Holding holding;
     final RequestMemory request;
@@ -55,12 +52,9 @@ final class CallMemory implements Holding.Owner {
 
     /** Returns whether the call goes on. If there is no room for it, it is refused. */
     boolean admit() {
-        long bytes = weigh(transport.headBytes());
-        boolean isAdmitted = holding.take(budget, bytes);
-        if (!isAdmitted && method.policy() == CallPolicy.TXN) {
-            budget = Budget.DELETES; // only its message will tell whether it releases a lock
-            isAdmitted = holding.take(budget, bytes);
-        }
+        Budget granted = method.policy().admit(call.loop().member().heap(), holding, weigh(transport.headBytes()));
+        boolean isAdmitted = granted != null;
+        budget = granted == null ? budget : granted;
         ClientConnection connection = transport.connection();
         if (connection != null && isAdmitted) {
             connection.onCall();
@@ -122,9 +116,21 @@ final class CallMemory implements Holding.Owner {
         return method.handler() instanceof GrpcMethod.Bidi;
     }
 
+    /** A client tells of its progress only when it has read a part of its window, which takes a slow one long. */
+    @Override
+    public int stallSeconds() {
+        int windowSeconds = transport.windowBytes() / WINDOW_BYTES_PER_SECOND;
+        return Math.min(Holding.STALL_SECONDS_MAX, Holding.STALL_SECONDS + (isDispatched ? windowSeconds : 0));
+    }
+
+    /** Counts the input of a paused stream, which its client may send up to its window. */
+    void onBuffered(int change) {
+        holding.add(budget, change);
+    }
+
     @Override
     public void onStalled(int seconds) {
-        if (seconds == DOWNLOAD_PATIENCE_SECONDS && (!isOpenEnded || call.isEnded())) {
+        if (seconds >= Holding.DOWNLOAD_PATIENCE_SECONDS && (!isOpenEnded || call.isEnded())) {
             Budget largest = holding.largestBudget();
             holding.close();
             onReclaimed(largest, Holding.Reason.STALLED);

@@ -1,5 +1,8 @@
 package dev.akkad.api.call;
 
+import org.jspecify.annotations.Nullable;
+import dev.akkad.heap.Holding;
+import dev.akkad.heap.HeapPool;
 import dev.akkad.heap.Budget;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.wire.GrpcCode;
@@ -53,6 +56,18 @@ public enum CallPolicy {
             case LOCK, CAMPAIGN, OBSERVE, HEALTH_WATCH -> Budget.WAITERS;
             case RANGE, PUT, TXN, COMPACT, LEASE_GRANT, LEASE_READ, PROCLAIM, LEADER, ADMINISTRATION -> Budget.CALLS;
         };
+    }
+
+    /**
+     * Takes a call's first bytes, and returns from which budget, or null if there is no room. Only its message will tell
+     * whether a transaction releases a lock, so it may borrow from the deletes while most of their minimum is free.
+     */
+    public @Nullable Budget admit(HeapPool heap, Holding call, long bytes) {
+        if (call.take(budget(), bytes)) {
+            return budget();
+        }
+        boolean mayBorrow = this == TXN && heap.isMostlyFree(Budget.DELETES);
+        return mayBorrow && call.take(Budget.DELETES, bytes) ? Budget.DELETES : null;
     }
 
     /** Whether its calls last for as long as their client likes. */

@@ -25,25 +25,24 @@ public final class ClientConnection implements Holding.Owner {
     /** A channel with its handlers and its codec, whose tables of headers grow with use. */
     private static final int PLAIN_BYTES = 12 << 10;
 
+    /** With BoringSSL, whose own buffers are outside the heap, and a client certificate. */
     private static final int TLS_BYTES = 16 << 10;
-
-    final Holder holder;
 
     private final ClientConnections all;
     private final Channel channel;
-    private final Remote remote;
-    private final int bytes;
+    private volatile Holder holder;
+    private Remote remote;
+    private Holding own;
+    private long bytes = PLAIN_BYTES;
     private long calls;
+    private volatile boolean isRegistered;
 
     ClientConnection(ClientConnections all, Channel channel) {
-        SslHandler ssl = channel.pipeline().get(SslHandler.class);
         this.all = all;
         this.channel = channel;
-        this.remote = Remote.of(
-                channel.remoteAddress(), ssl == null ? null : ssl.engine().getSession());
-        this.bytes = ssl == null ? PLAIN_BYTES : TLS_BYTES;
+        this.remote = Remote.of(channel.remoteAddress(), null);
         this.holder = all.heap.connect(remote.name(), remote.address());
-        channel.attr(KEY).set(this);
+        this.own = holder.hold(this);
     }
 
     /** Null if its port does not count connections. */
@@ -55,12 +54,55 @@ public final class ClientConnection implements Holding.Owner {
         return request.connection() instanceof ConnectionBase base ? of(base.channel()) : null;
     }
 
-    void admit() {
-        if (!holder.hold(this).take(Budget.CONNECTIONS, bytes)) {
+    boolean admit() {
+        if (!own.take(Budget.CONNECTIONS, bytes)) {
             logRefused(Budget.CONNECTIONS);
-            holder.close(); // so that the calls which it has sent already are refused too
-            channel.eventLoop().execute(() -> goAway(EtcdError.TOO_MANY_REQUESTS));
+            holder.close();
+            return false;
         }
+        channel.attr(KEY).set(this);
+        return true;
+    }
+
+    /** Call first on its event loop. */
+    public void onRegistered() {
+        isRegistered = true;
+        all.onRegistered(this, channel);
+    }
+
+    /** Call before its first request. From then on it belongs to the client that its certificate names. */
+    public void onHandshake() {
+        SslHandler ssl = channel.pipeline().get(SslHandler.class);
+        if (ssl == null || bytes == TLS_BYTES || !channel.isOpen()) {
+            return;
+        }
+        Holder unnamed = holder;
+        remote = Remote.of(channel.remoteAddress(), ssl.engine().getSession());
+        bytes = TLS_BYTES;
+        holder = all.heap.connect(remote.name(), remote.address());
+        holdAgain();
+        unnamed.close();
+    }
+
+    private void holdAgain() {
+        own = holder.hold(this);
+        own.add(Budget.CONNECTIONS, bytes);
+    }
+
+    /** Counts a request head that is arriving and is unusually long, or none. Returns false if there is no room. */
+    public boolean holdHead(long headBytes) {
+        long more = headBytes - own.bytes(Budget.ARRIVING);
+        boolean hasRoom = more <= 0 || own.hasRoom(Budget.ARRIVING, more);
+        own.add(Budget.ARRIVING, more);
+        return hasRoom;
+    }
+
+    void onSecond() {
+        holder.onSecond();
+    }
+
+    void onClosed() {
+        holder.close();
     }
 
     public Holding hold(Holding.Owner owner) {
@@ -87,7 +129,7 @@ public final class ClientConnection implements Holding.Owner {
 
     @Override
     public boolean isInterruptible() {
-        return !hasCalls();
+        return isRegistered && !hasCalls();
     }
 
     private boolean hasCalls() {
@@ -99,15 +141,15 @@ public final class ClientConnection implements Holding.Owner {
         channel.eventLoop().execute(() -> {
             if (holder.holdingCount() == 0) {
                 logEnded("connection", largest, reason);
-                goAway(EtcdError.CALL_RECLAIMED);
-            } else { // a call has begun since the decision
-                holder.hold(this).add(Budget.CONNECTIONS, bytes);
+                goAway();
+            } else if (own.isClosed()) { // a call has begun since the decision
+                holdAgain();
             }
         });
     }
 
     /** Over HTTP/2, the client learns why, and that it may repeat the calls that have not been read. */
-    private void goAway(EtcdError reason) {
+    private void goAway() {
         ChannelHandlerContext context = channel.pipeline().context(Http2ConnectionHandler.class);
         if (context != null && context.handler() instanceof Http2ConnectionHandler handler) {
             var unused = handler.encoder()
@@ -116,7 +158,7 @@ public final class ClientConnection implements Holding.Owner {
                             context,
                             handler.connection().remote().lastStreamCreated(),
                             Http2Error.NO_ERROR.code(),
-                            ByteBufUtil.writeAscii(context.alloc(), reason.text()),
+                            ByteBufUtil.writeAscii(context.alloc(), EtcdError.CALL_RECLAIMED.text()),
                             context.newPromise());
         }
         channel.flush();

@@ -23,12 +23,13 @@ public final class ClientConnections {
         this.log = new ReclaimLog(heap);
     }
 
-    /** Call on the channel's loop. If there is no room for it, it is closed. */
-    public void admit(Channel channel) {
-        if (ClientConnection.of(channel) != null) {
-            return; // it has upgraded to HTTP/2
-        }
-        ClientConnection connection = new ClientConnection(this, channel);
+    /** Call on the thread that accepts, before the channel costs more. If the result is false, close it. */
+    public boolean admit(Channel accepted) {
+        return new ClientConnection(this, accepted).admit();
+    }
+
+    /** Call on the connection's loop. */
+    void onRegistered(ClientConnection connection, Channel channel) {
         Set<ClientConnection> open = byLoop.computeIfAbsent(channel.eventLoop(), loop -> {
             checkLater(loop);
             return new LinkedHashSet<>();
@@ -36,9 +37,8 @@ public final class ClientConnections {
         open.add(connection);
         var unused = channel.closeFuture().addListener(closed -> {
             open.remove(connection);
-            connection.holder.close();
+            connection.onClosed();
         });
-        connection.admit();
     }
 
     private void checkLater(EventLoop loop) {
@@ -52,7 +52,7 @@ public final class ClientConnections {
             return;
         }
         checkLater(loop);
-        open.forEach(connection -> connection.holder.onSecond());
+        open.forEach(ClientConnection::onSecond);
         heap.onSecond();
     }
 }

@@ -248,6 +248,11 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     }
 
     @Override
+    public void onBuffered(int change) {
+        memory.onBuffered(change);
+    }
+
+    @Override
     public void onNoLeader() {
         refuse(EtcdError.NO_LEADER);
     }
@@ -485,7 +490,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
 
     /** Ends it with an error now, even if its response is complete and only waits for the client. */
     public void interrupt(EtcdError error) {
-        if (!ended && !isInsideMessage && transport.isWritable()) {
+        if (!ended && !isInsideMessage && !transport.hasUnread()) {
             refuse(error);
         } else {
             abort(error);

@@ -23,6 +23,9 @@ public interface Transport {
         /** The client will send nothing more. */
         void onRequestEnd();
 
+        /** So many more bytes of input wait while the transport is paused, or fewer if it is negative. */
+        default void onBuffered(int change) {}
+
         /** The client has disconnected or read the response; nothing more can be sent. Called once. */
         void onClosed();
     }
@@ -57,6 +60,16 @@ public interface Transport {
      */
     default long progress(boolean awaitsRequest) {
         return Holding.Owner.NOT_WAITING;
+    }
+
+    /** Whether some of what was sent waits for the client, so that an error could not follow at once. */
+    default boolean hasUnread() {
+        return !isWritable();
+    }
+
+    /** How much the client lets the member send ahead of what it has read, or 0 if that is unknown. */
+    default int windowBytes() {
+        return 0;
     }
 
     /** Drops what the client has not read, even after the end. The client gets an error. */

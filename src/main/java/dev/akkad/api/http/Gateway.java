@@ -1,5 +1,7 @@
 package dev.akkad.api.http;
 
+import org.jspecify.annotations.Nullable;
+import dev.akkad.heap.Budget;
 import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
@@ -28,9 +30,18 @@ final class Gateway {
         return path.startsWith(PREFIX) || path.startsWith(OLD_PREFIX);
     }
 
+    private @Nullable GatewayRoute routeOf(String path) {
+        return methods.route(path.startsWith(OLD_PREFIX) ? PREFIX + path.substring(OLD_PREFIX.length()) : path);
+    }
+
+    /** The budget of a request for any path. */
+    Budget budgetOf(String path) {
+        GatewayRoute route = routeOf(path);
+        return route == null ? Budget.CALLS : route.method().policy().budget();
+    }
+
     void handle(HttpServerRequest request, String path) {
-        GatewayRoute route =
-                methods.route(path.startsWith(OLD_PREFIX) ? PREFIX + path.substring(OLD_PREFIX.length()) : path);
+GatewayRoute route = routeOf(path);
         boolean isWebSocket = request.canUpgradeToWebSocket();
         if (route == null) {
             refuse(request, NOT_FOUND);

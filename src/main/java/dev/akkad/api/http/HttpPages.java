@@ -1,5 +1,6 @@
 package dev.akkad.api.http;
 
+import dev.akkad.heap.Budget;
 import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.Loop;
@@ -71,6 +72,10 @@ public final class HttpPages implements Handler<HttpServerRequest> {
         // The client has disconnected: there is nothing to report.
         request.exceptionHandler(gone -> {});
         request.response().exceptionHandler(gone -> {});
+        String path = request.path() == null ? "" : request.path();
+        if (!PageMemory.admit(request, gateway == null ? Budget.CALLS : gateway.budgetOf(path))) {
+            return;
+        }
         if (!isMetricsOnly) {
             String refusal = access.refusal(request);
             if (refusal != null) {
@@ -83,7 +88,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
                 return;
             }
         }
-        route(request, request.path() == null ? "" : request.path());
+        route(request, path);
     }
 
     private void route(HttpServerRequest request, String path) {
@@ -133,7 +138,9 @@ public final class HttpPages implements Handler<HttpServerRequest> {
     }
 
     public static void grpcOnly(HttpServerRequest request) {
-        text(request, NOT_FOUND, "this port serves only gRPC; HTTP is at --listen-client-http-urls\n");
+        if (PageMemory.admit(request, Budget.CALLS)) {
+            text(request, NOT_FOUND, "this port serves only gRPC; HTTP is at --listen-client-http-urls\n");
+        }
     }
 
     /** The gateway ignores certificate names, because they may belong to a proxy: such a client gets an error. */
@@ -242,11 +249,8 @@ public final class HttpPages implements Handler<HttpServerRequest> {
                     .putHeader("Content-Length", Integer.toString(body.length()))
                     .end();
         } else {
-            Future<Void> sent = request.response().end(body);
-            ClientConnection connection = ClientConnection.of(request);
-            if (connection != null) {
-                new UnreadPage(connection).count(body.length(), sent);
-            }
+            PageMemory.countPage(request, body.length());
+            request.response().end(body);
         }
     }
 

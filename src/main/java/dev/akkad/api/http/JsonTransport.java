@@ -86,7 +86,8 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
         channel.listen(transport);
         String timeout = transport.header(TIMEOUT);
         CallPolicy policy = route.method().policy();
-        if (!transport.memory.holding().take(policy.budget(), EXCHANGE_BYTES + channel.headBytes())) {
+        long bytes = EXCHANGE_BYTES + channel.headBytes();
+        if (policy.admit(loop.member().heap(), transport.memory.holding(), bytes) == null) {
             transport.refuse(policy.statusOf(EtcdError.TOO_MANY_REQUESTS));
         } else if (timeout != null && Deadline.millis(timeout) == Deadline.MALFORMED) {
             transport.refuse(new GrpcError(GrpcCode.INVALID_ARGUMENT, "invalid grpc-timeout: " + timeout));

@@ -24,7 +24,8 @@ final class AnswerBuffer {
     /** What every peer accepts (RFC 9113, 4.2). */
     private static final int FRAME_BYTES_MAX = 16_384;
 
-    private static final int ROOM_BYTES = 32 * 1024;
+    private static final int ROOM_BYTES_MIN = 512;
+    private static final int ROOM_BYTES_MAX = 32 * 1024;
     private static final byte DATA = 0;
     private static final byte HEADERS = 1;
     private static final byte END_STREAM = 1;
@@ -46,6 +47,13 @@ final class AnswerBuffer {
     private final ChannelHandlerContext context;
     private @Nullable ByteBuf out;
     private boolean isTableSizeAnnounced;
+
+    /**
+     * The size of the next buffer, which follows what the last one held. One turn may fill thousands, one for each
+     * connection and one after each error, and they all wait for its end.
+     */
+    private int roomBytes = ROOM_BYTES_MIN;
+
     /** The stream whose DATA frame ends the buffer, 0 = none; and where that frame begins. */
     private int openStream;
 
@@ -150,7 +158,7 @@ final class AnswerBuffer {
             buffer = null;
         }
         if (buffer == null) {
-            buffer = context.alloc().directBuffer(Math.max(ROOM_BYTES, bytes));
+            buffer = context.alloc().directBuffer(Math.max(roomBytes, bytes));
             out = buffer;
             openStream = 0;
         }
@@ -177,6 +185,7 @@ final class AnswerBuffer {
         ByteBuf buffer = out;
         out = null;
         if (buffer != null) {
+            roomBytes = Math.max(ROOM_BYTES_MIN, Math.min(ROOM_BYTES_MAX, 4 * buffer.readableBytes()));
             var unused = context.write(buffer, context.voidPromise());
         }
     }

@@ -1,8 +1,11 @@
 package dev.akkad.api.http2;
 
-import dev.akkad.base.PendingConnections;
-import dev.akkad.heap.HeapPlan;
+import dev.akkad.api.call.ClientConnections;
+import dev.akkad.api.call.ClientConnection;
 import io.netty.buffer.ByteBuf;
+import dev.akkad.heap.HeapPool;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.base.PendingConnections;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -14,7 +17,6 @@ import io.netty.handler.codec.http.LastHttpContent;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,17 +35,14 @@ public final class ConnectionLimiter {
     private static final String DECODER = "httpDecoder";
     static final String UPGRADE = "h2c";
 
-    /** More than a handshake or an ordinary request head takes. */
-    private static final int USUAL_HEAD_BYTES = 16 << 10;
-
-    private final long longHeadBytesMax = HeapPlan.ofThisProcess().pendingHeadBytes();
-
-    /** What pending connections have sent beyond the usual. */
-    private final AtomicLong longHeadBytes = new AtomicLong();
+    /** More than a handshake or an ordinary request head takes, which are part of what each connection counts. */
+    private static final int USUAL_HEAD_BYTES = 8 << 10;
 
     private final Limits limits;
     private final Map<EventLoop, PendingClients> byLoop = new ConcurrentHashMap<>();
     private final Map<EventLoop, PendingClients> handshakesByLoop = new ConcurrentHashMap<>();
+
+    private volatile @Nullable ClientConnections counted;
 
     /**
      * The limits of one event loop.
@@ -57,15 +56,10 @@ public final class ConnectionLimiter {
     public record Limits(long timeoutMillis, long graceMillis, int softLimit, int hardLimit, int handshakesMax) {
         private static final int HANDSHAKES_MAX = 16_384;
 
-        private static final int SOFT_LIMIT = 512;
-        private static final int HARD_LIMIT = 4_096;
 
         public static Limits forOneOf(int eventLoops) {
-            HeapPlan plan = HeapPlan.ofThisProcess();
-            int handshakes = (int) Math.min(HANDSHAKES_MAX, plan.handshakes());
-            int hardLimit = (int) Math.min(HARD_LIMIT, plan.pendingConnections() / eventLoops);
-            return new Limits(
-                    TIMEOUT_MILLIS, 1_000, Math.min(SOFT_LIMIT, hardLimit), hardLimit, handshakes / eventLoops);
+            long handshakes = Math.min(HANDSHAKES_MAX, HeapPlan.ofThisProcess().handshakes());
+            return new Limits(TIMEOUT_MILLIS, 1_000, 512, 4_096, (int) handshakes / eventLoops);
         }
 
         Limits ofHandshakes() {
@@ -86,13 +80,24 @@ public final class ConnectionLimiter {
         this.limits = limits;
     }
 
+    /** From now on, connections draw from this heap, and are refused when it has no room. */
+    void countIn(HeapPool heap) {
+        counted = new ClientConnections(heap);
+    }
+
     /** A handler for one listener: every accepted connection passes it before Vert.x sets up its pipeline. */
     ChannelHandler acceptor(boolean isTls) {
         return new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext ctx, Object accepted) {
-                ((Channel) accepted).pipeline().addLast(new Entry(isTls), new FirstBytes());
-                ctx.fireChannelRead(accepted);
+                Channel channel = (Channel) accepted;
+                ClientConnections connections = counted;
+                if (connections == null || connections.admit(channel)) {
+                    channel.pipeline().addLast(new Entry(isTls), new FirstBytes());
+                    ctx.fireChannelRead(accepted);
+                } else {
+                    channel.unsafe().closeForcibly();
+                }
             }
         };
     }
@@ -127,6 +132,7 @@ public final class ConnectionLimiter {
         private final boolean isTls;
         private boolean isAdmitted;
         private boolean isInRequest;
+        private @Nullable ClientConnection connection;
 
         /** Received since the connection became pending. */
         private long headBytes;
@@ -139,30 +145,32 @@ public final class ConnectionLimiter {
 
         @Override
         public void handlerAdded(ChannelHandlerContext ctx) {
+            connection = ClientConnection.of(ctx.channel());
+            if (connection != null) {
+                connection.onRegistered();
+            }
             queue(ctx.channel());
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object bytes) {
+            int size = queue != null && bytes instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
+            ctx.fireChannelRead(bytes);
+            if (queue != null && !holdHead(headBytes + size)) {
+                var unused = ctx.close();
+            }
+        }
+
+        private boolean holdHead(long bytes) {
+            boolean isLong = Math.max(bytes, headBytes) > USUAL_HEAD_BYTES;
+            headBytes = bytes;
+            return !isLong || connection == null || connection.holdHead(bytes);
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext ctx) throws Exception {
             leave(ctx.channel());
             super.channelInactive(ctx);
-        }
-
-        @Override
-        public void channelRead(ChannelHandlerContext ctx, Object bytes) {
-            int size = bytes instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
-            boolean wasPending = queue != null;
-            ctx.fireChannelRead(bytes);
-            if (wasPending && queue != null && countHead(headBytes + size) > longHeadBytesMax) {
-                var unused = ctx.close();
-            }
-        }
-
-        /** Returns the total of all long heads, or 0 if this one is not among them. */
-        private long countHead(long bytes) {
-            long change = Math.max(bytes, USUAL_HEAD_BYTES) - Math.max(headBytes, USUAL_HEAD_BYTES);
-            headBytes = bytes;
-            return change == 0 ? 0 : longHeadBytes.addAndGet(change);
         }
 
         private void queue(Channel channel) {
@@ -181,7 +189,7 @@ public final class ConnectionLimiter {
 
         private void leave(Channel channel) {
             isAdmitted = true;
-            countHead(0);
+            holdHead(0);
             PendingClients left = queue;
             if (left != null) {
                 left.remove(channel);

@@ -42,6 +42,10 @@ import org.jspecify.annotations.Nullable;
 public final class GrpcConnection extends Http2FrameListenerDecorator {
     private static final String GRPC = "application/grpc";
     private static final long LINGER_MILLIS = 1_000;
+
+    /** The fast path closes a stream at once, so its response waits for the socket in no budget. */
+    private static final int UNCOUNTED_BACKLOG_BYTES = 256 << 10;
+
     private static final int REFUSALS_PER_FLUSH = 128;
 
     /** A client that goes on calling without reading so many is cut off. */
@@ -412,6 +416,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         Http2Connection connection = handler.connection();
         Http2RemoteFlowController windows = handler.encoder().flowController();
         if (!answers.takes(size)
+                || context.channel().bytesBeforeWritable() > UNCOUNTED_BACKLOG_BYTES
                 || stream.state() != Http2Stream.State.HALF_CLOSED_REMOTE
                 || connection.goAwaySent()
                 || connection.goAwayReceived()

@@ -124,6 +124,16 @@ final class GrpcExchange implements Transport {
     }
 
     @Override
+    public boolean hasUnread() {
+        return !isGone() && connection.handler().encoder().flowController().hasFlowControlled(stream);
+    }
+
+    @Override
+    public int windowBytes() {
+        return connection.handler().encoder().flowController().initialWindowSize();
+    }
+
+    @Override
     public void drop() {
         reset(Http2Error.INTERNAL_ERROR);
     }
@@ -146,6 +156,7 @@ final class GrpcExchange implements Transport {
         }
         if (isPaused) {
             held.add(data.retain());
+            receiver.onBuffered(size);
             return 0;
         }
         feed(data);
@@ -222,6 +233,9 @@ final class GrpcExchange implements Transport {
         while (!isPaused && !held.isEmpty()) {
             ByteBuf data = held.remove();
             int size = data.readableBytes();
+            if (receiver != null) {
+                receiver.onBuffered(-size);
+            }
             try {
                 feed(data);
             } finally {

@@ -1,5 +1,8 @@
 package dev.akkad.api.http2;
 
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.Vertx;
+import dev.akkad.heap.HeapPool;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -27,11 +30,20 @@ public final class GuardedTransport implements io.vertx.core.transport.Transport
     interface Guarding {
         /** How many listeners have got their guards. */
         int listeners();
+
+        ConnectionLimiter limiter();
     }
 
     public GuardedTransport(ConnectionLimiter limiter, List<Front> fronts) {
         this.limiter = limiter;
         this.fronts = List.copyOf(fronts);
+    }
+
+    /** Makes the connections of a Vert.x that has this transport draw from the heap's pool. Call it before it listens. */
+    public static void countConnections(Vertx vertx, HeapPool heap) {
+        if (((VertxInternal) vertx).transport() instanceof Guarding transport) {
+            transport.limiter().countIn(heap);
+        }
     }
 
     @Override
@@ -73,6 +85,11 @@ public final class GuardedTransport implements io.vertx.core.transport.Transport
 
     private final class Epoll extends EpollTransport implements Guarding {
         @Override
+        public ConnectionLimiter limiter() {
+            return limiter;
+        }
+
+        @Override
         public int listeners() {
             return guarded.get();
         }
@@ -85,6 +102,11 @@ public final class GuardedTransport implements io.vertx.core.transport.Transport
     }
 
     private final class Nio extends NioTransport implements Guarding {
+        @Override
+        public ConnectionLimiter limiter() {
+            return limiter;
+        }
+
         @Override
         public int listeners() {
             return guarded.get();

@@ -27,7 +27,9 @@ public final class KeepAliveStream implements GrpcStream {
     private static final int SLOT_BYTES = 128;
 
     private final GrpcCall call;
-    private final Deque<Slot> slots = new ArrayDeque<>();
+    private final Deque<Slot> slots = new ArrayDeque<>(2);
+    private final Deque<Slot> unsubmitted = new ArrayDeque<>(2);
+    private int submitted;
     private boolean halfClosed;
     private boolean paused;
 
@@ -48,21 +50,30 @@ public final class KeepAliveStream implements GrpcStream {
     @Override
     public void onMessage(byte[] message) throws InvalidProtocolBufferException {
         Slot slot = new Slot(LeaseKeepAliveRequest.parseFrom(message).getID());
-        if (!call.holding().take(Budget.KEEP_ALIVES, SLOT_BYTES)) {
-            call.refuse(EtcdError.TOO_MANY_REQUESTS);
-            return;
-        }
+        call.holding().add(Budget.KEEP_ALIVES, SLOT_BYTES);
         slots.add(slot);
+        unsubmitted.add(slot);
         call.record().trace().onRenewal(slot.leaseId);
-        if (slots.size() >= UNANSWERED_MAX && !paused) {
+        submit();
+        if (!paused && (slots.size() >= UNANSWERED_MAX || !unsubmitted.isEmpty())) {
             paused = true;
             call.pauseRequest();
         }
-        call.member().keepAlive(slot.leaseId, outcome -> call.loop().inbox().execute(() -> onOutcome(slot, outcome)));
+    }
+
+    /** A stream that has been admitted is never refused. While its budget is full, it renews one lease at a time. */
+    private void submit() {
+        while (!unsubmitted.isEmpty() && (submitted == 0 || call.holding().hasRoom(Budget.KEEP_ALIVES, SLOT_BYTES))) {
+            Slot slot = unsubmitted.remove();
+            submitted++;
+            call.member().keepAlive(slot.leaseId, outcome -> call.loop().inbox().execute(() -> onOutcome(slot, outcome)));
+        }
     }
 
     private void onOutcome(Slot slot, Outcome outcome) {
         slot.outcome = outcome;
+        submitted--;
+        submit();
         sendAnswered();
     }
 
@@ -83,7 +94,7 @@ public final class KeepAliveStream implements GrpcStream {
         }
         if (slots.isEmpty() && halfClosed) {
             call.complete();
-        } else if (paused && slots.size() < UNANSWERED_MAX / 2) {
+        } else if (paused && unsubmitted.isEmpty() && slots.size() < UNANSWERED_MAX / 2) {
             paused = false;
             call.resumeRequest();
         }
@@ -116,5 +127,6 @@ public final class KeepAliveStream implements GrpcStream {
     @Override
     public void onEnd() {
         slots.clear();
+        unsubmitted.clear();
     }
 }

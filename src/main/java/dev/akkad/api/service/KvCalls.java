@@ -75,7 +75,7 @@ public final class KvCalls {
         EtcdError refusal = Requests.refusal(txn);
         if (refusal != null) {
             call.refuse(refusal);
-        } else if (call.loop().member().answers().isFull() && Requests.mayReturnManyKeys(txn)) {
+        } else if (Requests.mayReturnManyKeys(txn) && call.loop().member().answers().isFull()) {
             call.refuse(EtcdError.ANSWERS_TOO_LARGE);
         } else {
             Request request = Requests.of(txn);

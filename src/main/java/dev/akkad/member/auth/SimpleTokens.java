@@ -1,5 +1,6 @@
 package dev.akkad.member.auth;
 
+import java.util.HashMap;
 import dev.akkad.heap.Budget;
 import dev.akkad.heap.HeapPlan;
 import dev.akkad.heap.HeapPool;
@@ -95,18 +96,20 @@ public final class SimpleTokens {
     }
 
     /**
-     * A client that logs in for each call leaves its tokens behind. So the user with the most tokens loses those that
-     * were used least recently, and then the next user. A client whose token has expired logs in again.
+     * A client that logs in for each call leaves its tokens behind. So the users with the most tokens lose those that
+     * were used least recently, until all have equally many. A client whose token has expired logs in again.
      */
     private void expireEarly(long count) {
         record Token(String text, String user, long usedAtMillis) {}
-        Map<String, Long> byUser =
-                holders.values().stream().collect(Collectors.groupingBy(holder -> holder.user, Collectors.counting()));
+        record Ranked(String text, int newerOfUser) {}
+        Map<String, Integer> seen = new HashMap<>();
+        List<Ranked> ranked = new ArrayList<>();
         holders.entrySet().stream()
                 .map(entry -> new Token(entry.getKey(), entry.getValue().user, entry.getValue().usedAtMillis))
-                .sorted(Comparator.<Token>comparingLong(token -> -byUser.getOrDefault(token.user(), 0L))
-                        .thenComparingLong(Token::usedAtMillis))
-                .limit(count)
+                .sorted(Comparator.comparingLong(Token::usedAtMillis).reversed())
+                .forEachOrdered(token -> ranked.add(new Ranked(token.text(), seen.merge(token.user(), 1, Integer::sum))));
+        ranked.sort(Comparator.comparingInt(Ranked::newerOfUser));
+        ranked.subList((int) Math.max(0, ranked.size() - count), ranked.size())
                 .forEach(token -> holders.remove(token.text()));
     }
 

@@ -361,7 +361,7 @@ public final class MemberNode implements Member {
     }
 
     private void read(Credentials caller, Request request, Reply<Outcome> reply) {
-        long id = register(PendingRequests.Kind.READ, PendingRead.heapBytes(request), reply);
+        long id = inFlight.admit(waiting(PendingRequests.Kind.READ, PendingRead.heapBytes(request), reply));
         if (id == 0) {
             return;
         }
@@ -393,7 +393,7 @@ public final class MemberNode implements Member {
     }
 
     void keepAlive(Principal caller, long leaseId, Reply<Outcome> reply) {
-        long id = register(PendingRequests.Kind.LEASE, reply);
+        long id = inFlight.admit(waiting(PendingRequests.Kind.LEASE, 0, reply).renewing());
         if (id != 0) {
             member.leaseWork().ask(new LeaseCommand.KeepAlive(id, caller, leaseId, machineState.revision()));
         }
@@ -553,17 +553,11 @@ public final class MemberNode implements Member {
     }
 
     private long register(PendingRequests.Kind kind, Reply<Outcome> reply) {
-        return register(kind, 0, reply);
+        return inFlight.admit(waiting(kind, 0, reply));
     }
 
-    private long register(PendingRequests.Kind kind, int bytes, Reply<Outcome> reply) {
-        if (inFlight.isStopping()) {
-            refuse(reply, EtcdError.STOPPED);
-            return 0;
-        }
-        long id = env.nextId();
-        long now = env.clock().monotonicMillis();
-        return inFlight.pending.admit(new PendingRequests.Waiting(id, kind, now, bytes, reply)) ? id : 0;
+    private PendingRequests.Waiting waiting(PendingRequests.Kind kind, int bytes, Reply<Outcome> reply) {
+        return new PendingRequests.Waiting(env.nextId(), kind, env.clock().monotonicMillis(), bytes, reply);
     }
 
     private void withReaders(long id, Consumer<Readers> use) {

@@ -35,6 +35,15 @@ public final class InFlight {
         return isStopping;
     }
 
+    /** Registers a client's request and returns its id, or refuses it and returns 0. */
+    public long admit(PendingRequests.Waiting waiting) {
+        if (isStopping) {
+            waiting.reply().complete(new Outcome.Refused(EtcdError.STOPPED));
+            return 0;
+        }
+        return pending.admit(waiting) ? waiting.id() : 0;
+    }
+
     public void refuse(long id, EtcdError error) {
         pending.complete(id, new Outcome.Refused(error));
     }

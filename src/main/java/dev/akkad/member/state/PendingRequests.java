@@ -35,6 +35,12 @@ public final class PendingRequests {
     /** A request in the tables and queues, and its call, which stays until the response even if it is cancelled. */
     static final int WAITING_BYTES = 1450;
 
+    /** The same for a keep-alive, whose stream is counted already. */
+    private static final int RENEWAL_BYTES = 400;
+
+    /** A write up to this size counts with its call, so that a flood of large ones does not refuse it. */
+    private static final int SMALL_WRITE_BYTES = 1 << 10;
+
     /** A longer delete counts as any other write. */
     private static final int DELETE_BYTES_MAX = 8 << 10;
 
@@ -60,6 +66,7 @@ public final class PendingRequests {
         private final int bytes;
         private long growthBytes;
         private boolean isDelete;
+        private boolean isRenewal;
         private volatile Reply<Outcome> reply;
         private volatile @Nullable Handed handed;
         private volatile boolean running;
@@ -90,8 +97,14 @@ public final class PendingRequests {
             return this;
         }
 
+        /** Call before it is registered, for a keep-alive. The heap never refuses one, because its stream paces them. */
+        public Waiting renewing() {
+            isRenewal = true;
+            return this;
+        }
+
         private Budget budget() {
-            if (kind == Kind.LEASE) {
+            if (isRenewal) {
                 return Budget.KEEP_ALIVES;
             }
             return isDelete ? Budget.DELETES : Budget.CALLS;
@@ -103,12 +116,12 @@ public final class PendingRequests {
 
         /** The part of its bytes that counts in {@link Budget#WRITES}. */
         private int writeBytes() {
-            return isWrite() && !isDelete ? bytes : 0;
+            return isWrite() && !isDelete && bytes > SMALL_WRITE_BYTES ? bytes : 0;
         }
 
         /** The rest, which counts in its own budget. */
         private int ownBytes() {
-            return WAITING_BYTES + bytes - writeBytes();
+            return isRenewal ? RENEWAL_BYTES : WAITING_BYTES + bytes - writeBytes();
         }
 
         long id() {
@@ -164,7 +177,7 @@ public final class PendingRequests {
     /** Like {@link #register}, for a client's request, which is also refused if the heap has no room for it. */
     public boolean admit(Waiting waiting) {
         // A write may exceed its budget by its own size, so that one of any size is taken while few wait.
-        boolean hasRoom = heap.hasRoom(waiting.budget(), waiting.ownBytes())
+        boolean hasRoom = (waiting.isRenewal || heap.hasRoom(waiting.budget(), waiting.ownBytes()))
                 && (waiting.writeBytes() == 0 || heap.hasRoom(Budget.WRITES, 0));
         if (!hasRoom) {
             waiting.reply().complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));

@@ -1,5 +1,6 @@
 package dev.akkad.api.call;
 
+import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -52,6 +53,7 @@ final class CallMemoryTest {
 
     CallMemoryTest() {
         member.silent = true;
+        member.keepsRenewals = true;
     }
 
     @AfterEach
@@ -75,6 +77,22 @@ final class CallMemoryTest {
                         call(channel, "KV/Txn", txn(RequestOp.newBuilder().setRequestDeleteRange(DELETE))),
                         open(channel, "Lease/LeaseKeepAlive")))
                 .allMatch(admitted -> admitted.error == null);
+    }
+
+    @Test
+    void anOpenKeepAliveStreamRenewsHoweverFullThePoolIs() {
+        TestTransport session = open(channel, "Lease/LeaseKeepAlive");
+        while (open(channel, "Lease/LeaseKeepAlive").error == null) {
+            assertThat(session.error).isNull();
+        }
+
+        for (int id = 1; id <= 20; id++) {
+            Objects.requireNonNull(session.receiver)
+                    .onMessage(LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray());
+        }
+
+        assertThat(session.error).isNull();
+        assertThat(member.keepAlives).hasPositiveValue();
     }
 
     @Test
@@ -112,7 +130,7 @@ final class CallMemoryTest {
         TestTransport download = call(channel, "KV/Range", GET);
         for (int i = 0; i < 3; i++) {
             download.bytesRead++;
-            pass(CallMemory.DOWNLOAD_PATIENCE_SECONDS);
+            pass(Holding.DOWNLOAD_PATIENCE_SECONDS);
         }
         assertThat(download.isDropped).isFalse();
         assertThat(member.answers().heldBytes()).isPositive();
@@ -162,8 +180,11 @@ final class CallMemoryTest {
         EmbeddedChannel opened = new EmbeddedChannel();
         opened.freezeTime();
         channels.add(opened);
-        connections.admit(opened);
-        opened.runPendingTasks();
+        if (connections.admit(opened)) {
+            Objects.requireNonNull(ClientConnection.of(opened)).onRegistered();
+        } else {
+            var unused = opened.close();
+        }
         return opened;
     }
 

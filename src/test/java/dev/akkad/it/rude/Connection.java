@@ -11,6 +11,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
@@ -36,7 +37,8 @@ final class Connection implements AutoCloseable {
     Connection(ClusterMember member, String from, String token, Outcomes outcomes) {
         this.token = token;
         this.outcomes = outcomes;
-        this.channel = NettyChannelBuilder.forAddress(new InetSocketAddress("127.0.0.1", member.clientPort()))
+        InetSocketAddress port = new InetSocketAddress(InetAddress.getLoopbackAddress(), member.clientPort());
+        this.channel = NettyChannelBuilder.forAddress(port)
                 .localSocketPicker(new NettyChannelBuilder.LocalSocketPicker() {
                     @Override
                     public SocketAddress createSocketAddress(SocketAddress remote, Attributes attributes) {
