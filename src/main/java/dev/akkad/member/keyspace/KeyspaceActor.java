@@ -51,6 +51,7 @@ import dev.akkad.store.records.CheckpointStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -94,7 +95,11 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             ActorRef<CheckCommand> checks,
             Supervision supervision) {}
 
-    /** State shared with other actors; survives restarts. */
+    /**
+     * State shared with other actors; survives restarts.
+     *
+     * @param fillsAVoter whether a machine's data are near the limit of the smallest voter's heap
+     */
     public record Shared(
             MemberEnvironment env,
             RaftState raftState,
@@ -102,7 +107,8 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
             InFlight inFlight,
             Identities identities,
             StartupGate opening,
-            MaintenanceQueues maintenance) {}
+            MaintenanceQueues maintenance,
+            Predicate<Machine> fillsAVoter) {}
 
     private final MemberSettings settings;
     private final MutableMachineState machineState;

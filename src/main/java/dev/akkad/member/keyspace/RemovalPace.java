@@ -6,6 +6,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.store.records.CheckpointStore;
+import java.util.function.Predicate;
 
 /** Weighs the removal of compacted revisions against the reads that still need them, and against further entries. */
 final class RemovalPace {
@@ -16,6 +17,7 @@ final class RemovalPace {
     private final MachineState machineState;
     private final ReadPins pins;
     private final Machine machine;
+    private final Predicate<Machine> fillsAVoter;
 
     /** The least that the data have taken since no removal was due. */
     private long lowestBytes;
@@ -25,18 +27,26 @@ final class RemovalPace {
         this.machineState = shared.machineState();
         this.pins = shared.inFlight().pins;
         this.machine = machine;
+        this.fillsAVoter = shared.fillsAVoter();
         this.lowestBytes = machine.heap().bytes();
     }
 
     /** How far running reads let a compaction at {@code wanted} remove now. */
     long removableUpTo(long wanted) {
         long holdMillis = env.settings().limits().heap().compactionHold().toMillis();
-        if (machineState.spaceLow()
-                || !machine.alarms().isEmpty()
-                || env.heap().plan().isNearLimit(machine.heap().bytes())) {
+        if (isShortOfDisk() || isShortOfHeap()) {
             holdMillis = isUrgent() ? 0 : Math.min(holdMillis, SHORTAGE_HOLD_MILLIS);
         }
         return pins.removableUpTo(wanted, env.clock().monotonicMillis(), risksAlarm() ? 0 : holdMillis);
+    }
+
+    private boolean isShortOfDisk() {
+        return machineState.spaceLow() || !machine.alarms().isEmpty();
+    }
+
+    /** A member admits writes as if its data were in the smallest voter's heap, however large its own is. */
+    private boolean isShortOfHeap() {
+        return env.heap().plan().isNearLimit(machine.heap().bytes()) || fillsAVoter.test(machine);
     }
 
     /** An alarm stays until somebody disarms it, so no read may cause one. */

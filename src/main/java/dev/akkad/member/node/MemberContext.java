@@ -1,6 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.heap.HeapPool;
+import dev.akkad.machine.Machine;
 import dev.akkad.member.Clock;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.Credentials;
@@ -88,7 +89,13 @@ public record MemberContext(
     }
 
     public KeyspaceActor.Shared forKeyspace() {
-        return new KeyspaceActor.Shared(env, raftState, machineState, inFlight, identities, opening, maintenance);
+        return new KeyspaceActor.Shared(
+                env, raftState, machineState, inFlight, identities, opening, maintenance, this::fillsAVoter);
+    }
+
+    private boolean fillsAVoter(Machine machine) {
+        return VoterHeaps.of(env, peerState, machine.members())
+                .isNearLimit(machine.heap().bytes());
     }
 
     public LeaseManager.Shared forLeases() {

@@ -39,6 +39,11 @@ record VoterHeaps(List<PeerHeap> heaps, int members, boolean areUpgraded, long a
         return new VoterHeaps(heaps, Math.max(1, members.size()), areUpgraded, now);
     }
 
+    /** Whether data of this size on this member would soon make it refuse writes, for the sake of some voter. */
+    boolean isNearLimit(long ownBytes) {
+        return heaps.stream().anyMatch(heap -> heap.plan().isNearLimit(ownBytes));
+    }
+
     /** The one with the least room; null if no voter is heard. */
     @Nullable
     PeerHeap fullest(long ownBytes) {

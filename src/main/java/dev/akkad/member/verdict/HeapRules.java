@@ -6,6 +6,7 @@ import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.verdict.Finding.Advice;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,10 +19,14 @@ record HeapRules(ClusterView seen) {
     private static final int HISTORY_SHARE_MIN = 50;
 
     List<Optional<Finding>> findings() {
+        return List.of(ownHeaps(), smallestVoter());
+    }
+
+    private Optional<Finding> ownHeaps() {
         List<MemberView> members = seen.reporting(
                 report -> report.heapBytes() > 0 && report.heapPlan().isNearLimit(report.heapDataBytes()));
         if (members.isEmpty()) {
-            return List.of();
+            return Optional.empty();
         }
         List<MemberView> limiting = members.stream()
                 .filter(member -> member.isVoter() && seen.own().enforcesHeap())
@@ -36,13 +41,47 @@ record HeapRules(ClusterView seen) {
                 ? "The heap of " + Words.names(members) + " is nearly full. " + consequence
                 : "The heap of " + Words.names(full) + " is full. Puts are refused; reads and deletes work.";
         Finding.Kind kind = full.isEmpty() ? Finding.Kind.HEAP_NEARLY_FULL : Finding.Kind.HEAP_FULL;
-        return List.of(Optional.of(new Finding(
+        return Optional.of(new Finding(
                 kind,
                 headline,
                 0,
                 members,
                 members.stream().map(HeapRules::usage).toList(),
-                advice(members))));
+                advice(members)));
+    }
+
+    /**
+     * A member admits writes as if its own data were in the smallest voter's heap. So it may refuse them while that
+     * voter, which has finished a compaction sooner, has room again.
+     */
+    private Optional<Finding> smallestVoter() {
+        MemberView smallest =
+                seen.members(member -> member.isVoter() && member.reports(own -> own.heapBytes() > 0)).stream()
+                        .min(Comparator.comparingLong(
+                                member -> member.reported().heapBytes()))
+                        .orElse(null);
+        if (smallest == null || smallest.reports(HeapRules::isAtLimit)) {
+            return Optional.empty();
+        }
+        long limit = smallest.reported().heapPlan().limitBytes();
+        List<MemberView> refusing = seen.reporting(
+                report -> report.enforcesHeap() && report.heapDataBytes() >= AT_LIMIT * limit && !isAtLimit(report));
+        if (refusing.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Finding.about(
+                refusing,
+                Finding.Kind.HEAP_FULL,
+                Words.subject(refusing, "refuses", "refuse") + " puts: the data there would not fit into the heap of "
+                        + smallest.name() + ".",
+                member -> "Keys, history and leases take %s on %s; the heap of %s allows them %s."
+                        .formatted(
+                                ByteCounts.text(member.reported().heapDataBytes()),
+                                member.name(),
+                                smallest.name(),
+                                ByteCounts.text(limit)),
+                Advice.of("After a compaction this passes, because running reads delay it for at most 30 s."),
+                restartAdvice(List.of(smallest), largestData(refusing))));
     }
 
     private static boolean isAtLimit(MemberReport report) {
@@ -59,13 +98,21 @@ record HeapRules(ClusterView seen) {
                         ByteCounts.text(report.heapPlan().limitBytes()));
     }
 
-    private List<Advice> advice(List<MemberView> members) {
-        long dataBytes = members.stream()
+    private static long largestData(List<MemberView> members) {
+        return members.stream()
                 .mapToLong(member -> member.reported().heapDataBytes())
                 .reduce(0, Math::max);
+    }
+
+    private static Advice restartAdvice(List<MemberView> members, long dataBytes) {
+        return Advice.of("Restart " + Words.names(members) + (members.size() > 1 ? ", one at a time," : "") + " with "
+                + HeapPlan.advisedOption(dataBytes) + " in AKKAD_JAVA_OPTS, and twice as much memory.");
+    }
+
+    private List<Advice> advice(List<MemberView> members) {
+        long dataBytes = largestData(members);
         List<Advice> advice = new ArrayList<>();
-        advice.add(Advice.of("Restart " + Words.names(members) + (members.size() > 1 ? ", one at a time," : "")
-                + " with " + HeapPlan.advisedOption(dataBytes) + " in AKKAD_JAVA_OPTS, and twice as much memory."));
+        advice.add(restartAdvice(members, dataBytes));
         if (seen.mode() != StandbyState.Mode.SERVING) {
             return advice;
         }

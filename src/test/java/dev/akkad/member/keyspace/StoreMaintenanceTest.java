@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.HeapPlan;
 import dev.akkad.heap.ReadPins;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
+import dev.akkad.member.ManualClock;
 import dev.akkad.member.MemberContexts;
+import dev.akkad.member.codec.SampleReports;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -31,11 +36,13 @@ import dev.akkad.store.memory.DiskListener;
 import dev.akkad.wire.EntryCodec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A keyspace whose hash reader and store writer work only when the test lets them. */
 final class StoreMaintenanceTest {
-    private final MemberContext member = MemberContexts.of(1, List.of());
+    private final ManualClock clock = new ManualClock();
+    private final MemberContext member = MemberContexts.of(1, List.of(), clock);
     private final ReaderQueue hashes = new ReaderQueue();
     private final BehaviorTestKit<Reader.Command> hasher = BehaviorTestKit.create(hashes.reader(member.forReaders()));
     private final TestInbox<ReclaimCommand> reclaimer = TestInbox.create();
@@ -168,6 +175,29 @@ final class StoreMaintenanceTest {
         writeStore();
 
         assertThat(reclaimer.getAllReceived()).containsExactly(ReclaimCommand.Reclaim.INSTANCE);
+    }
+
+    @Test
+    void aReadHoldsACompactionOnlyBrieflyIfTheDataFillASmallerVotersHeap() {
+        machine.bootstrapMembers(List.of(new MemberRecord(2, "m2", List.of("http://m2"), List.of(), false)));
+        HeapPlan small = new HeapPlan(1 << 20);
+        while (!small.isNearLimit(machine.heap().bytes())) {
+            apply(new Request.Put(Bytes.utf8(index + "k".repeat(1000)), Bytes.EMPTY, 0, false, false, false));
+        }
+        ReadPins.Pin pin = member.inFlight().pins.pin().hold(machine.revision());
+        overwriteAndCompact();
+        hashOne();
+
+        clock.pass(30_000);
+        keyspace.run(StoreMaintenance.CompactSome.INSTANCE);
+        assertThat(pin.isHeld()).as("while the other voter's heap is unknown").isTrue();
+
+        long now = clock.monotonicMillis();
+        member.peerState().protocols.told(2, Protocol.CURRENT.number());
+        member.peerState().connections.heard(2, now);
+        member.peerState().reports.told(2, SampleReports.of(Map.of("heapBytes", small.heapBytes())), now);
+        keyspace.run(StoreMaintenance.CompactSome.INSTANCE);
+        assertThat(pin.isHeld()).isFalse();
     }
 
     @Test

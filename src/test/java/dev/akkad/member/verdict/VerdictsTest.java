@@ -336,6 +336,23 @@ final class VerdictsTest {
     }
 
     @Test
+    void aMemberThatRefusesForTheSakeOfASmallerHeapIsNamed() {
+        long limit = new HeapPlan(64 << 20).limitBytes();
+        m1.set("enforcesHeap", true).set("heapBytes", 256 << 20).set("heapDataBytes", limit / 2);
+        m2.set("heapBytes", 64 << 20).set("heapDataBytes", limit / 10);
+        says(Kind.HEALTHY, "3 of 3");
+
+        m1.set("heapDataBytes", limit);
+        says(Kind.HEAP_FULL, "m1 refuses puts", "heap of m2", "Restart m2 with -Xmx");
+
+        m2.set("heapDataBytes", limit);
+        assertThat(findings()).containsExactly(says(Kind.HEAP_FULL, "The heap of m2 is full"));
+
+        m2.set("heapDataBytes", limit / 10).isVoter = false;
+        says(Kind.HEALTHY, "m2 is the leader");
+    }
+
+    @Test
     void aFillingHeapNamesTheOptionThatWouldDo() {
         long limit = new HeapPlan(256 << 20).limitBytes();
         m1.set("enforcesHeap", true);
