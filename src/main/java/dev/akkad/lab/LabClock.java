@@ -31,4 +31,9 @@ final class LabClock implements Clock {
     public long wallMillis() {
         return real.wallMillis() + aheadMillis.get();
     }
+
+    @Override
+    public long threadBusyNanos() {
+        return real.threadBusyNanos();
+    }
 }

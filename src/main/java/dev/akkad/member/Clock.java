@@ -12,4 +12,12 @@ public interface Clock {
 
     /** Milliseconds since 1970. */
     long wallMillis();
+
+    /**
+     * For how many nanoseconds the calling thread has run or waited for a processor in its life. It is 0 where that is
+     * unknown, and in a simulation, where computing takes no time. It costs a few system calls.
+     */
+    default long threadBusyNanos() {
+        return 0;
+    }
 }

@@ -38,7 +38,7 @@ public final class JournalMeter implements JournalLogs.WriteListener {
         meters.journalWrites.add(encodingNanos + nanos);
         meters.journalSyncs.add(nanos);
         long now = env.clock().monotonicNanos();
-        meters.recentSyncs.add(now, nanos);
+        meters.recentSyncs.add(now, Math.min(nanos, meters.diskTime.end(now, env.clock()::threadBusyNanos)));
         env.meters().pauses().note("journal write", now, nanos);
     }
 }

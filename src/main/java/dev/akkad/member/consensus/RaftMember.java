@@ -210,6 +210,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.barriers = new BarrierSchedule(env, machineState);
         this.slowDisk = new SlowDiskDetector(
                 env.clock(),
+                env.meters().raft().diskTime,
                 settings.timing().tick().multipliedBy(settings.timing().heartbeatTicks()));
         this.recovery = new RecoveryRead(env, raft);
         this.ticker = new TickCounter(
@@ -451,6 +452,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         if (writes.isDue()) { // after the appends, which have the longer way
             WriteQueue.Write write = writes.begin();
             env.meters().raft().journalEntries.add(write.entries());
+            env.meters().raft().diskTime.begin(env.clock().monotonicNanos());
             journal.tell(new JournalCommand.Persist(write.sequence(), write.events(), journalReplies));
         } else if (writes.isIdle()) {
             barriers.written();

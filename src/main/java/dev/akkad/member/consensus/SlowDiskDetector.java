@@ -1,6 +1,7 @@
 package dev.akkad.member.consensus;
 
 import dev.akkad.member.Clock;
+import dev.akkad.member.meter.DiskTime;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import java.time.Duration;
@@ -11,14 +12,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Decides whether this member's disk is slower than the majority's, by timing one entry after another. */
+/**
+ * Decides whether this member's disk is slower than the majority's, by timing one entry after another. Only the
+ * {@link DiskTime} counts: a member that lacks a processor is late too, but running ahead would not help it.
+ */
 final class SlowDiskDetector {
     private static final Logger LOG = LoggerFactory.getLogger(SlowDiskDetector.class);
 
     /** An equal disk is late by up to one sync, when the entry just misses the previous one. */
     private static final int SLOWER_FACTOR = 2;
 
-    private static final long WAIT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(3);
+    private static final long WAIT_NANOS_MIN = DiskTime.QUICK_NANOS;
     private static final long PROOF_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** Waits are forgotten at this fraction of the time that passes. */
@@ -27,6 +31,7 @@ final class SlowDiskDetector {
     private static final long HOLD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Clock clock;
+    private final DiskTime disk;
     private final long turnNanosMax;
     private long lastTurnNanos;
 
@@ -34,15 +39,17 @@ final class SlowDiskDetector {
     private long timed;
 
     private long appendedNanos;
+    private long diskNanosAtAppend;
     private OptionalLong committedNanos = OptionalLong.empty();
     private long waitedNanos;
     private long lastWaitNanos;
     private long provenNanos;
     private boolean isSlow;
 
-    SlowDiskDetector(Clock clock, Duration heartbeat) {
+    SlowDiskDetector(Clock clock, DiskTime disk, Duration heartbeat) {
         this.turnNanosMax = 2 * heartbeat.toNanos();
         this.clock = clock;
+        this.disk = disk;
         this.lastWaitNanos = clock.monotonicNanos();
     }
 
@@ -65,6 +72,7 @@ final class SlowDiskDetector {
         if (timed == 0 && raft.lastIndex() > Math.max(raft.durable(), raft.committed())) {
             timed = raft.lastIndex();
             appendedNanos = now;
+            diskNanosAtAppend = disk.totalNanos();
             committedNanos = OptionalLong.empty();
         }
         isSlow = isSlow && now - provenNanos < HOLD_NANOS;
@@ -82,8 +90,10 @@ final class SlowDiskDetector {
 
     private void waitedSince(long committed) {
         long now = clock.monotonicNanos();
-        long wait = now - committed;
-        if (wait > Math.max(WAIT_NANOS_MIN, SLOWER_FACTOR * (committed - appendedNanos))) {
+        long majorityTook = committed - appendedNanos;
+        long diskTook = Math.min(now - appendedNanos, disk.totalNanos() - diskNanosAtAppend);
+        long wait = diskTook - majorityTook;
+        if (wait > Math.max(WAIT_NANOS_MIN, SLOWER_FACTOR * majorityTook)) {
             waitedNanos = Math.min(PROOF_NANOS, Math.max(0, waitedNanos - (now - lastWaitNanos) / FORGETTING) + wait);
             lastWaitNanos = now;
             if (waitedNanos == PROOF_NANOS) {

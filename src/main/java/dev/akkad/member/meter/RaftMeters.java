@@ -30,8 +30,10 @@ public final class RaftMeters {
     /** Synced journal writes, without the time for encoding. */
     public final Distribution journalSyncs = Distribution.doubling(1_000_000, 14);
 
-    /** The same, of the last minute. */
+    /** The same, of the last minute, and without the time spent computing or waiting for a processor. */
     public final RecentDurations recentSyncs = new RecentDurations();
+
+    public final DiskTime diskTime = new DiskTime();
 
     /** Proposals that timed out, or whose client gave up. */
     public final LongAdder proposalsFailed = new LongAdder();

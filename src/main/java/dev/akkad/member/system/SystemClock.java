@@ -19,4 +19,9 @@ public final class SystemClock implements Clock {
     public long monotonicNanos() {
         return System.nanoTime();
     }
+
+    @Override
+    public long threadBusyNanos() {
+        return ThreadTimes.busyNanos(ThreadTimes.SCHEDSTAT);
+    }
 }

@@ -3,7 +3,10 @@ package dev.akkad.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.LoggedLines;
+import dev.akkad.member.ManualClock;
 import dev.akkad.member.MemberContexts;
+import dev.akkad.member.meter.RaftMeters;
+import dev.akkad.member.state.MemberEnvironment;
 import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
@@ -23,5 +26,18 @@ final class JournalMeterTest {
 
         meter.written(100, Duration.ofMillis(1001).toNanos());
         assertThat(lines.all()).containsExactly("slow fdatasync [took=\"PT1.001S\", expected-duration=\"PT1S\"]");
+    }
+
+    @Test
+    void theVerdictSeesOnlyTheWaitForTheDisk() {
+        ManualClock clock = new ManualClock();
+        MemberEnvironment env = MemberContexts.of(1, new ArrayList<>(), clock).env();
+        RaftMeters meters = env.meters().raft();
+
+        meters.diskTime.begin(clock.monotonicNanos());
+        clock.passBusy(500);
+        new JournalMeter(env).written(100, Duration.ofMillis(500).toNanos());
+
+        assertThat(meters.recentSyncs.percentile99(clock.monotonicNanos())).isZero();
     }
 }
