@@ -122,6 +122,11 @@ public record MemberReport(
         return storeStuckMillis >= STORE_STUCK_MILLIS;
     }
 
+    /** For how long it has been on one step of applying or storing entries that are committed. */
+    public long busyMillis() {
+        return Math.max(applied < committed ? stuckMillis : 0, storeStuckMillis);
+    }
+
     /** Whether its release sends all that the verdict needs. */
     public boolean complete() {
         return uptimeMillis > 0;

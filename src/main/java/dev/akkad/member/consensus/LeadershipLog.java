@@ -19,6 +19,7 @@ final class LeadershipLog {
     private final CommitStall stall;
     private boolean sendsHeartbeats;
     private boolean isStalled;
+    private boolean isWaitShared;
     private long lastTickMillis;
     private long leaderTerm;
     /** The term in which a leader has asked this member to succeed it. */
@@ -83,11 +84,17 @@ final class LeadershipLog {
         LOG.info("the store is still loading; transferring leadership to {}", Long.toHexString(heir));
     }
 
-    void storeStuck(long heir) {
-        env.meters().raft().elections.unplanned(leaderTerm + 1);
-        LOG.warn(
-                "store has made no progress for a request timeout; transferring leadership to {}",
-                Long.toHexString(heir));
+    void storeJudged(StoreLag.Decision decision) {
+        if (decision instanceof StoreLag.Yield stuck) {
+            env.meters().raft().elections.unplanned(leaderTerm + 1);
+            LOG.warn(
+                    "store has made no progress for a request timeout; transferring leadership to {}",
+                    Long.toHexString(stuck.to()));
+        } else if (decision == StoreLag.Stay.OTHERS_BUSY_TOO && !isWaitShared) {
+            LOG.warn(
+                    "store has been busy for a request timeout, as have those of the other voters; keeping leadership");
+        }
+        isWaitShared = decision == StoreLag.Stay.OTHERS_BUSY_TOO;
     }
 
     /** @param previous the leader before, 0 = none */

@@ -6,9 +6,11 @@ import dev.akkad.member.meter.Drops;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.state.PeerReports;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -16,7 +18,7 @@ import java.util.List;
  *
  * <p>Above {@link #HIGH} times {@code logBytesMax}, this member's own clients are throttled. Above
  * {@link QueueLimits#LOG_FULL} times, entries from peers are dropped as if the network had lost them: a leader resends
- * its appends, and a forwarded write times out, as in etcd. A leader whose store is stalled transfers leadership.
+ * its appends, and a forwarded write times out, as in etcd. {@link StoreLag} decides when a leader gives way.
  *
  * <p>A replica with a full disk ignores the leader, heartbeats included. The leader then sends it nothing large, and
  * its clients see that it has no leader.
@@ -25,21 +27,20 @@ public final class LogPressure {
     /** Throttling starts at this multiple of the size at which the log is compacted. */
     static final int HIGH = 4;
 
-    private static final int DOUBLINGS_MAX = 4;
-
     private final MemberEnvironment env;
     private final MachineState machineState;
     private final MemberSettings.Limits limits;
+    private final PeerReports reports;
+    private final StoreLag storeLag;
     private long admittedAt;
-    private int handOvers;
-    private long stored;
-    private long movedAtMillis;
 
-    LogPressure(MemberEnvironment env, MachineState machineState) {
+    LogPressure(MemberEnvironment env, MachineState machineState, PeerReports reports) {
         this.env = env;
         this.machineState = machineState;
         this.limits = env.settings().limits();
-        this.movedAtMillis = env.clock().monotonicMillis();
+        this.reports = reports;
+        this.storeLag = new StoreLag(
+                env.settings().timing().requestTimeout(), env.clock().monotonicMillis());
     }
 
     /** Whether the log and the pending writes leave no memory for another write. Thread-safe. */
@@ -109,39 +110,37 @@ public final class LogPressure {
         return message instanceof Message.ForwardedProposal && machineState.durableIndex() < raft.lastIndex();
     }
 
-    /**
-     * The member to transfer leadership to now, 0 = none. A leader transfers when its store has blocked clients for a
-     * request timeout. The wait doubles each time, because all stores may be equally slow. Call once per tick.
-     */
-    long successor(Raft raft, long nowMillis) {
+    /** Whether to transfer the leadership now. Call once per tick. */
+    StoreLag.Decision leadership(Raft raft, long nowMillis) {
         long durable = machineState.durableIndex();
-        boolean isHeldUp = machineState.store() != null
-                && durable < raft.released()
-                && (machineState.appliedIndex() < raft.released() || isAbove(HIGH, raft));
-        if (!isHeldUp) {
-            handOvers = 0;
+        boolean isBehind = machineState.store() != null && durable < raft.released();
+        boolean keepsClientsWaiting = machineState.appliedIndex() < raft.released() || isAbove(HIGH, raft);
+        if (isBehind && keepsClientsWaiting) {
+            return storeLag.heldUp(durable, successors(raft), nowMillis);
         }
-        if (!isHeldUp || durable != stored) {
-            stored = durable;
-            movedAtMillis = nowMillis;
-        }
-        long patience = env.settings().timing().requestTimeout().toMillis() << handOvers;
-        boolean isStuck = nowMillis - movedAtMillis > patience;
-        long next = isStuck && raft.isReadyForChange() ? nextInRing(raft) : 0;
-        if (next != 0) {
-            handOvers = Math.min(handOvers + 1, DOUBLINGS_MAX);
-            movedAtMillis = nowMillis;
-        }
-        return next;
+        storeLag.keepsUp(nowMillis);
+        return StoreLag.Stay.WITHIN_PATIENCE;
     }
 
-    /** It is unknown whose store works. Going round in ID order keeps two stalled members from trading leadership. */
-    private static long nextInRing(Raft raft) {
-        List<Long> able = raft.membership().voters().stream()
+    /** They go round in the order of their ids, which keeps two stalled members from trading leadership. */
+    private List<StoreLag.Voter> successors(Raft raft) {
+        if (!raft.isReadyForChange()) {
+            return List.of();
+        }
+        return raft.membership().voters().stream()
                 .filter(id -> id != raft.id() && raft.recentlyActive(id) && raft.matchIndex(id) >= raft.committed())
                 .filter(id -> !raft.isLoading(id))
+                .sorted(Comparator.comparing(id -> id < raft.id()))
+                .map(this::voter)
                 .toList();
-        return able.stream().filter(id -> id > raft.id()).findFirst().orElse(able.isEmpty() ? 0 : able.get(0));
+    }
+
+    private StoreLag.Voter voter(long id) {
+        PeerReports.Received last = reports.of(id);
+        if (last == null) {
+            return new StoreLag.Voter(id, 0, 0);
+        }
+        return new StoreLag.Voter(id, last.atMillis(), last.report().busyMillis());
     }
 
     private boolean isAbove(int multiple, Raft raft) {

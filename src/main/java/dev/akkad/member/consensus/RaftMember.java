@@ -194,7 +194,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.outbox = Outbox.of(env, shared.peerState());
         this.keyspace = new KeyspaceLink(machineState, guardian, raft, applied, this::stepIfAny);
         this.writes = new WriteQueue(settings.limits().queues().journalWriteBytes());
-        this.pressure = new LogPressure(env, machineState);
+        this.pressure = new LogPressure(env, machineState, shared.peerState().reports);
         this.proposer = new Proposer(shared, pressure, context.getSelf(), raft, this::stepIfAny);
         this.replicas = new Replicas(raft, shared.peerState().replicas);
         this.trimmer = new LogTrimmer(settings.limits(), settings.timing(), replicas::contains, env.heap());
@@ -349,10 +349,10 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         proposer.resume();
         rounds.tick(now, inFlight.pending::isWaiting);
         drainReads();
-        long successor = pressure.successor(raft, now);
-        if (successor != 0) {
-            leadership.storeStuck(successor);
-            perform(raft.step(new Input.TransferLeadership(successor)));
+        StoreLag.Decision decision = pressure.leadership(raft, now);
+        leadership.storeJudged(decision);
+        if (decision instanceof StoreLag.Yield stuck) {
+            perform(raft.step(new Input.TransferLeadership(stuck.to())));
         }
         return settle();
     }

@@ -10,7 +10,7 @@
  *   <li>A read: {@code ReadRounds} shares one ReadIndex round among all waiting reads.
  *   <li>Other actors know of the core only what {@code RaftViewPublisher} publishes at the end of a turn.
  *   <li>The log is never compacted past the store's durable index ({@code LogTrimmer}), and its memory is bounded
- *       ({@code LogPressure}).
+ *       ({@code LogPressure}). A leader whose store alone stands still gives way ({@code StoreLag}).
  *   <li>{@code SnapshotSenders} starts the transfers of {@code member.snapshot}, and keeps the entries that follow
  *       them.
  *   <li>A member that has lost acknowledged data exits ({@code FoundingCheck}, {@code LogLossDetector}).

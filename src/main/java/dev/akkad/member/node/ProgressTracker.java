@@ -1,5 +1,6 @@
 package dev.akkad.member.node;
 
+import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.state.LogTail;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.RaftView;
@@ -20,7 +21,11 @@ final class ProgressTracker {
     private static final long ECHO_MILLIS = 500;
 
     /** As in {@link MemberReport}. @param fullBudgetMillis for how long some budget of the heap has been full */
-    record Waits(long stuckMillis, long storeStuckMillis, long slowWatchersMillis, long fullBudgetMillis) {}
+    record Waits(long stuckMillis, long storeStuckMillis, long slowWatchersMillis, long fullBudgetMillis) {
+        boolean isLong() {
+            return Math.max(stuckMillis, storeStuckMillis) >= MemberReport.STUCK_MILLIS;
+        }
+    }
 
     /** For how long work has been pending at one position. */
     private static final class Wait {
@@ -50,12 +55,12 @@ final class ProgressTracker {
     }
 
     /** Call once a second. */
-    synchronized void round() {
+    synchronized Waits round() {
         committedByRound.put(member.env().clock().monotonicMillis(), committed());
         if (committedByRound.size() > ROUNDS_KEPT) {
             committedByRound.pollFirstEntry();
         }
-        sample();
+        return sample();
     }
 
     synchronized Waits sample() {

@@ -60,7 +60,10 @@ public final class ReportExchange {
         }
         peerState.reports.keepOnly(peers);
         unanswered.retainAll(peers);
-        reports.progress.round();
+        ProgressTracker.Waits waits = reports.progress.round();
+        if (member.raftState().leads() && waits.isLong()) {
+            askPeers(); // whether it should give way depends on whether they are busy too
+        }
         if (cluster == null || peers.isEmpty()) {
             return;
         }
@@ -91,7 +94,7 @@ public final class ReportExchange {
         return peerState.protocols.speaks(peer, Protocol.REPORTS);
     }
 
-    /** For figures of the same moment, while somebody looks. */
+    /** For figures of the same moment, while somebody looks or a leader is held up. */
     public void askPeers() {
         reports.peers().filter(this::canReport).forEach(this::ask);
     }

@@ -62,13 +62,33 @@ final class ProgressRules {
     List<Optional<Finding>> findings() {
         Map<Boolean, List<MemberView>> byEffect =
                 stuck.stream().collect(Collectors.partitioningBy(this::holdsUpWrites));
-        return List.of(
-                stuck(Kind.STUCK, byEffect.getOrDefault(true, List.of())),
-                stuck(Kind.MEMBER_STUCK, byEffect.getOrDefault(false, List.of())),
-                behind(),
-                slowDisk(),
-                waitingLogins(),
-                slowWatcher());
+        List<Optional<Finding>> findings = new ArrayList<>();
+        if (areAllApplying()) {
+            findings.add(Optional.of(longRequest()));
+        } else {
+            findings.add(stuck(Kind.STUCK, byEffect.getOrDefault(true, List.of())));
+            findings.add(stuck(Kind.MEMBER_STUCK, byEffect.getOrDefault(false, List.of())));
+        }
+        findings.addAll(List.of(behind(), slowDisk(), waitingLogins(), slowWatcher()));
+        return findings;
+    }
+
+    /** Several members that stand at this step together have their work in common, and no fault. */
+    private boolean areAllApplying() {
+        List<MemberView> voters = seen.members(member -> member.isVoter() && member.isCurrent());
+        return voters.size() > 1
+                && stuck.containsAll(voters)
+                && stuck.stream().allMatch(member -> Step.of(member) == Step.APPLY);
+    }
+
+    private Finding longRequest() {
+        return new Finding(
+                Kind.STUCK,
+                "All voters are still applying a write, probably a large delete or revocation.",
+                seen.since(stuck, MemberReport::stuckMillis),
+                stuck,
+                stuck.stream().map(ProgressRules::positions).toList(),
+                List.of(Advice.of("Wait until it ends. A restart would only begin it again.")));
     }
 
     private boolean holdsUpWrites(MemberView member) {

@@ -222,6 +222,15 @@ final class VerdictsTest {
     }
 
     @Test
+    void nobodyIsToBeRestartedForARequestThatAllAreApplying() {
+        List.of(m1, m2, m3).forEach(member -> member.set("stuckMillis", 4000).set("applied", 9));
+
+        Finding finding = says(Kind.STUCK, "All voters are still applying", "A restart would only begin it again");
+
+        assertThat(findings()).containsExactly(finding);
+    }
+
+    @Test
     void writesAreNotSaidToWorkWhileTheLeaderIsSilent() {
         m2.heardAt = NOW - 2000;
         says(Kind.MEMBER_GONE, "Writes wait for the election");
