@@ -10,6 +10,7 @@ import dev.akkad.embed.AkkadException;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.node.HostedMember;
+import dev.akkad.member.node.LastWrites;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.state.MemberPorts;
@@ -149,14 +150,19 @@ final class Incarnation {
     void writeBarrier() {
         silence();
         CompletableFuture<Void> written = node().writeBarrierBeforeStop();
-        long deadline = System.nanoTime() + BARRIER_LIMIT.toNanos();
+        LastWrites lastWrites = hosted().lastWrites();
+        Duration limit = lastWrites.needsTime() ? LastWrites.JOURNAL_WAIT_MAX : BARRIER_LIMIT;
+        long deadline = System.nanoTime() + limit.toNanos();
         while (!written.isDone() && System.nanoTime() - deadline < 0) {
             LockSupport.parkNanos(POLL_NANOS);
         }
-        if (!written.isDone()) {
+        long ahead = lastWrites.entriesAhead();
+        if (ahead > 0) {
+            LOG.warn("the member stops, but {}", LastWrites.leftBehind(ahead));
+        } else if (!written.isDone()) {
             LOG.warn(
                     "no apply barrier within {} s; after a restart this member may need a majority to serve",
-                    BARRIER_LIMIT.toSeconds());
+                    limit.toSeconds());
         }
     }
 

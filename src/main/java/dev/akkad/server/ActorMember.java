@@ -11,6 +11,7 @@ import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberSettings;
+import dev.akkad.member.node.LastWrites;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.node.MemberSystem;
 import dev.akkad.member.node.PortDecorator;
@@ -338,6 +339,11 @@ public final class ActorMember implements RunningMember {
         member.node().admissions().summonses().obey(dismissed, stop);
     }
 
+    @Override
+    public Optional<LastWrites> lastWrites() {
+        return Optional.of(member.lastWrites());
+    }
+
     /** Lets running calls finish before the member stops. The port may not be open yet, or may have failed to open. */
     private CompletionStage<Void> drained() {
         return port.isDone() && !port.isCompletedExceptionally()
@@ -351,6 +357,7 @@ public final class ActorMember implements RunningMember {
             return;
         }
         long startNanos = System.nanoTime();
+        member.lastWrites().stopBegins();
         var unused = drained().thenCompose(done -> member.stop()).whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.warn("did not stop cleanly", failure);

@@ -4,6 +4,7 @@ import dev.akkad.member.ExitReason;
 import dev.akkad.member.join.JoinHandler;
 import dev.akkad.member.join.JoinTransport;
 import dev.akkad.member.join.Pilot;
+import dev.akkad.member.node.LastWrites;
 import dev.akkad.member.port.Inquiry;
 import dev.akkad.member.port.PeerPort;
 import dev.akkad.member.remote.ClusterNode;
@@ -241,6 +242,11 @@ final class PilotedMember implements RunningMember, Pilot.Host {
     @Override
     public CompletionStage<Integer> termination() {
         return termination;
+    }
+
+    @Override
+    public Optional<LastWrites> lastWrites() {
+        return current.flatMap(RunningMember::lastWrites);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.akkad.server;
 
 import dev.akkad.member.ExitReason;
+import dev.akkad.member.node.LastWrites;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.store.directory.Supersession;
@@ -56,13 +57,18 @@ public interface RunningMember {
 
     /**
      * Completes with an {@code ExitCode} once everything the member holds is released: 0 after {@link #stop} or when it
-     * was removed from the cluster, another code when it cannot go on.
+     * was removed from the cluster, another code when it cannot go on, or has left answered entries behind.
      */
     CompletionStage<Integer> termination();
 
     /**
      * Asks the member to transfer leadership and stop; {@link #termination} completes when it has. The process waits
-     * less than two seconds for that.
+     * less than two seconds for that, unless the {@link #lastWrites} need more.
      */
     void stop();
+
+    /** What it still owes its disk; empty while it has no journal open. */
+    default Optional<LastWrites> lastWrites() {
+        return Optional.empty();
+    }
 }

@@ -1,6 +1,7 @@
 package dev.akkad.server;
 
 import dev.akkad.base.DaemonThreads;
+import dev.akkad.member.node.LastWrites;
 import dev.akkad.server.flags.ExitCode;
 import dev.akkad.server.log.ExitLog;
 import java.util.List;
@@ -10,19 +11,24 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops the process within two seconds.
+ * Stops the process within two seconds, or within ten if a member is ahead of its journal.
  *
  * <p>On SIGTERM or SIGINT the members are asked to stop, and the process halts when they have, or after
- * {@value #GRACE_MILLIS} ms at the latest. An uncaught exception halts it at once.
+ * {@value #GRACE_MILLIS} ms at the latest. {@link LastWrites} that need time add {@link #JOURNAL_MILLIS} to that. An
+ * uncaught exception halts it at once.
  */
 public final class Stopper {
     /** Two seconds, minus time for signal delivery and the halt. */
     static final long GRACE_MILLIS = 1_800;
 
     static final long HALT_MILLIS = 2_000;
+
+    /** With this, the grace ends a second after a member has given up on its journal. */
+    static final long JOURNAL_MILLIS = LastWrites.JOURNAL_WAIT_MAX.toMillis() + 1_000 - GRACE_MILLIS;
 
     private final List<RunningMember> members = new CopyOnWriteArrayList<>();
     private final List<Runnable> beforehand = new CopyOnWriteArrayList<>();
@@ -40,7 +46,7 @@ public final class Stopper {
 
     private static void onUncaught(Thread thread, Throwable failure) {
         try {
-            scheduleHalt(ExitCode.INTERNAL);
+            after(HALT_MILLIS, () -> end(ExitCode.INTERNAL));
             ExitLog.fatal()
                     .addKeyValue("thread", thread.getName())
                     .setCause(failure)
@@ -53,10 +59,10 @@ public final class Stopper {
         }
     }
 
-    /** Logging can block forever, as on a pipe that nobody reads. */
-    private static void scheduleHalt(int exitCode) {
-        CompletableFuture.delayedExecutor(HALT_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-                .execute(() -> end(exitCode));
+    /** Halts are scheduled before anything is logged, which can block forever, as on a pipe that nobody reads. */
+    private static void after(long millis, Runnable halt) {
+        CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(halt);
     }
 
     void add(RunningMember member) {
@@ -94,20 +100,25 @@ public final class Stopper {
         return code == ExitCode.STOPPED ? others : code;
     }
 
-    /** Halts without hooks or finalizers; everything acknowledged is already on disk. */
+    /** Halts without hooks or finalizers; everything acknowledged is already on the disks of a majority. */
     public static void end(int exitCode) {
         Runtime.getRuntime().halt(exitCode);
     }
 
-    /** Stops every member and returns the exit code; never longer than {@value #GRACE_MILLIS} ms. */
+    /** Stops every member and returns the exit code, at the end of the grace if not before. */
     int stopAll() {
         // Called twice after a signal, by the hook and by awaitEnd. The second call waits for the first.
         if (stopping.compareAndSet(false, true)) {
             DaemonThreads.start("akkad-stopping", this::stopMembers);
         }
         try {
-            return done.get(GRACE_MILLIS, TimeUnit.MILLISECONDS);
+            return awaitStopped();
         } catch (TimeoutException e) {
+            long ahead = entriesAhead();
+            if (ahead > 0) {
+                ExitLog.fatal().log("a member did not stop in time: " + LastWrites.leftBehind(ahead));
+                return ExitCode.DISK;
+            }
             ExitLog.logger().warn("members did not stop in time, exiting anyway");
             return ExitCode.STOPPED;
         } catch (ExecutionException e) {
@@ -117,6 +128,26 @@ public final class Stopper {
             Thread.currentThread().interrupt();
             return ExitCode.STOPPED;
         }
+    }
+
+    private int awaitStopped() throws ExecutionException, InterruptedException, TimeoutException {
+        try {
+            return done.get(GRACE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            return done.get(extraMillis(), TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private long extraMillis() {
+        return lastWrites().anyMatch(LastWrites::needsTime) ? JOURNAL_MILLIS : 0;
+    }
+
+    private long entriesAhead() {
+        return lastWrites().mapToLong(LastWrites::entriesAhead).reduce(0, Math::max);
+    }
+
+    private Stream<LastWrites> lastWrites() {
+        return members.stream().flatMap(member -> member.lastWrites().stream());
     }
 
     private void stopMembers() {
@@ -135,10 +166,14 @@ public final class Stopper {
     }
 
     private void onSignal() {
-        scheduleHalt(ExitCode.STOPPED);
+        after(HALT_MILLIS, () -> after(extraMillis(), this::halt));
         ExitLog.logger().info("received signal; shutting down");
         int code = stopAll();
         LoggerFactory.getLogger(Stopper.class).info("stopped");
         end(code);
+    }
+
+    private void halt() {
+        end(entriesAhead() > 0 ? ExitCode.DISK : ExitCode.STOPPED);
     }
 }

@@ -49,6 +49,9 @@ final class StopperIT {
         assertThat(List.of(Stopper.GRACE_MILLIS, Stopper.HALT_MILLIS))
                 .as("the manual promises two seconds")
                 .allMatch(millis -> millis <= 2_000);
+        assertThat(Stopper.HALT_MILLIS + Stopper.JOURNAL_MILLIS)
+                .as("systemd's unit and Docker kill it after ten seconds")
+                .isLessThan(10_000);
     }
 
     private static Shell.Result run(String output, String logging) {

@@ -39,6 +39,7 @@ public final class HostedMember {
 
     private final MemberContext context;
     private final MemberNode node;
+    private final LastWrites lastWrites;
 
     /**
      * @param spaceLow whether the disk is too full for anything to grow
@@ -48,6 +49,7 @@ public final class HostedMember {
             MemberSettings settings, BooleanSupplier spaceLow, Clock clock, LongSupplier ids, RandomGenerator random) {
         this.context = MemberContext.create(settings, spaceLow, clock, ids, random);
         this.node = new MemberNode(context);
+        this.lastWrites = new LastWrites(context);
     }
 
     /** The root behavior. It waits for {@link #start}, because the guardian's ports need the running ActorSystem. */
@@ -134,6 +136,10 @@ public final class HostedMember {
 
     public MemberNode node() {
         return node;
+    }
+
+    public LastWrites lastWrites() {
+        return lastWrites;
     }
 
     /** The term as last published by the actors; cheap enough to read after every message. */

@@ -60,12 +60,12 @@ import org.slf4j.LoggerFactory;
 public final class MemberSystem {
     private static final Logger LOG = LoggerFactory.getLogger(MemberSystem.class);
     private static final long HAND_OVER_MILLIS_MAX = 700;
-    private static final long LAST_WRITE_MILLIS_MAX = 400;
 
     private final HostedMember hosted;
     private final MemberContext member;
     private final MemberNode node;
     private final DiskPorts disk;
+    private final LastWrites lastWrites;
     private final BiConsumer<ExitReason, String> fatal;
     private final PeerPort peerPort;
     private final Remoting remoting;
@@ -90,7 +90,11 @@ public final class MemberSystem {
         this.member = hosted.context();
         this.node = hosted.node();
         this.disk = new DiskPorts(directory, journal, hosted);
-        this.fatal = fatal;
+        this.lastWrites = hosted.lastWrites();
+        this.fatal = (ending, reason) -> {
+            lastWrites.ended(ending);
+            fatal.accept(ending, reason);
+        };
         this.storedUrls = storedUrls;
         MemberSettings settings = member.env().settings();
         this.peerPort = PeerPort.open(
@@ -109,7 +113,7 @@ public final class MemberSystem {
         PeerTraffic traffic = peerPort.traffic();
         member.env().meters().peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);
         try {
-            MemberPorts ports = portDecorator.ports(new MemberPorts(disk, disk, disk, new ToRemoting(), fatal));
+            MemberPorts ports = portDecorator.ports(new MemberPorts(disk, disk, disk, new ToRemoting(), this.fatal));
             this.supervision = hosted.supervision(ports);
             this.remoting = new Remoting(
                     member,
@@ -295,8 +299,16 @@ public final class MemberSystem {
         return waiting;
     }
 
-    /** Transfers leadership if this member has it, then stops every actor and releases the data directory. */
+    public LastWrites lastWrites() {
+        return lastWrites;
+    }
+
+    /**
+     * Transfers leadership if this member has it, then stops every actor and releases the data directory. If it leaves
+     * answered entries behind, it first reports that as fatal, because the rest may hang on the same disk.
+     */
     public CompletionStage<Void> stop() {
+        lastWrites.stopBegins();
         member.inFlight().beginStop();
         return node.handOver()
                 .completeOnTimeout(null, HAND_OVER_MILLIS_MAX, TimeUnit.MILLISECONDS)
@@ -304,18 +316,18 @@ public final class MemberSystem {
                     node.failRequests();
                     node.endSnapshotStreams(EtcdError.STOPPED);
                 })
-                // Offline tools read the store, not the journal.
-                .thenCompose(done -> CompletableFuture.allOf(
-                                member.machineState().storeBeforeStop(), node.writeBarrierBeforeStop())
-                        .orTimeout(LAST_WRITE_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                        .exceptionally(late -> {
-                            LOG.warn("stopping before the store has the last writes; the journal has them");
-                            return null;
-                        }))
+                .thenRunAsync(this::awaitLastWrites, new FreshThread("akkad-last-writes"))
                 .thenCompose(done -> Termination.begin(system))
                 // Afterwards, so that Raft's last messages still reach the members of former releases.
                 .thenCompose(done -> remoting.stop())
                 .thenRunAsync(this::release, new FreshThread("akkad-stop"));
+    }
+
+    private void awaitLastWrites() {
+        long left = lastWrites.await(node.writeBarrierBeforeStop());
+        if (left > 0) {
+            fatal.accept(ExitReason.DISK, LastWrites.leftBehind(left));
+        }
     }
 
     private void release() {

@@ -15,7 +15,7 @@ public final class ExitCode {
     public static final int INTERNAL = 70;
     /** The actor system ended unexpectedly. */
     public static final int TERMINATED = 71;
-    /** The disk refused a write, or its content is damaged. */
+    /** The disk refused a write, did not finish one in time for a stop, or its content is damaged. */
     public static final int DISK = 74;
 
     /** An actor failed too often to be restarted again. */
