@@ -21,6 +21,9 @@ final class WatchRequests {
     private long cancelNumber;
 
     private long cancelRevision;
+    /** The highest start revision among the watchers that were cancelled while a progress request waited. */
+    private long cancelStartRevision;
+
     private int progressAsked;
 
     WatchRequests(HubLink hub, EventFeed feed, Outbox outbox) {
@@ -74,6 +77,7 @@ final class WatchRequests {
             feed.remove(watcher);
             long delivered = outbox.drop(watcher) || !wasSynced ? 0 : hub.revision();
             cancelRevision = progressAsked == 0 ? delivered : Math.min(cancelRevision, delivered);
+            cancelStartRevision = Math.max(cancelStartRevision, watcher.startRevision);
             cancelNumber = ++numbers;
         }
         if (watcher != null || feed.ids().freeCompacted(watchId)) {
@@ -83,7 +87,10 @@ final class WatchRequests {
 
     void requestProgress() {
         if (!feed.watchers().isEmpty()) {
-            cancelRevision = progressAsked++ == 0 ? Long.MAX_VALUE : cancelRevision;
+            if (progressAsked++ == 0) {
+                cancelRevision = Long.MAX_VALUE;
+                cancelStartRevision = 0;
+            }
             long number = ++numbers;
             hub.askRevision(revision -> progress(number, revision));
         }
@@ -97,7 +104,7 @@ final class WatchRequests {
                 .filter(watcher -> watcher.number < number)
                 .toList();
         boolean synced = concerned.stream().allMatch(watcher -> isSynced(watcher, delivered));
-        if (synced && delivered > 0 && (isCancelled || !concerned.isEmpty())) {
+        if (synced && delivered > 0 && (isCancelled ? delivered >= cancelStartRevision : !concerned.isEmpty())) {
             outbox.progress(null, delivered);
         }
         progressAsked--;
