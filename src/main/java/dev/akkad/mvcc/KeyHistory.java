@@ -4,7 +4,7 @@ import dev.akkad.base.Bytes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -303,13 +303,13 @@ final class KeyHistory {
     }
 
     /**
-     * Visits the main revisions of its changes in [from, to), newest first; returns false if the visitor has stopped
+     * Visits its changes of the main revisions [from, to), newest first; returns false if the visitor has stopped
      * it.
      */
-    boolean visitChanges(long fromMain, long toMain, LongPredicate visitor) {
+    boolean visitChanges(long fromMain, long toMain, Predicate<Revision> visitor) {
         long[] seen = cells;
         for (int slot = find(seen, toMain - 1); slot >= 0 && main(seen, slot) >= fromMain; slot--) {
-            if (!visitor.test(main(seen, slot))) {
+            if (!visitor.test(revisionOf(seen, slot))) {
                 return false;
             }
         }

@@ -2,10 +2,11 @@ package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -166,16 +167,16 @@ final class KeyIndex {
         return range.isEmpty() || tree().visit(range.key(), end(range), visitor);
     }
 
-    /** See {@link Keyspace#changedRevisions}. */
-    Optional<SortedSet<Long>> changedRevisions(
+    /** See {@link Keyspace#changedParts}. */
+    Optional<Collection<RevisionPart>> changedParts(
             KeyRange range, long fromMain, long toMain, long keysMax, int revisionsMax) {
-        SortedSet<Long> found = new TreeSet<>();
+        Map<Long, RevisionPart> found = new TreeMap<>();
+        Predicate<Revision> add = change -> {
+            found.merge(change.main(), new RevisionPart(change, change), RevisionPart::with);
+            return found.size() <= revisionsMax;
+        };
         long[] keysLeft = {keysMax};
-        boolean isWhole = within(
-                range,
-                history -> keysLeft[0]-- > 0
-                        && history.visitChanges(
-                                fromMain, toMain, main -> !found.add(main) || found.size() <= revisionsMax));
-        return isWhole ? Optional.of(found) : Optional.empty();
+        boolean isWhole = within(range, history -> keysLeft[0]-- > 0 && history.visitChanges(fromMain, toMain, add));
+        return isWhole ? Optional.of(found.values()) : Optional.empty();
     }
 }

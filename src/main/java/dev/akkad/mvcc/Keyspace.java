@@ -3,9 +3,9 @@ package dev.akkad.mvcc;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.Checks;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -439,10 +439,11 @@ public final class Keyspace {
     }
 
     /**
-     * The revisions in [from, to) that changed a range, by the index alone. Empty if there are more keys or revisions.
+     * The part of each revision in [from, to) that has all its changes of a range, in order, by the index alone. Empty
+     * if there are more keys or revisions.
      */
-    public Optional<SortedSet<Long>> changedRevisions(
+    public Optional<Collection<RevisionPart>> changedParts(
             KeyRange range, long from, long to, long keysMax, int revisionsMax) {
-        return index.changedRevisions(range, from, to, keysMax, revisionsMax);
+        return index.changedParts(range, from, to, keysMax, revisionsMax);
     }
 }

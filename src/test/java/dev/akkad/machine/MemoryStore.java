@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /** A store in memory: one writer, any reader; {@link #reopened} shows what a crash would leave of it. */
@@ -41,6 +42,7 @@ public final class MemoryStore implements MachineStore {
     private final Contents staged;
     private final Contents sealed;
     private final List<Change> batch = new ArrayList<>();
+    private final LongAdder scanned = new LongAdder();
     private final AtomicInteger reads = new AtomicInteger();
     private volatile long sizeBytes = 1;
 
@@ -114,9 +116,21 @@ public final class MemoryStore implements MachineStore {
 
     @Override
     public void scanRevisions(long fromMain, long toMain, RevisionVisitor visitor) {
-        Map<Revision, Stored> range = staged.revisions.subMap(new Revision(fromMain, 0), new Revision(toMain, 0));
+        scanRevisionsFrom(new Revision(fromMain, 0), toMain, visitor);
+    }
+
+    /** How many records all scans have visited. */
+    public long scanned() {
+        return scanned.sum();
+    }
+
+    @Override
+    public void scanRevisionsFrom(Revision from, long toMain, RevisionVisitor visitor) {
+        Map<Revision, Stored> range =
+                from.main() < toMain ? staged.revisions.subMap(from, new Revision(toMain, 0)) : Map.of();
         for (Map.Entry<Revision, Stored> entry : range.entrySet()) {
             Stored stored = entry.getValue();
+            scanned.increment();
             if (!visitor.visit(entry.getKey(), stored.tombstone(), stored.encoded())) {
                 return;
             }

@@ -6,8 +6,9 @@ import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyVersion;
 import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionPart;
+import java.util.Collection;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -44,16 +45,16 @@ public final class History {
         return replaced == null ? 0 : keyspace.storedLength(replaced);
     }
 
-    /** See {@link Keyspace#changedRevisions}. */
-    public Optional<SortedSet<Long>> changedRevisions(
+    /** See {@link Keyspace#changedParts}. */
+    public Optional<Collection<RevisionPart>> changedParts(
             KeyRange range, long from, long to, long keysMax, int revisionsMax) {
-        return keyspace.changedRevisions(range, from, to, keysMax, revisionsMax);
+        return keyspace.changedParts(range, from, to, keysMax, revisionsMax);
     }
 
     /** Whether a small range is known to have no change from that revision on. */
     public boolean isQuietSince(KeyRange range, long from) {
         return from > keyspace.compactRevision()
-                && changedRevisions(range, from, keyspace.revision() + 1, QUIET_KEYS_MAX, 0)
+                && changedParts(range, from, keyspace.revision() + 1, QUIET_KEYS_MAX, 0)
                         .isPresent();
     }
 }

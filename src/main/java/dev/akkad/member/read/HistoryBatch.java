@@ -2,22 +2,19 @@ package dev.akkad.member.read;
 
 import dev.akkad.machine.kv.History;
 import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.watch.EventSelection;
-import dev.akkad.member.watch.HistoryReader;
 import dev.akkad.mvcc.Event;
+import dev.akkad.mvcc.Revision;
 import dev.akkad.wire.WatchWire;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
-/** Collects whole revisions for a watcher until there are enough. One that is too large for memory is only measured. */
-final class HistoryBatch implements Predicate<Event> {
+/** Collects whole revisions for a query until there are enough. One that is too large for memory is only measured. */
+final class HistoryBatch {
     /** Of the heap. Above the default limit of a request, so that only deletes and previous values exceed it. */
     private static final int REVISION_BYTES_MAX = 2 << 20;
 
     private final History history;
-    private final HistoryReader.Request request;
-    private final long oldest;
+    private final HistoryQuery query;
     private final List<WatchEvent> events = new ArrayList<>();
     private int revisions;
     private long bytes;
@@ -27,29 +24,28 @@ final class HistoryBatch implements Predicate<Event> {
     private int firstOfMain;
     private long unreadEvents;
     private long unreadBytes;
+    private Revision lastUnread = new Revision(0, 0);
 
     /** 0 = it has not stopped the scan. */
     private long stoppedAt;
 
-    /** @param oldest revisions below it count as compacted */
-    HistoryBatch(History history, HistoryReader.Request request, long oldest) {
+    HistoryBatch(History history, HistoryQuery query) {
         this.history = history;
-        this.request = request;
-        this.oldest = oldest;
+        this.query = query;
     }
 
-    static WatchEvent watched(History history, EventSelection selection, Event event, long oldest) {
-        return new WatchEvent(event, selection.prevKv() ? history.previous(event, oldest) : null);
+    HistoryQuery query() {
+        return query;
     }
 
     /** Returns whether to go on. */
-    @Override
-    public boolean test(Event event) {
+    boolean offer(ScannedEvent scanned) {
+        Event event = scanned.event;
         boolean isNext = event.revision().main() != main;
         if (isNext && isLarge()) {
             return false;
         }
-        if (!request.selection().accepts(event)) {
+        if (!query.selection().accepts(event)) {
             return true;
         }
         if (isNext) {
@@ -61,15 +57,14 @@ final class HistoryBatch implements Predicate<Event> {
             leaveUnread(event);
             return true;
         }
-        return add(event);
+        return add(scanned.watched(query.selection().prevKv(), query.oldest()));
     }
 
-    private boolean add(Event event) {
-        WatchEvent found = watched(history, request.selection(), event, oldest);
+    private boolean add(WatchEvent found) {
         events.add(found);
         bytes += found.bytes();
         boolean isHeavy = heapBytes() > REVISION_BYTES_MAX;
-        if (revisions > 1 && (revisions > request.revisionsMax() || bytes > request.bytesMax() || isHeavy)) {
+        if (revisions > 1 && (revisions > query.revisionsMax() || bytes > query.bytesMax() || isHeavy)) {
             stopAt(main);
             return false;
         }
@@ -82,12 +77,13 @@ final class HistoryBatch implements Predicate<Event> {
     }
 
     private void leaveUnread(Event event) {
+        lastUnread = event.revision();
         unreadEvents++;
-        unreadBytes +=
-                WatchWire.eventSize(event, request.selection().prevKv() ? history.previousLength(event, oldest) : 0);
+        unreadBytes += WatchWire.eventSize(
+                event, query.selection().prevKv() ? history.previousLength(event, query.oldest()) : 0);
     }
 
-    long heapBytes() {
+    private long heapBytes() {
         return bytes + (long) WatchEvent.OBJECT_BYTES * events.size();
     }
 
@@ -95,8 +91,9 @@ final class HistoryBatch implements Predicate<Event> {
     void stopAt(long revision) {
         if (revision == main) {
             events.subList(firstOfMain, events.size()).clear();
+            unreadEvents = 0;
         }
-        stoppedAt = revision;
+        stoppedAt = Math.max(query.from(), Math.min(query.to(), revision));
     }
 
     /** If so, {@link #events} has only the first. */
@@ -116,8 +113,11 @@ final class HistoryBatch implements Predicate<Event> {
         return unreadBytes;
     }
 
-    /** @param scannedTo where the scan would have ended */
-    long nextRevision(long scannedTo) {
-        return stoppedAt == 0 ? scannedTo : stoppedAt;
+    Revision lastUnread() {
+        return lastUnread;
+    }
+
+    long nextRevision() {
+        return stoppedAt == 0 ? query.to() : stoppedAt;
     }
 }

@@ -4,30 +4,29 @@ import dev.akkad.heap.ReadPins;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.kv.History;
-import dev.akkad.member.WatchListener;
-import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.protocol.ReadWork;
 import dev.akkad.member.state.MachineState;
-import dev.akkad.member.watch.EventSelection;
 import dev.akkad.member.watch.HistoryReader;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.mvcc.RevisionPart;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
-import java.util.SortedSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads history for watchers that are catching up. The index names the revisions of a range with few changes, and the
- * other watchers share a scan. It has its own reader, so that no list waits for it.
+ * Reads history for watchers that are catching up. Watchers that ask for the same share one answer. The index names the
+ * changes of a range that has few, or its part of a large revision, and the other watchers share a scan. It has its
+ * own reader, so that no list waits for it.
  */
 public final class MachineHistory implements HistoryReader {
     private static final Logger LOG = LoggerFactory.getLogger(MachineHistory.class);
@@ -48,12 +47,14 @@ public final class MachineHistory implements HistoryReader {
     private final Readers readers;
     private final ReadPins pins;
     private final WatchMemory memory;
+    private final LargeRevisions largeRevisions;
 
     public MachineHistory(Reader.Shared shared, Readers readers) {
         this.machineState = shared.machineState();
         this.readers = readers;
         this.pins = shared.inFlight().pins;
         this.memory = shared.env().heap().watches();
+        this.largeRevisions = new LargeRevisions(machineState, readers);
     }
 
     @Override
@@ -63,52 +64,105 @@ public final class MachineHistory implements HistoryReader {
 
     @Override
     public void read(Request request, Consumer<Result> reply) {
-        waiting.add(new Reading(request, reply));
+        enqueue(new Reading(request, reply));
+    }
+
+    private void enqueue(Reading reading) {
+        waiting.add(reading);
         readers.history(new ReadWork.History(this::takeTurn));
     }
 
-    /** There is a turn for each request, and each turn answers at least one. */
+    /** There is a turn for each request, and each turn takes at least one off the queue. */
     private void takeTurn() {
         Machine machine = machineState.machine();
-        List<Reading> scanned = new ArrayList<>();
-        List<Reading> later = new ArrayList<>();
-        long sharers = Math.max(1, waiting.stream().limit(TURN_WATCHERS_MAX).count());
+        Map<HistoryQuery, List<Reading>> queries = new LinkedHashMap<>();
         for (int i = 0; i < TURN_WATCHERS_MAX && !waiting.isEmpty(); i++) {
             Reading next = waiting.remove();
-            if (machine == null || machine.isReleased() || !memory.hasRoomForHistory()) {
-                next.answer(new Unavailable());
-            } else if (!next.isAnsweredWithoutScan(machine, sharers)) {
-                (scanned.isEmpty() || scanned.get(0).scanEnd() == next.scanEnd() ? scanned : later).add(next);
+            HistoryQuery query = next.begin(machine);
+            if (query != null) {
+                queries.computeIfAbsent(query, unused -> new ArrayList<>()).add(next);
             }
         }
-        waiting.addAll(later);
         if (machine != null) {
-            scan(machine, scanned);
+            answer(machine, queries);
         }
     }
 
-    private void scan(Machine machine, List<Reading> readings) {
-        SharedScan scan = new SharedScan();
-        Map<Reading, HistoryBatch> batches = new LinkedHashMap<>();
-        for (Reading each : readings) {
-            HistoryBatch batch = new HistoryBatch(machine.history(), each.request, each.oldest);
-            each.to = Math.min(each.to, each.scanEnd());
-            batches.put(each, batch);
-            scan.add(each.request.selection().range(), each.request.fromRevision(), each.to, batch);
+    private void answer(Machine machine, Map<HistoryQuery, List<Reading>> queries) {
+        Map<HistoryBatch, List<Reading>> scanned = new LinkedHashMap<>();
+        long scanEnd = 0;
+        for (Map.Entry<HistoryQuery, List<Reading>> entry : queries.entrySet()) {
+            HistoryQuery query = entry.getKey();
+            List<Reading> readings = entry.getValue();
+            long end = (query.from() / SCAN_REVISIONS_MAX + 1) * SCAN_REVISIONS_MAX;
+            if (!memory.hasRoomForHistory()) {
+                readings.forEach(each -> each.answer(new Unavailable()));
+            } else if (readings.get(0).needsScan || !isAnsweredByIndex(machine, query, readings, queries.size())) {
+                readings.forEach(each -> each.needsScan = true);
+                scanEnd = scanned.isEmpty() ? end : scanEnd;
+                if (end == scanEnd) {
+                    scanned.put(new HistoryBatch(machine.history(), query.endingBy(end)), readings);
+                } else {
+                    waiting.addAll(readings);
+                }
+            }
         }
+        if (!scanned.isEmpty()) {
+            run(machine, SharedScan.ofAll(machine.history(), scanned.keySet()), scanned);
+        }
+    }
+
+    private boolean isAnsweredByIndex(Machine machine, HistoryQuery asked, List<Reading> readings, int sharers) {
+        History history = machine.history();
+        HistoryQuery query = asked;
+        Optional<Collection<RevisionPart>> changed;
         try {
-            scan.run(machine.history());
+            long share = Math.min(INDEX_KEYS_MAX, query.to() - query.from()) / sharers;
+            changed = changedParts(history, query, Math.max(INDEX_KEYS_MIN, share));
+            if (changed.isEmpty() && isLarge(history, query.from())) {
+                query = query.endingBy(query.from() + 1);
+                changed = changedParts(history, query, INDEX_KEYS_MAX);
+            }
         } catch (RuntimeException e) {
-            Result failed = unavailable(e);
-            readings.forEach(each -> each.answer(failed));
+            fail(List.of(readings), e);
+            return true;
+        }
+        HistoryBatch batch = new HistoryBatch(history, query);
+        changed.ifPresent(parts -> run(machine, SharedScan.ofParts(history, batch, parts), Map.of(batch, readings)));
+        return changed.isPresent();
+    }
+
+    private static Optional<Collection<RevisionPart>> changedParts(History history, HistoryQuery query, long keysMax) {
+        return history.changedParts(query.selection().range(), query.from(), query.to(), keysMax, INDEX_REVISIONS_MAX);
+    }
+
+    private static boolean isLarge(History history, long revision) {
+        boolean[] isFound = {false};
+        history.events(new Revision(revision, SharedScan.LARGE_EVENTS), revision + 1, event -> {
+            isFound[0] = true;
+            return false;
+        });
+        return isFound[0];
+    }
+
+    private void run(Machine machine, SharedScan scan, Map<HistoryBatch, List<Reading>> batches) {
+        boolean isFinished;
+        try {
+            isFinished = machine.isReleased() || scan.step();
+        } catch (RuntimeException e) {
+            fail(batches.values(), e);
             return;
         }
-        batches.forEach((each, batch) -> each.finish(machine, batch));
+        if (isFinished) {
+            batches.forEach((batch, readings) -> readings.forEach(each -> each.finish(machine, batch)));
+        } else {
+            readers.history(new ReadWork.History(() -> run(machine, scan, batches)));
+        }
     }
 
-    private static Result unavailable(RuntimeException cause) {
+    private static void fail(Collection<List<Reading>> readings, RuntimeException cause) {
         LOG.warn("cannot read history, will retry: {}", cause.toString());
-        return new Unavailable();
+        readings.forEach(sharers -> sharers.forEach(each -> each.answer(new Unavailable())));
     }
 
     /** One request, from its arrival to its answer. */
@@ -117,8 +171,6 @@ public final class MachineHistory implements HistoryReader {
         private final Consumer<Result> reply;
         private final boolean wasPinned;
         private boolean needsScan;
-        private long oldest;
-        private long to;
 
         Reading(Request request, Consumer<Result> reply) {
             this.request = request;
@@ -126,68 +178,42 @@ public final class MachineHistory implements HistoryReader {
             this.wasPinned = request.pin().isHeld();
         }
 
-        long scanEnd() {
-            return (request.fromRevision() / SCAN_REVISIONS_MAX + 1) * SCAN_REVISIONS_MAX;
-        }
-
-        boolean isAnsweredWithoutScan(Machine machine, long sharers) {
+        /** Pins what it needs. Returns null if it is answered already. */
+        @Nullable
+        HistoryQuery begin(@Nullable Machine machine) {
+            if (machine == null || machine.isReleased()) {
+                answer(new Unavailable());
+                return null;
+            }
             long from = request.fromRevision();
             OptionalLong pinned = request.pin().revision();
             request.pin().hold(from - 1);
-            oldest = Math.max(from - 1, Math.min(pinned.orElse(Long.MAX_VALUE), machine.compactRevision()));
+            long oldest = Math.max(from - 1, Math.min(pinned.orElse(Long.MAX_VALUE), machine.compactRevision()));
             request.pin().hold(oldest);
-            to = Math.min(request.toRevision(), machine.revision() + 1);
+            long to = Math.min(request.toRevision(), machine.revision() + 1);
             if (from < oldest) {
                 answer(new Compacted(machine.compactRevision()));
             } else if (to <= from) {
                 answer(new Unavailable()); // the request refers to a previous machine, which was further ahead
             } else {
-                needsScan = needsScan || !isAnsweredByIndex(machine, sharers);
-                return !needsScan;
+                return new HistoryQuery(
+                        request.selection(), from, to, oldest, request.revisionsMax(), request.bytesMax());
             }
-            return true;
-        }
-
-        private boolean isAnsweredByIndex(Machine machine, long sharers) {
-            History history = machine.history();
-            HistoryBatch batch = new HistoryBatch(history, request, oldest);
-            long keysMax = Math.max(INDEX_KEYS_MIN, Math.min(INDEX_KEYS_MAX, to - request.fromRevision()) / sharers);
-            try {
-                Optional<SortedSet<Long>> changed = history.changedRevisions(
-                        request.selection().range(), request.fromRevision(), to, keysMax, INDEX_REVISIONS_MAX);
-                if (changed.isEmpty()) {
-                    return false;
-                }
-                for (long main : changed.get()) {
-                    if (batch.nextRevision(to) == to && !batch.isLarge()) {
-                        history.events(new Revision(main, 0), main + 1, batch);
-                    }
-                }
-            } catch (RuntimeException e) {
-                answer(unavailable(e));
-                return true;
-            }
-            finish(machine, batch);
-            return true;
+            return null;
         }
 
         void finish(Machine machine, HistoryBatch batch) {
-            if (machine.history().retainedRevision() > oldest) {
+            if (machine.isReleased()) {
+                answer(new Unavailable());
+            } else if (machine.history().retainedRevision() > batch.query().oldest()) {
                 request.pin().release(); // so that the watcher's next read finds out what the compaction has left
                 answer(new Unavailable());
             } else if (batch.isLarge()) {
-                reply.accept(new Large(
-                        batch.events().get(0),
-                        new Rest(
-                                MachineHistory.this,
-                                request.selection(),
-                                oldest,
-                                batch.unreadEvents(),
-                                batch.unreadBytes())));
-            } else if (batch.nextRevision(to) == request.fromRevision()) {
-                waiting.add(this); // the scan had no room for it
+                reply.accept(new Large(batch.events().get(0), largeRevisions.restOf(batch)));
+            } else if (batch.nextRevision() == request.fromRevision()) {
+                enqueue(this); // the scan had no room for it, or ended before it
             } else {
-                answer(new Read(batch.events(), batch.nextRevision(to)));
+                answer(new Read(batch.events(), batch.nextRevision()));
             }
         }
 
@@ -196,35 +222,6 @@ public final class MachineHistory implements HistoryReader {
                 request.pin().release();
             }
             reply.accept(result);
-        }
-    }
-
-    private record Rest(MachineHistory reader, EventSelection selection, long oldest, long count, long bytes)
-            implements WatchListener.UnreadEvents {
-        @Override
-        public void readAfter(Revision last, Consumer<List<WatchEvent>> reply) {
-            reader.readers.history(new ReadWork.History(() -> reply.accept(partAfter(last))));
-        }
-
-        private List<WatchEvent> partAfter(Revision last) {
-            History history =
-                    Objects.requireNonNull(reader.machineState.machine()).history();
-            List<WatchEvent> part = new ArrayList<>();
-            long[] heapBytes = {0};
-            try {
-                history.events(new Revision(last.main(), last.sub() + 1), last.main() + 1, event -> {
-                    if (selection.accepts(event)) {
-                        WatchEvent found = HistoryBatch.watched(history, selection, event, oldest);
-                        part.add(found);
-                        heapBytes[0] += WatchEvent.OBJECT_BYTES + found.bytes();
-                    }
-                    return heapBytes[0] < PART_BYTES;
-                });
-            } catch (RuntimeException e) {
-                LOG.warn("cannot read the rest of revision {}: {}", last.main(), e.toString());
-                return List.of();
-            }
-            return history.retainedRevision() > oldest ? List.of() : part;
         }
     }
 }
