@@ -253,7 +253,7 @@ public record HeapPlan(long heapBytes) {
         return Math.min(BUFFER_BYTES_MAX, heapBytes / 16);
     }
 
-    /** The recent revisions that a watcher can join from, and as much again for the previous values of one batch. */
+    /** The keys and values of the recent revisions. Their objects may take as much, and their encodings too. */
     public long recentEventBytes() {
         return heapBytes / 64;
     }

@@ -1,5 +1,7 @@
 package dev.akkad.heap;
 
+import java.util.concurrent.atomic.AtomicLong;
+
 /**
  * The three budgets of a member's watchers. Thread-safe.
  *
@@ -22,6 +24,7 @@ public final class WatchMemory {
     private static final int REFUSAL_BYTES = 300;
 
     private final HeapPool pool;
+    private final AtomicLong recentBytes = new AtomicLong();
 
     WatchMemory(HeapPool pool) {
         this.pool = pool;
@@ -37,9 +40,16 @@ public final class WatchMemory {
         return new Share(holding);
     }
 
-    /** An event counts for each stream that it waits in. */
     public long heldBytes() {
-        return pool.heldBytes(Budget.WATCHES) + pool.heldBytes(Budget.EVENTS) + pool.heldBytes(Budget.WATCH_RESPONSES);
+        return pool.heldBytes(Budget.WATCHES)
+                + pool.heldBytes(Budget.EVENTS)
+                + pool.heldBytes(Budget.WATCH_RESPONSES)
+                + recentBytes.get();
+    }
+
+    /** Sets what the hub keeps for sessions that have yet to read it. That is a buffer of the plan, beside the pool. */
+    public void countRecent(long bytes) {
+        recentBytes.setRelease(bytes);
     }
 
     public boolean hasRoomForHistory() {
@@ -54,6 +64,9 @@ public final class WatchMemory {
     /** What one stream holds. Once its holding is closed, changes count for nothing. */
     public final class Share {
         private final Holding holding;
+        /** The events that it holds, as if no other stream did. */
+        private final AtomicLong sharedBytes = new AtomicLong();
+
         private boolean isClosed;
 
         private Share(Holding holding) {
@@ -91,11 +104,26 @@ public final class WatchMemory {
         }
 
         /**
-         * Whether the stream must queue no more events for now. Half of the budget is left for those that are behind.
+         * For events that other streams may hold too, and that therefore belong to no holding. The caller must give
+         * them back, also after the stream has ended.
+         *
+         * @param bytes by how much more this stream holds
+         * @param addedBytes by how much more all streams hold together
          */
+        public void addShared(long bytes, long addedBytes) {
+            sharedBytes.addAndGet(bytes);
+            pool.add(Budget.EVENTS, addedBytes);
+        }
+
+        /** Whether streams may queue ahead of their clients. Half of the budget is left for those that are behind. */
+        public boolean hasRoomToSpare() {
+            long bytes = pool.heldBytes(Budget.EVENTS);
+            return bytes <= QUEUED_BYTES_MIN || bytes <= pool.limitBytes(Budget.EVENTS) / 2;
+        }
+
+        /** Whether the stream must queue no more events for now. */
         public boolean isFull() {
-            return holding.bytes(Budget.EVENTS) > QUEUED_BYTES_MIN
-                    && pool.heldBytes(Budget.EVENTS) > pool.limitBytes(Budget.EVENTS) / 2;
+            return holding.bytes(Budget.EVENTS) + sharedBytes.get() > QUEUED_BYTES_MIN && !hasRoomToSpare();
         }
 
         /** If not, even an empty stream may queue only {@link #QUEUED_BYTES_MIN}. */
@@ -120,6 +148,11 @@ public final class WatchMemory {
         public synchronized void close() {
             isClosed = true;
             holding.set(Budget.EVENTS, 0);
+        }
+
+        /** Not while any bytes get through: on a connection with many streams, one response may take long. */
+        public boolean isStalled() {
+            return holding.isStalled();
         }
 
         /** Whether it holds memory that other streams may be waiting for. */

@@ -4,7 +4,11 @@ import dev.akkad.heap.WatchMemory;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.Revision;
+import dev.akkad.wire.WatchWire;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -100,18 +104,100 @@ public interface WatchListener {
         void readAfter(Revision last, Consumer<List<WatchEvent>> reply);
     }
 
-    /** @param prevKv the previous version, if requested and not compacted */
-    record WatchEvent(Event event, @Nullable KeyValue prevKv) {
+    /** An event as its watchers get it. They share the instance, and with it the encoding. Thread-safe. */
+    final class WatchEvent {
         /** What an event takes of the heap beside its keys and values. */
         public static final int OBJECT_BYTES = 256;
 
-        /** Size of the keys and values, including the previous version's. */
-        public long bytes() {
-            return bytes(event.kv()) + bytes(prevKv);
+        /** A longer encoding is not kept: it is mostly a copy of the values, and as quickly made again. */
+        private static final int KEPT_ENCODING_BYTES_MAX = 1024;
+
+        private static final AtomicIntegerFieldUpdater<WatchEvent> HOLDERS =
+                AtomicIntegerFieldUpdater.newUpdater(WatchEvent.class, "holders");
+
+        private final Event event;
+        private final @Nullable KeyValue prevKv;
+        private final int bytes;
+        private final int encodedSize;
+        private volatile byte @Nullable [] encoded;
+
+        @SuppressWarnings("UnusedVariable") // through HOLDERS
+        private volatile int holders;
+
+        /** @param prevKv the previous version, if requested and not compacted */
+        public WatchEvent(Event event, @Nullable KeyValue prevKv) {
+            this.event = event;
+            this.prevKv = prevKv;
+            this.bytes = bytes(event.kv()) + bytes(prevKv);
+            this.encodedSize = WatchWire.eventSize(event, prevKv);
         }
 
-        private static long bytes(@Nullable KeyValue kv) {
-            return kv == null ? 0 : (long) kv.key().length() + kv.value().length();
+        public Event event() {
+            return event;
+        }
+
+        public @Nullable KeyValue prevKv() {
+            return prevKv;
+        }
+
+        /** The main revision. */
+        public long revision() {
+            return event.revision().main();
+        }
+
+        /** Size of the keys and values, including the previous version's. */
+        public long bytes() {
+            return bytes;
+        }
+
+        private static int bytes(@Nullable KeyValue kv) {
+            return kv == null ? 0 : kv.key().length() + kv.value().length();
+        }
+
+        /** As an element of a response's list of events, its tag and length included. */
+        public int encodedSize() {
+            return encodedSize;
+        }
+
+        /** Writes {@link #encodedSize} bytes. */
+        public void encode(byte[] target, int at) {
+            byte[] known = encoded;
+            if (known != null) {
+                System.arraycopy(known, 0, target, at, encodedSize);
+                return;
+            }
+            WatchWire.event(target, at, event, prevKv);
+            if (keepsEncoding()) {
+                encoded = Arrays.copyOfRange(target, at, at + encodedSize);
+            }
+        }
+
+        private boolean keepsEncoding() {
+            return encodedSize <= KEPT_ENCODING_BYTES_MAX;
+        }
+
+        public long heapBytes() {
+            return (long) OBJECT_BYTES + bytes + (keepsEncoding() ? encodedSize : 0);
+        }
+
+        /** For {@link HeldEvents}. Returns how many hold it now. */
+        int addHolders(int change) {
+            return HOLDERS.addAndGet(this, change);
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof WatchEvent that && event.equals(that.event) && Objects.equals(prevKv, that.prevKv);
+        }
+
+        @Override
+        public int hashCode() {
+            return event.hashCode();
+        }
+
+        @Override
+        public String toString() {
+            return prevKv == null ? event.toString() : event + " after " + prevKv;
         }
     }
 }

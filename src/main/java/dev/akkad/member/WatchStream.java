@@ -6,7 +6,7 @@ import dev.akkad.mvcc.KeyRange;
  * The client port's end of one watch stream. Calls return at once and are processed in order.
  *
  * <p>Flow control: the session sends responses while it has credit, granted through {@link #request}. Without credit it
- * keeps only the revision that it has reached, and catches up from history when it gets more.
+ * keeps a short backlog and the place that each watcher has reached, and catches up when it gets more.
  */
 public interface WatchStream {
     /**

@@ -1,10 +1,10 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -14,18 +14,17 @@ import java.util.function.Consumer;
  * other watchers there are. Its order is deterministic: single-key watchers first, then intervals by key and end, each
  * in insertion order.
  *
- * @param <W> a watcher; equal watchers of one range count once
+ * @param <W> a watcher; equal watchers of one range count once. Those of one range are in a list, so keep them few
  */
 public final class Watchers<W> {
-    private final Map<Bytes, Set<W>> byKey = new HashMap<>();
+    private final Map<Bytes, List<W>> byKey = new HashMap<>();
     private final WatchersByRange<W> byRange = new WatchersByRange<>();
     private int size;
 
     /** @return whether it was newly added */
     public boolean add(KeyRange range, W watcher) {
         boolean added = range.isSingle()
-                ? byKey.computeIfAbsent(range.key(), key -> new LinkedHashSet<>())
-                        .add(watcher)
+                ? addNew(byKey.computeIfAbsent(range.key(), key -> new ArrayList<>(1)), watcher)
                 : byRange.add(range, watcher);
         size += added ? 1 : 0;
         return added;
@@ -40,7 +39,7 @@ public final class Watchers<W> {
 
     /** Visits every watcher whose range contains {@code key}. The consumer must not add or remove watchers. */
     public void match(Bytes key, Consumer<? super W> consumer) {
-        Set<W> single = byKey.get(key);
+        List<W> single = byKey.get(key);
         if (single != null) {
             single.forEach(consumer);
         }
@@ -51,8 +50,12 @@ public final class Watchers<W> {
         return size;
     }
 
+    static <W> boolean addNew(List<W> watchers, W watcher) {
+        return !watchers.contains(watcher) && watchers.add(watcher);
+    }
+
     private boolean removeSingle(Bytes key, W watcher) {
-        Set<W> watchers = byKey.get(key);
+        List<W> watchers = byKey.get(key);
         if (watchers == null || !watchers.remove(watcher)) {
             return false;
         }

@@ -1,8 +1,8 @@
 package dev.akkad.mvcc;
 
 import dev.akkad.base.Bytes;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ final class WatchersByRange<W> {
     private static final class Node<W> {
         final KeyRange range;
         final long priority;
-        final Set<W> watchers = new LinkedHashSet<>();
+        final List<W> watchers = new ArrayList<>(1);
 
         @Nullable
         Node<W> left;
@@ -58,7 +58,7 @@ final class WatchersByRange<W> {
             node = new Node<>(range, scramble(++created));
             root = insert(root, node);
         }
-        return node.watchers.add(watcher);
+        return Watchers.addNew(node.watchers, watcher);
     }
 
     boolean remove(KeyRange range, W watcher) {

@@ -186,8 +186,9 @@ enum Script {
         SimMember member = stage.leader();
         Stage.Watch watch = new Stage.Watch();
         WatchStream stream = stage.watch(member, "k", 1, watch);
-        for (int i = 0; i < 10; i++) {
-            stage.ask(member, Stage.put("k", 200_000, 0));
+        // So many that the hub stops loading previous values for the watcher, but still has the events.
+        for (int i = 0; i < 1_200; i++) {
+            stage.ask(member, Stage.put("k", 1, 0));
         }
         stage.ask(member, new Request.Compact(stage.world.revisions().last(), true));
         stage.on(member, () -> stream.request(CREDIT));

@@ -7,6 +7,7 @@ import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /** Writes fields of a {@code WatchResponse} without intermediate messages. Sizes include tag and length. */
@@ -53,12 +54,18 @@ public final class WatchWire {
         return WireFields.messageSize(WatchResponse.EVENTS_FIELD_NUMBER, contentSize(event, null) + prevKv);
     }
 
-    public static void event(CodedOutputStream out, Event event, @Nullable KeyValue prevKv) throws IOException {
-        WireFields.messageStart(out, WatchResponse.EVENTS_FIELD_NUMBER, contentSize(event, prevKv));
-        WireFields.int64(out, TYPE, type(event));
-        keyValue(out, KV, event.kv());
-        if (prevKv != null) {
-            keyValue(out, PREV_KV, prevKv);
+    /** Writes {@link #eventSize} bytes. */
+    public static void event(byte[] target, int at, Event event, @Nullable KeyValue prevKv) {
+        CodedOutputStream out = CodedOutputStream.newInstance(target, at, target.length - at);
+        try {
+            WireFields.messageStart(out, WatchResponse.EVENTS_FIELD_NUMBER, contentSize(event, prevKv));
+            WireFields.int64(out, TYPE, type(event));
+            keyValue(out, KV, event.kv());
+            if (prevKv != null) {
+                keyValue(out, PREV_KV, prevKv);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("an array has no I/O", e);
         }
     }
 

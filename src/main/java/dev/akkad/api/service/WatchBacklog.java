@@ -3,8 +3,8 @@ package dev.akkad.api.service;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.WatchListener;
-import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.HeldEvents;
+import dev.akkad.member.WatchListener.WatchResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,32 +14,26 @@ import org.slf4j.LoggerFactory;
  */
 final class WatchBacklog {
     private static final Logger LOG = LoggerFactory.getLogger(WatchBacklog.class);
-    private static final long STALL_MILLIS = 5000;
+    private static final long CHECK_MILLIS = 1000;
 
     /** A response may wait for the client as a whole. A shorter one is covered by what each stream counts anyway. */
     private static final int LONG_BYTES = 4 << 10;
 
     private final GrpcCall call;
     private final WatchMemory.Share memory;
-    private long waitingBytes;
-    private long countedBytes;
+    private final HeldEvents held;
     private boolean holdsFrames;
-    private boolean hasMoved;
     private boolean isTimerSet;
 
     WatchBacklog(GrpcCall call, WatchMemory.Share memory) {
         this.call = call;
         this.memory = memory;
+        this.held = new HeldEvents(memory);
     }
 
-    /** Returns what the response takes of the heap, to pass to {@link #admits} and {@link #onSent}. */
-    long onWaiting(WatchListener.WatchResponse response) {
-        long bytes = 0;
-        for (WatchEvent event : response.events()) {
-            bytes += WatchEvent.OBJECT_BYTES + event.bytes();
-        }
-        waitingBytes += bytes;
-        return bytes;
+    /** On the session's thread, so that the response counts on its way to the loop too. */
+    void onResponse(WatchResponse response) {
+        held.hold(response.events());
     }
 
     /** Whether so much may be encoded now. Call it only while the call is writable. */
@@ -49,25 +43,18 @@ final class WatchBacklog {
         return bytes < LONG_BYTES || holdsFrames;
     }
 
-    void onSent(long bytes) {
-        waitingBytes -= bytes;
+    void onSent(WatchResponse response) {
+        held.release(response.events());
+    }
+
+    void close() {
+        held.close();
     }
 
     private void onWritable() {
-        hasMoved = true;
         if (holdsFrames) {
             holdsFrames = false;
             memory.releaseFrames();
-        }
-    }
-
-    /**
-     * Call when all is sent that can be. Only what remains then is counted, so a client that keeps up costs nothing.
-     */
-    void count() {
-        if (waitingBytes != countedBytes) {
-            memory.addEvents(waitingBytes - countedBytes);
-            countedBytes = waitingBytes;
         }
     }
 
@@ -86,8 +73,7 @@ final class WatchBacklog {
 
     private void setTimer() {
         isTimerSet = true;
-        hasMoved = false;
-        call.loop().after(STALL_MILLIS, this::onTimer);
+        call.loop().after(CHECK_MILLIS, this::onTimer);
     }
 
     private void onTimer() {
@@ -95,7 +81,7 @@ final class WatchBacklog {
         if (call.isEnded() || call.isWritable()) {
             return;
         }
-        if (hasMoved || !memory.blocksOthers()) {
+        if (!memory.isStalled() || !memory.blocksOthers()) {
             setTimer();
         } else {
             LOG.warn(

@@ -43,7 +43,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
      */
     private record Waiting(
             WatchResponse response,
-            long heapBytes,
+            long frameBytes,
             long handOverNanos,
             @Nullable Demand charged) {}
 
@@ -134,6 +134,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     @Override
     public void onResponse(WatchResponse response) {
+        backlog.onResponse(response);
         if (addArrived(response)) {
             long sinceNanos = System.nanoTime();
             call.loop().inbox().execute(() -> onArrived(sinceNanos));
@@ -157,7 +158,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
         for (WatchResponse response : takeArrived()) {
             waiting.add(new Waiting(
                     response,
-                    backlog.onWaiting(response),
+                    WatchFrames.size(response.events()),
                     handOverNanos,
                     call.isEnded() ? null : watches.onResponse(response)));
         }
@@ -206,12 +207,11 @@ public final class WatchCall implements GrpcStream, WatchListener {
         while (large == null
                 && !waiting.isEmpty()
                 && call.isWritable()
-                && backlog.admits(waiting.element().heapBytes())
+                && backlog.admits(waiting.element().frameBytes())
                 && passes(waiting.element(), frames)) {
             send(waiting.remove(), frames);
         }
         call.record().account();
-        backlog.count();
         endIfDead();
         if (large != null && large.isReading() || !backlog.hasRoomOrAwait(this::flush)) {
             return;
@@ -279,7 +279,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
         } else {
             large = new LargeRevisionSender(call, next.response(), rest);
         }
-        backlog.onSent(next.heapBytes());
+        backlog.onSent(next.response());
         meter.onSent(next.response(), next.handOverNanos() + System.nanoTime() - beginNanos);
         int credit = next.response().credit();
         heldCredit += credit;
@@ -304,6 +304,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     public void onEnd() {
         session.close();
         watches.close();
+        backlog.close();
         memory.close();
         waiting.clear();
     }

@@ -60,9 +60,7 @@ final class WatchFrames {
         if (areSameEvents) {
             out.write(previous, previous.length - eventsBytes, eventsBytes);
         } else {
-            for (WatchEvent each : response.events()) {
-                WatchWire.event(out, each.event(), each.prevKv());
-            }
+            write(response.events(), frame, frame.length - eventsBytes);
         }
         return frame;
     }
@@ -84,22 +82,22 @@ final class WatchFrames {
     /** A frame without a header, for continuing a message. */
     static byte[] ofEventsOnly(List<WatchEvent> events) {
         byte[] frame = Frames.allocate(size(events));
-        CodedOutputStream out =
-                CodedOutputStream.newInstance(frame, Frames.PREFIX_BYTES, frame.length - Frames.PREFIX_BYTES);
-        try {
-            for (WatchEvent each : events) {
-                WatchWire.event(out, each.event(), each.prevKv());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("an array has no I/O", e);
-        }
+        write(events, frame, Frames.PREFIX_BYTES);
         return frame;
+    }
+
+    private static void write(List<WatchEvent> events, byte[] frame, int from) {
+        int at = from;
+        for (WatchEvent each : events) {
+            each.encode(frame, at);
+            at += each.encodedSize();
+        }
     }
 
     static int size(List<WatchEvent> all) {
         int size = 0;
         for (WatchEvent each : all) {
-            size = Math.addExact(size, WatchWire.eventSize(each.event(), each.prevKv()));
+            size = Math.addExact(size, each.encodedSize());
         }
         return size;
     }

@@ -83,6 +83,7 @@ final class MachinePublisher {
                 machine::prevKv,
                 env.heap().plan());
         hub.askIndex(machine.history()::isQuietSince);
+        hub.countIn(env.heap().watches()::countRecent);
         env.meters().watches().bindHub(hub::load);
         parts.watches().tell(new HubStarted(command -> keyspace.tell(new ToHub(command)), hub.token()));
     }

@@ -9,8 +9,8 @@ public final class WatchMeters {
      * The memory of one watch hub, and its work since it was created.
      *
      * @param retainedBytes keys and values of the recent revisions, previous ones included
-     * @param missedRevisions what the joins that were served from memory had missed
-     * @param walkedRevisions what was looked at to serve them
+     * @param missedRevisions what the joins that needed previous values had missed
+     * @param walkedRevisions what was looked at to load those
      */
     public record HubLoad(long retainedBytes, long joins, long missedRevisions, long walkedRevisions) {}
 

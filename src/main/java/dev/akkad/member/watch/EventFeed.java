@@ -5,7 +5,9 @@ import dev.akkad.heap.ReadPins;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,9 +18,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the watchers of one stream and queues their events in the {@link Outbox}: from the hub while they keep up, from
- * history while they lag. {@link #accept} decides when a slow watcher leaves the hub, and {@link #catchUp} how it
- * returns.
+ * Holds the watchers of one stream and queues their events in the {@link Outbox}: from the hub's memory while that has
+ * them, and from history otherwise. {@link #onEventsPublished} decides whether a revision gets its own response, and
+ * {@link #catchUp} how a watcher returns to the hub.
  *
  * <p>{@link Watcher#nextRevision} is the first revision that is neither sent nor queued. A synced watcher without
  * events is up to date to {@link HubLink#revision}, because the hub reports a revision only after all events up to it.
@@ -27,6 +29,14 @@ final class EventFeed {
     static final int READS_MAX = 4;
     static final int HISTORY_REVISIONS_MAX = 1000;
     static final int HISTORY_BYTES_MAX = 512 * 1024;
+
+    private static final Comparator<Single> SENDING_ORDER =
+            Comparator.comparingLong(Single::revision).thenComparingLong(single -> single.watcher().number);
+
+    private record Told(Watcher watcher, Span span) {}
+
+    /** A watcher's events of one revision. */
+    private record Single(Watcher watcher, long revision, List<WatchEvent> events) {}
 
     private final HubLink hub;
     private final Outbox outbox;
@@ -67,7 +77,7 @@ final class EventFeed {
     }
 
     int slowWatchers() {
-        return lagging.size() + reads.size();
+        return lagging.size() + reads.size() + outbox.watchersWithSpans();
     }
 
     /** Takes the watcher's id. It gets no events before {@link #join}. */
@@ -138,6 +148,7 @@ final class EventFeed {
             if (watcher.mode == Watcher.Mode.SYNCED) {
                 watcher.nextRevision = Math.max(watcher.nextRevision, reached + 1);
             }
+            outbox.rewind(watcher);
             if (watcher.mode == Watcher.Mode.SYNCED || watcher.mode == Watcher.Mode.JOINING) {
                 join(watcher);
             } else if (watcher.mode != Watcher.Mode.CREATING) {
@@ -149,22 +160,30 @@ final class EventFeed {
     void onJoined(HubReply.Joined joined) {
         joins.remove(joined.ticket());
         Watcher watcher = byTicket.get(joined.ticket());
+        Span missed = joined.missed();
         if (watcher != null) {
             watcher.mode = Watcher.Mode.SYNCED;
             watcher.resumed = true;
-            Batches.of(joined.missed()).forEach(this::accept);
+        }
+        if (missed != null) {
+            hub.onSpans();
+            accepted(List.of(new WatcherEvents(joined.ticket(), missed))).forEach(this::queue);
         }
     }
 
     void onOverrun(HubReply.Overrun overrun) {
         Watcher watcher = byTicket.get(overrun.ticket());
-        if (watcher != null) {
-            unregister(watcher);
-            long missed = overrun.revision() + 1;
-            watcher.nextRevision = Math.max(watcher.nextRevision, missed);
-            watcher.historyEnd = missed + 1;
-            lag(watcher);
+        if (watcher == null) {
+            return;
         }
+        if (overrun.largeRevision() == 0 && !outbox.hasCredit()) {
+            watcher.pin.release(); // a client that reads too slowly delays no compaction
+        }
+        unregister(watcher);
+        watcher.nextRevision = Math.max(watcher.nextRevision, overrun.untoldRevision());
+        watcher.historyEnd = overrun.largeRevision() + 1;
+        outbox.rewind(watcher);
+        lag(watcher);
     }
 
     void onBehind(HubReply.Behind behind) {
@@ -181,35 +200,107 @@ final class EventFeed {
         }
     }
 
+    /** A stream that keeps up gets a response for each revision. Any other gets batches, read as its credit allows. */
     void onEventsPublished(HubReply.EventsPublished published) {
+        hub.onSpans();
+        List<Told> told = accepted(published.events());
         if (ports.wantsBatches()) {
-            Batches.byWatcher(published.events()).forEach(this::accept);
             hub.hold();
-        } else {
-            published.events().forEach(this::accept);
+        }
+        if (ports.wantsBatches() || !queueByRevision(told)) {
+            told.forEach(this::queue);
         }
     }
 
-    /** Queues whole revisions. If the outbox is full, the watcher leaves the hub and catches up later. */
-    private void accept(WatcherEvents delivered) {
-        Watcher watcher = byTicket.get(delivered.ticket());
-        boolean isQueued = watcher != null && delivered.revision() < watcher.nextRevision; // before a failure
-        if (watcher == null || isQueued || isRevoked(watcher)) {
-            return;
+    private List<Told> accepted(List<WatcherEvents> published) {
+        List<Told> accepted = new ArrayList<>(published.size());
+        for (WatcherEvents events : published) {
+            Watcher watcher = byTicket.get(events.ticket());
+            boolean isQueued =
+                    watcher != null && events.span().lastRevision() < watcher.nextRevision; // before a failure
+            if (watcher != null && !isQueued && !isRevoked(watcher)) {
+                accepted.add(new Told(watcher, events.span()));
+            }
         }
-        if (outbox.room(watchers.size()) > 0 && hasMemoryFor(delivered.events())) {
-            outbox.events(watcher, delivered.revision(), delivered.events());
-            watcher.nextRevision = delivered.revision() + 1;
+        return accepted;
+    }
+
+    /** Returns false, and queues nothing, unless all of it fits. */
+    private boolean queueByRevision(List<Told> told) {
+        long responses = 0;
+        long events = 0;
+        for (Told each : told) {
+            responses += each.span().revisions();
+            events += each.span().events();
+        }
+        if (!outbox.keepsUpWith(responses) || events > outbox.room(watchers.size()) || !ports.hasMemoryToSpare()) {
+            return false;
+        }
+        SpanReader reader = new SpanReader(true);
+        List<Single> singles = new ArrayList<>((int) responses);
+        for (Told each : told) {
+            Span.Batch batch = reader.read(each.span(), each.watcher().selection);
+            if (batch == null || batch.rest() != null) {
+                return false;
+            }
+            split(each.watcher(), batch.events(), singles);
+        }
+        singles.sort(SENDING_ORDER);
+        singles.forEach(single -> outbox.events(single.watcher(), single.revision(), single.events()));
+        told.forEach(each -> each.watcher().nextRevision = each.span().lastRevision() + 1);
+        return true;
+    }
+
+    private static void split(Watcher watcher, List<WatchEvent> events, List<Single> into) {
+        int count = events.size();
+        for (int from = 0, to = 1; to <= count; to++) {
+            long revision = events.get(from).revision();
+            if (to == count || events.get(to).revision() != revision) {
+                into.add(new Single(
+                        watcher, revision, to - from == count ? events : List.copyOf(events.subList(from, to))));
+                from = to;
+            }
+        }
+    }
+
+    /** If the outbox is full, the watcher leaves the hub and catches up later. */
+    private void queue(Told told) {
+        Watcher watcher = told.watcher();
+        if (outbox.span(watcher, told.span(), watchers.size())) {
+            watcher.nextRevision = told.span().lastRevision() + 1;
         } else {
-            watcher.nextRevision = delivered.events().get(0).event().revision().main();
-            leaveHub(watcher);
-            lag(watcher);
+            watcher.nextRevision = told.span().firstRevision();
+            fallBehind(watcher);
         }
+    }
+
+    /** Turns the span at the head of the outbox into a response, if there is credit. Returns whether to go on. */
+    boolean readDueSpan(SpanReader reader) {
+        Outbox.Unread due = outbox.dueSpan();
+        if (due == null || isRevoked(due.watcher())) {
+            return due != null;
+        }
+        Span.Batch batch = reader.read(due.span(), due.watcher().selection);
+        if (batch == null) {
+            fallBehind(due.watcher());
+        } else if (outbox.holdsEvents() || hasMemoryFor(batch.events())) { // those behind it must not keep it waiting
+            outbox.read(due, batch);
+        } else {
+            ports.retryLater();
+            return false;
+        }
+        return true;
     }
 
     private boolean hasMemoryFor(List<WatchEvent> events) {
         return !ports.isShortOfMemory()
                 && (ports.takesLongResponses() || ResponseSize.ofEvents(events) <= WatchMemory.QUEUED_BYTES_MIN);
+    }
+
+    private void fallBehind(Watcher watcher) {
+        leaveHub(watcher);
+        outbox.rewind(watcher);
+        lag(watcher);
     }
 
     // History.

@@ -39,7 +39,10 @@ public sealed interface HubCommand {
     /** Answered by {@link HubReply.RevisionRead}, after every event up to that revision. */
     record ReadRevision(HubToken hub, HubSubscriber session, long correlation) implements HubCommand {}
 
-    /** Holds the session's events back until its next command, or until they fill a batch. No reply. */
+    /** The session has read all spans up to that revision, and may be told of further events. No reply. */
+    record Acknowledge(HubToken hub, HubSubscriber session, long revision) implements HubCommand {}
+
+    /** Holds the session's events back until it asks for anything, or until they fill a batch. No reply. */
     record Hold(HubToken hub, HubSubscriber session) implements HubCommand {}
 
     /** Removes all registrations of the session. No reply. */

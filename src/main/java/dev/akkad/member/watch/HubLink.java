@@ -20,6 +20,7 @@ final class HubLink {
     private @Nullable HubStarted hub;
     private long revision;
     private boolean isHolding;
+    private boolean owesAcknowledgement;
 
     HubLink(HubSubscriber self, SessionPorts ports) {
         this.self = self;
@@ -35,6 +36,7 @@ final class HubLink {
         hub = started;
         revision = 0;
         asksUnderWay = 0;
+        owesAcknowledgement = false;
     }
 
     /** Of the last reply that was handled; 0 = none from this hub. */
@@ -58,6 +60,18 @@ final class HubLink {
     void leave(long ticket) {
         if (hub != null) {
             unsent.add(new HubCommand.Leave(hub.token(), self, ticket));
+        }
+    }
+
+    void onSpans() {
+        owesAcknowledgement = true;
+    }
+
+    /** Call when no span is left to read. */
+    void acknowledge() {
+        if (hub != null && owesAcknowledgement) {
+            unsent.add(new HubCommand.Acknowledge(hub.token(), self, revision));
+            owesAcknowledgement = false;
         }
     }
 

@@ -1,10 +1,10 @@
 package dev.akkad.member.watch;
 
+import dev.akkad.member.HeldEvents;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * parts}, already fragmented. It is sent completely whatever happens to its watcher, so that nothing comes between its
  * fragments.
  *
- * <p>Once {@link #BEHIND_RESPONSES} wait beyond the credit, the stream is behind until it has credit to spare: a
- * watcher's new revisions are appended to its waiting response. Batches cost both sides far less, which lets the client
- * catch up.
+ * <p>Only a short backlog waits as events. If more than {@link #BEHIND_RESPONSES} would wait beyond the credit, the
+ * stream is behind. It then queues a {@link Span} for each watcher, which becomes a batch when its turn has come.
+ * Batches cost both sides far less, which lets the client catch up.
  */
 final class Outbox {
     static final int EVENTS_MAX = 4096;
@@ -27,8 +27,8 @@ final class Outbox {
     /** As many as etcd queues for a stream before it treats its watchers as slow. */
     static final int BEHIND_RESPONSES = 128;
 
-    /** What a shared event takes in a batch. */
-    private static final int REFERENCE_BYTES = 8;
+    /** What an entry takes of the heap, with its span. */
+    private static final int ENTRY_BYTES = 112;
 
     private sealed interface Entry {}
 
@@ -37,61 +37,74 @@ final class Outbox {
     /** @param watcher null = the whole stream */
     private record Progress(@Nullable Watcher watcher, long revision) implements Entry {}
 
-    /** A response with events, which may grow while it waits. */
-    static final class Events implements Entry {
+    /** @param bytes the room that is freed when it is sent */
+    private record Events(
+            Watcher watcher,
+            long headerRevision,
+            List<WatchEvent> events,
+            WatchListener.@Nullable UnreadEvents rest,
+            long bytes)
+            implements Entry {}
+
+    /** A watcher's span, which may grow while it waits. */
+    static final class Unread implements Entry {
         private final Watcher watcher;
         private final long progressesBefore;
-        private long headerRevision;
-        /** Shared with other watchers, until it becomes a batch. */
-        private List<WatchEvent> events;
+        private Span span;
+        /** The watcher's spans before and after it, from which progress responses separate it. */
+        private @Nullable Unread earlier;
 
-        private WatchListener.@Nullable UnreadEvents rest;
-        private boolean isBatch;
-        private long responseBytes;
-        /** The room that is freed when it is sent. */
-        private int heldEvents;
+        private @Nullable Unread later;
+        private boolean isDropped;
 
-        private long heldBytes;
-
-        private Events(Watcher watcher, long progressesBefore, List<WatchEvent> events) {
+        private Unread(Watcher watcher, long progressesBefore, Span span) {
             this.watcher = watcher;
             this.progressesBefore = progressesBefore;
-            this.events = events;
+            this.span = span;
         }
 
-        private void append(List<WatchEvent> more, int count) {
-            if (!isBatch) {
-                events = new ArrayList<>(events);
-                isBatch = true;
+        Watcher watcher() {
+            return watcher;
+        }
+
+        Span span() {
+            return span;
+        }
+
+        /** Of the watcher's oldest span. */
+        long firstRevision() {
+            return oldest().span.firstRevision();
+        }
+
+        private Unread oldest() {
+            Unread oldest = this;
+            while (oldest.earlier != null) {
+                oldest = oldest.earlier;
             }
-            for (int i = 0; i < count; i++) {
-                events.add(more.get(i));
-            }
+            return oldest;
         }
     }
 
     private final int fragmentBytesMax;
     private final int eventsMax;
+    private final HeldEvents held;
     private final Deque<Entry> entries = new ArrayDeque<>();
     private final Deque<WatchResponse> parts = new ArrayDeque<>();
     private long credit;
-    private int queuedEvents;
     private int heldEvents;
     private long heldBytes;
+    private int spans;
+    private int watchersWithSpans;
+    private long spannedEvents;
     private long progresses;
+    private int queuedProgresses;
     private int queuedAnswers;
-    private boolean isBehind;
-    /** The events queued last. Watchers of one key share the list, so its bytes count once. */
-    private List<WatchEvent> latest = List.of();
 
-    private long latestBytes;
-    /** The last in the queue. It holds the room of all appended events, so that none is freed while shared. */
-    private @Nullable Events last;
-
-    /** @param eventsMax limit of queued events, normally {@link #EVENTS_MAX} */
-    Outbox(int fragmentBytesMax, int eventsMax) {
+    /** @param eventsMax limit of queued events and of spans, normally {@link #EVENTS_MAX} */
+    Outbox(int fragmentBytesMax, int eventsMax, HeldEvents held) {
         this.fragmentBytesMax = fragmentBytesMax;
         this.eventsMax = eventsMax;
+        this.held = held;
     }
 
     void addCredit(int responses) {
@@ -100,7 +113,7 @@ final class Outbox {
 
     /** Events that wait for the client. */
     int queuedEvents() {
-        return queuedEvents;
+        return (int) Math.min(Integer.MAX_VALUE, heldEvents + spannedEvents);
     }
 
     void answer(WatchResponse response) {
@@ -116,68 +129,142 @@ final class Outbox {
         Iterator<Entry> latest = entries.descendingIterator();
         for (boolean unfollowed = true; unfollowed && latest.hasNext(); ) {
             Entry entry = latest.next();
-            unfollowed = !(entry instanceof Events);
+            unfollowed = !(entry instanceof Events || entry instanceof Unread);
             if (entry instanceof Progress progress && progress.watcher() == watcher) {
                 latest.remove();
+                queuedProgresses--;
             }
         }
         entries.add(new Progress(watcher, revision));
         progresses++;
+        queuedProgresses++;
     }
 
     void events(Watcher watcher, long headerRevision, List<WatchEvent> events) {
-        boolean isShared = events == latest;
-        if (!isShared) {
-            latestBytes = ResponseSize.ofEvents(events);
-            latest = events;
-        }
-        isBehind |= entries.size() - Math.max(credit, 0) >= BEHIND_RESPONSES;
-        int count = events.size();
-        Events entry = watcher.queued;
-        if (entry != null && last != null && mayAppend(entry, count)) {
-            entry.append(events, count);
-            hold(last, isShared ? 0 : count, isShared ? (long) REFERENCE_BYTES * count : latestBytes);
-        } else {
-            entry = new Events(watcher, progresses, events);
-            entries.add(entry);
-            watcher.queued = entry;
-            last = entry;
-            hold(entry, count, isShared ? 0 : latestBytes);
-        }
-        entry.headerRevision = headerRevision;
-        entry.responseBytes += latestBytes;
-        queuedEvents += count;
+        add(new Events(watcher, headerRevision, events, null, ResponseSize.ofEvents(events)));
     }
 
     /** Until it is sent, {@link #wantsMore} is false, so that the watcher's pin stays where it is. */
     void large(Watcher watcher, long headerRevision, HistoryReader.Large large) {
-        Events entry = new Events(watcher, progresses, List.of(large.first()));
-        entry.rest = new PermittedEvents(watcher, large.rest());
-        entry.headerRevision = headerRevision;
+        long bytes = Math.max(BYTES_MAX / 2 + 1, large.first().bytes());
+        add(new Events(
+                watcher, headerRevision, List.of(large.first()), new PermittedEvents(watcher, large.rest()), bytes));
+    }
+
+    private void add(Events entry) {
         entries.add(entry);
-        watcher.queued = null;
-        last = entry;
-        hold(entry, 1, Math.max(BYTES_MAX / 2 + 1, large.first().bytes()));
-        queuedEvents++;
+        held.hold(entry.events());
+        heldEvents += entry.events().size();
+        heldBytes += entry.bytes();
     }
 
+    /** Whether so many more responses leave the backlog short. */
+    boolean keepsUpWith(long responses) {
+        return spans == 0 && entries.size() + responses - Math.max(credit, 0) <= BEHIND_RESPONSES;
+    }
+
+    boolean hasCredit() {
+        return credit > 0;
+    }
+
+    /**
+     * Queues a span, or extends the watcher's last one. But it never comes ahead of a progress response: the client
+     * would resume from that one, and get the events twice.
+     *
+     * @return false if there is no room
+     */
+    boolean span(Watcher watcher, Span span, int watchers) {
+        Unread last = watcher.unread;
+        if (last != null && last.progressesBefore == progresses) {
+            last.span = last.span.through(span);
+        } else if (spans < eventsMax(watchers)) {
+            Unread next = new Unread(watcher, progresses, span);
+            if (last == null) {
+                watchersWithSpans++;
+            } else {
+                last.later = next;
+                next.earlier = last;
+            }
+            watcher.unread = next;
+            entries.add(next);
+            spans++;
+        } else {
+            return false;
+        }
+        spannedEvents += span.events();
+        return true;
+    }
+
+    boolean hasSpans() {
+        return spans > 0;
+    }
+
+    int watchersWithSpans() {
+        return watchersWithSpans;
+    }
+
+    boolean holdsEvents() {
+        return heldEvents > 0;
+    }
+
+    /** The span that must be read before {@link #next} can go on; null without one, or without credit. */
+    @Nullable
+    Unread dueSpan() {
+        return credit > 0 && parts.isEmpty() && entries.peek() instanceof Unread unread ? unread : null;
+    }
+
+    /** Makes a batch of the due span the next response. Its rest waits for the other watchers, if it may. */
+    void read(Unread due, Span.Batch batch) {
+        List<WatchEvent> events = batch.events();
+        if (!events.isEmpty()) {
+            open(due.watcher, events.get(events.size() - 1).revision(), events, null);
+        }
+        Span rest = batch.rest();
+        if (rest == null) {
+            entries.remove();
+            release(due);
+            return;
+        }
+        spannedEvents += rest.events() - due.span.events();
+        due.span = rest;
+        if (due.progressesBefore == progresses) {
+            entries.add(entries.remove());
+        }
+    }
+
+    /** Drops a watcher's spans and the progress responses behind them, and moves it back to where they began. */
+    void rewind(Watcher watcher) {
+        if (watcher.unread == null) {
+            return;
+        }
+        Unread oldest = watcher.unread.oldest();
+        watcher.nextRevision = oldest.span.firstRevision();
+        if (oldest.progressesBefore != progresses && queuedProgresses > 0) {
+            dropProgressBehind(oldest);
+        }
+        for (Unread each = oldest; each != null; each = each.later) {
+            release(each); // it stays in the queue, because thousands of watchers may be rewound at once
+        }
+    }
+
+    private void dropProgressBehind(Unread first) {
+        Iterator<Entry> latest = entries.descendingIterator();
+        for (Entry entry = latest.next(); entry != first; entry = latest.next()) {
+            if (entry instanceof Progress) {
+                latest.remove();
+                queuedProgresses--;
+            }
+        }
+    }
+
+    /** Without the events, which {@link HeldEvents} counts. */
     long heapBytes() {
-        return heldBytes + (long) WatchEvent.OBJECT_BYTES * heldEvents;
+        return (long) ENTRY_BYTES * spans;
     }
 
-    /** Never ahead of a progress response: the client would resume from that one, and get the events twice. */
-    private boolean mayAppend(Events entry, int count) {
-        return isBehind
-                && entry.progressesBefore == progresses
-                && entry.events.size() + count <= EventFeed.HISTORY_REVISIONS_MAX
-                && entry.responseBytes + latestBytes <= EventFeed.HISTORY_BYTES_MAX;
-    }
-
-    private void hold(Events holder, int events, long bytes) {
-        holder.heldEvents += events;
-        holder.heldBytes += bytes;
-        heldEvents += events;
-        heldBytes += bytes;
+    /** The stream has ended. */
+    void close() {
+        held.close();
     }
 
     /** How many more events fit. The limit is at least two for each of {@code watchers}, unless the bytes run out. */
@@ -198,18 +285,23 @@ final class Outbox {
         return queuedAnswers;
     }
 
-    /** The next response to send, null without credit or responses; call {@link #sent} when it is sent. */
+    /** The next response, null without credit or responses, or at a span; call {@link #sent} when it is sent. */
     @Nullable
     WatchResponse next() {
         if (credit <= 0) {
             return null;
         }
-        if (parts.isEmpty() && !entries.isEmpty()) {
+        while (parts.isEmpty()
+                && !entries.isEmpty()
+                && !isSpan(entries.element())) {
             open(entries.element());
             entries.remove();
         }
-        isBehind &= !parts.isEmpty();
         return parts.peek();
+    }
+
+    private static boolean isSpan(Entry entry) {
+        return entry instanceof Unread unread && !unread.isDropped;
     }
 
     void sent() {
@@ -223,20 +315,25 @@ final class Outbox {
         } else if (entry instanceof Progress progress) {
             long id = progress.watcher() == null ? Responses.NO_WATCH_ID : progress.watcher().id;
             parts.add(Responses.progress(id, progress.revision()));
+            queuedProgresses--;
         } else if (entry instanceof Events events) {
-            WatchResponse whole = Responses.events(events.watcher.id, events.headerRevision, events.events);
-            if (events.rest != null) {
-                boolean isSplit = events.watcher.fragment
-                        && ResponseSize.ofEvents(events.events) + events.rest.bytes() >= fragmentBytesMax;
-                parts.add(Responses.large(whole, isSplit, events.rest));
-            } else if (events.watcher.fragment) {
-                parts.addAll(Fragments.split(whole, fragmentBytesMax));
-            } else {
-                parts.add(whole);
-            }
-            events.watcher.hadEvents = true;
+            open(events.watcher(), events.headerRevision(), events.events(), events.rest());
             release(events);
         }
+    }
+
+    private void open(
+            Watcher watcher, long headerRevision, List<WatchEvent> events, WatchListener.@Nullable UnreadEvents rest) {
+        WatchResponse whole = Responses.events(watcher.id, headerRevision, events);
+        if (rest != null) {
+            boolean isSplit = watcher.fragment && ResponseSize.ofEvents(events) + rest.bytes() >= fragmentBytesMax;
+            parts.add(Responses.large(whole, isSplit, rest));
+        } else if (watcher.fragment) {
+            parts.addAll(Fragments.split(whole, fragmentBytesMax));
+        } else {
+            parts.add(whole);
+        }
+        watcher.hadEvents = true;
     }
 
     /**
@@ -247,40 +344,43 @@ final class Outbox {
      */
     boolean drop(Watcher watcher) {
         boolean any = false;
-        boolean isAfterBatch = false;
-        Events kept = null;
         for (Iterator<Entry> each = entries.iterator(); each.hasNext(); ) {
             Entry entry = each.next();
-            if (entry instanceof Events events && events.watcher == watcher) {
-                if (kept != null && isAfterBatch) { // the room may be held for that batch
-                    hold(kept, events.heldEvents, events.heldBytes);
-                }
+            if (entry instanceof Events events && events.watcher() == watcher) {
                 release(events);
                 each.remove();
                 any = true;
-            } else if (entry instanceof Events events) {
-                kept = events;
-                isAfterBatch |= events.isBatch;
+            } else if (entry instanceof Unread unread && unread.watcher == watcher) {
+                release(unread);
+                each.remove();
+                any = true;
             } else if (entry instanceof Progress progress && (any || progress.watcher() == watcher)) {
                 each.remove();
+                queuedProgresses--;
             }
         }
-        last = kept;
         return any;
     }
 
     private void release(Events entry) {
-        queuedEvents -= entry.events.size();
-        heldEvents -= entry.heldEvents;
-        heldBytes -= entry.heldBytes;
-        if (entry.watcher.queued == entry) {
-            entry.watcher.queued = null;
+        held.release(entry.events());
+        heldEvents -= entry.events().size();
+        heldBytes -= entry.bytes();
+    }
+
+    /** @param oldest of its watcher's spans */
+    private void release(Unread oldest) {
+        if (oldest.isDropped) {
+            return;
         }
-        if (entry == last) {
-            last = null;
-        }
-        if (entry.events == latest || entry.isBatch) {
-            latest = List.of(); // or an idle stream would retain its last events
+        oldest.isDropped = true;
+        spans--;
+        spannedEvents -= oldest.span.events();
+        if (oldest.later == null) {
+            oldest.watcher.unread = null;
+            watchersWithSpans--;
+        } else {
+            oldest.later.earlier = null;
         }
     }
 }

@@ -2,17 +2,18 @@ package dev.akkad.member.watch;
 
 import dev.akkad.heap.HeapPlan;
 import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.member.watch.HubReply.WatcherEvents;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.Iterator;
-import java.util.List;
+import dev.akkad.mvcc.Event;
+import dev.akkad.mvcc.KeyValue;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest revisions, without gaps, bounded in number and bytes. Previous values that watchers asked for count
- * towards the bytes.
+ * The newest events in a ring, bounded in number and bytes. Previous values that watchers asked for count towards the
+ * bytes. Each event has a position, which counts from 0 and is never used again.
+ *
+ * <p>The hub writes it, and the sessions read their {@link Span}s from it without a lock, so that no reader delays a
+ * write. Only {@link #at} is for them.
  *
  * <p>Without this buffer a watcher could never catch up under steady writes: each time it had read up to the current
  * revision, there would be a newer one.
@@ -22,34 +23,26 @@ final class RecentRevisions {
     static final long BYTES_MAX = 8L << 20;
     /** An event takes some 250 bytes of heap beside its key and value, and a transaction may have thousands. */
     static final int EVENTS_MAX = 65_536;
-    /** Factor by which more revisions are kept while joins are queued, within the same byte limit. */
-    private static final int STRETCH = 4;
-
-    private static final class Recent {
-        private final long revision;
-        private final List<SharedEvent> events;
-        private long bytes;
-
-        Recent(long revision, List<SharedEvent> events) {
-            this.revision = revision;
-            this.events = events;
-        }
-    }
+    /** Factor by which more revisions are kept while watchers wait for them, within the same limits otherwise. */
+    static final int STRETCH = 4;
 
     private final int revisionsMax;
     private final long bytesMax;
-    private final long eventsMax;
-    private final Deque<Recent> revisions = new ArrayDeque<>();
+    private final int eventsMax;
+    private final @Nullable SharedEvent[] ring;
+    private long first;
+    private long end;
     private long bytes;
-    private long eventCount;
+    private long addedBytes;
+    private long newestRevision;
+    private long droppedRevision;
+    private long incompleteRevision;
     private boolean isStretched;
     private long scanned;
     private long walked;
 
     RecentRevisions(HeapPlan heap) {
-        this(
-                REVISIONS_MAX,
-                Math.min(BYTES_MAX, heap.recentEventBytes()),
+        this(REVISIONS_MAX, Math.min(BYTES_MAX, heap.recentEventBytes()), (int)
                 Math.min(EVENTS_MAX, heap.recentEventBytes() / WatchEvent.OBJECT_BYTES));
     }
 
@@ -57,149 +50,152 @@ final class RecentRevisions {
         this(revisionsMax, bytesMax, EVENTS_MAX);
     }
 
-    private RecentRevisions(int revisionsMax, long bytesMax, long eventsMax) {
-        this.eventsMax = eventsMax;
+    private RecentRevisions(int revisionsMax, long bytesMax, int eventsMax) {
+        this.eventsMax = Math.max(1, eventsMax);
         this.revisionsMax = revisionsMax;
         this.bytesMax = bytesMax;
+        this.ring = new SharedEvent[Integer.highestOneBit(2 * this.eventsMax - 1)];
     }
 
-    long bytes() {
-        return bytes;
+    /** Null if the event has been dropped. A message of the hub must have named the position. */
+    @Nullable
+    SharedEvent at(long position) {
+        SharedEvent event = ring[slot(position)];
+        return event != null && event.position == position ? event : null;
     }
 
-    /** The number of events that {@link #select} has scanned so far. */
+    private SharedEvent retained(long position) {
+        return Objects.requireNonNull(at(position));
+    }
+
+    private int slot(long position) {
+        return (int) position & ring.length - 1;
+    }
+
+    /** The position of the next event. */
+    long end() {
+        return end;
+    }
+
+    int revisionsMax() {
+        return revisionsMax;
+    }
+
+    long heapBytes() {
+        return bytes + WatchEvent.OBJECT_BYTES * (end - first);
+    }
+
+    /** The heap of all events that were ever added. */
+    long addedBytes() {
+        return addedBytes;
+    }
+
+    /** Events that take no more of the heap than this do not displace each other. */
+    long roomBytes() {
+        return Math.min(bytesMax, (long) WatchEvent.OBJECT_BYTES * eventsMax);
+    }
+
+    /** The revision of the last event that was dropped; 0 = none. */
+    long droppedRevision() {
+        return droppedRevision;
+    }
+
+    /** The number of events that {@link #loadPrevKvs} has scanned so far. */
     long scanned() {
         return scanned;
     }
 
-    /** The number of revisions that {@link #select} has looked at so far. */
+    /** The number of revisions that {@link #loadPrevKvs} has looked at so far. */
     long walked() {
         return walked;
     }
 
-    /** Adds up the keys and values that are retained, independently of {@link #bytes}. Walks the whole buffer. */
+    /** Adds up the keys and values that are retained, independently of the running count. Walks the whole buffer. */
     long recount() {
         long retained = 0;
-        for (Recent recent : revisions) {
-            for (SharedEvent event : recent.events) {
-                retained += event.retained().bytes();
-            }
+        for (long position = first; position < end; position++) {
+            retained += retained(position).retained().bytes();
         }
         return retained;
     }
 
-    /** Keeps more revisions while joins are queued: writes continue, and reading them from the store costs far more. */
-    void stretch(boolean joinsWait) {
-        isStretched = joinsWait;
+    /** Keeps more revisions while watchers wait: writes continue, and reading them from the store costs far more. */
+    void stretch(boolean watchersWait) {
+        isStretched = watchersWait;
     }
 
-    /** Whether more than {@code count} events are here from that revision on; takes at most as many steps. */
-    boolean hasMoreThan(int count, long fromRevision) {
-        long events = 0;
-        for (Iterator<Recent> newest = revisions.descendingIterator(); newest.hasNext() && events <= count; ) {
-            Recent recent = newest.next();
-            if (recent.revision < fromRevision) {
-                break;
-            }
-            events += recent.events.size();
+    /** @param event whose position is {@link #end} */
+    void add(SharedEvent event) {
+        if (end - first == eventsMax) {
+            dropOldest();
         }
-        return events > count;
-    }
-
-    void add(long revision, List<SharedEvent> events) {
-        Recent recent = new Recent(revision, events);
-        revisions.addLast(recent);
-        eventCount += events.size();
-        weigh(recent);
+        ring[slot(end++)] = event;
+        long size = event.bytes();
+        bytes += size;
+        addedBytes += WatchEvent.OBJECT_BYTES + size;
+        newestRevision = event.revision();
         trim();
     }
 
-    /** For a revision that is not added, because there must be no gap. */
-    void clear() {
-        revisions.clear();
-        bytes = 0;
-        eventCount = 0;
-    }
-
-    private void weigh(Recent recent) {
-        long size = 0;
-        for (SharedEvent event : recent.events) {
-            size += event.bytes();
-        }
-        bytes += size - recent.bytes;
-        recent.bytes = size;
+    /** Notes that some events of this revision are not added. */
+    void lacks(long revision) {
+        incompleteRevision = revision;
     }
 
     private void trim() {
-        while (revisions.size() > (isStretched ? STRETCH : 1) * revisionsMax
-                || bytes > bytesMax
-                || eventCount > eventsMax) {
-            Recent oldest = revisions.removeFirst();
-            bytes -= oldest.bytes;
-            eventCount -= oldest.events.size();
+        long oldestKept = newestRevision + 1 - (long) (isStretched ? STRETCH : 1) * revisionsMax;
+        while (first < end && (bytes > bytesMax || retained(first).revision() < oldestKept)) {
+            dropOldest();
         }
     }
 
-    /** Whether every revision from {@code revision} to the newest is here; false if the buffer is empty. */
+    private void dropOldest() {
+        SharedEvent oldest = retained(first);
+        ring[slot(first++)] = null;
+        bytes -= oldest.bytes();
+        droppedRevision = oldest.revision();
+    }
+
+    /** Whether every event from {@code revision} on is here. */
     boolean reachBackTo(long revision) {
-        Recent oldest = revisions.peekFirst();
-        return oldest != null && oldest.revision <= revision;
+        return revision > Math.max(droppedRevision, incompleteRevision);
+    }
+
+    /** The position of the first event from that revision on. */
+    long positionOf(long revision) {
+        long low = first;
+        for (long high = end; low < high; ) {
+            long middle = (low + high) >>> 1;
+            if (retained(middle).revision() < revision) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** All events from that revision on, which the buffer must {@link #reachBackTo}. */
+    Span since(long revision) {
+        long start = positionOf(revision);
+        return new Span(this, start, end, revision, newestRevision, newestRevision + 1 - revision, end - start);
     }
 
     /**
-     * One watcher's events from {@code fromRevision} on, which must be in the buffer. The cost depends on the revisions
-     * missed, not on the buffer's size.
-     *
-     * @return null if they are too large to send at once
+     * Loads the previous values of a watcher's events from {@code fromRevision} on. It ends early if they displace the
+     * first of those events. The cost depends on the revisions missed, not on the buffer's size.
      */
-    @Nullable
-    List<WatcherEvents> select(long ticket, EventSelection selection, long fromRevision) {
-        Deque<Recent> missed = new ArrayDeque<>();
-        for (Iterator<Recent> newest = revisions.descendingIterator(); newest.hasNext(); ) {
-            Recent recent = newest.next();
-            walked++;
-            if (recent.revision >= fromRevision) {
-                missed.addFirst(recent);
-                scanned += recent.events.size();
-            } else {
-                break;
-            }
-        }
-        List<WatcherEvents> selected = new ArrayList<>();
-        long selectedBytes = 0;
-        for (Recent recent : missed) {
-            List<WatchEvent> events = List.of();
-            for (SharedEvent event : recent.events) {
-                if (selection.accepts(event.event())) {
-                    events = join(events, event.asList(selection.prevKv()));
-                    selectedBytes += event.bytes();
-                }
-                if (selectedBytes > bytesMax) {
-                    break;
-                }
-            }
-            if (selection.prevKv()) {
-                weigh(recent);
-            }
-            if (selectedBytes > bytesMax) {
+    void loadPrevKvs(EventSelection selection, long fromRevision, Function<Event, @Nullable KeyValue> prevKvs) {
+        long revision = 0;
+        for (long position = positionOf(fromRevision); position < end && reachBackTo(fromRevision); position++) {
+            SharedEvent event = retained(position);
+            walked += event.revision() == revision ? 0 : 1;
+            revision = event.revision();
+            scanned++;
+            if (selection.accepts(event.event)) {
+                bytes += event.loadPrevKv(prevKvs);
                 trim();
-                return null;
-            }
-            if (!events.isEmpty()) {
-                selected.add(new WatcherEvents(ticket, recent.revision, events));
             }
         }
-        trim();
-        return selected;
-    }
-
-    /** Concatenates. Returns {@code one} itself if {@code before} is empty, the usual case, so that it stays shared. */
-    static List<WatchEvent> join(List<WatchEvent> before, List<WatchEvent> one) {
-        if (before.isEmpty()) {
-            return one;
-        }
-        List<WatchEvent> joined = before instanceof ArrayList ? before : new ArrayList<>(before);
-        joined.addAll(one);
-        return joined;
     }
 }

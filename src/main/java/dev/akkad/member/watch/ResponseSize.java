@@ -1,7 +1,6 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.member.WatchListener.WatchEvent;
-import dev.akkad.wire.WatchWire;
 import java.util.List;
 
 /** The size of watch responses in protobuf's encoding, computed without encoding them. */
@@ -21,6 +20,6 @@ final class ResponseSize {
 
     /** One element of the response's list of events, its tag and length included. */
     static long ofEvent(WatchEvent event) {
-        return WatchWire.eventSize(event.event(), event.prevKv());
+        return event.encodedSize();
     }
 }

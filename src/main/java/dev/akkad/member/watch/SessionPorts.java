@@ -38,8 +38,13 @@ interface SessionPorts {
         return ReadPins.none();
     }
 
-    /** Reports a change in the heap that the queued events take. */
+    /** Reports a change in the heap that the outbox takes beside its events. */
     default void queued(long bytes) {}
+
+    /** See {@link dev.akkad.heap.WatchMemory.Share#hasRoomToSpare}. */
+    default boolean hasMemoryToSpare() {
+        return true;
+    }
 
     /** See {@link dev.akkad.heap.WatchMemory.Share#isFull}. */
     default boolean isShortOfMemory() {

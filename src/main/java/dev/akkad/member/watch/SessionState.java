@@ -154,10 +154,11 @@ final class SessionState {
     private Next settle() {
         hub.flush();
         if (!ended) {
-            for (WatchResponse response = outbox.next(); response != null; response = outbox.next()) {
-                ports.send(response);
-                outbox.sent();
+            send();
+            if (!outbox.hasSpans()) {
+                hub.acknowledge();
             }
+            hub.flush();
             feed.catchUp();
             if (hub.asks() + outbox.queuedAnswers() > ANSWERS_MAX) {
                 end(EtcdError.TOO_MANY_REQUESTS);
@@ -165,6 +166,16 @@ final class SessionState {
         }
         count();
         return ended ? Next.STOP : Next.GO_ON;
+    }
+
+    private void send() {
+        SpanReader reader = new SpanReader(ports.takesLongResponses());
+        do {
+            for (WatchResponse response = outbox.next(); response != null; response = outbox.next()) {
+                ports.send(response);
+                outbox.sent();
+            }
+        } while (feed.readDueSpan(reader));
     }
 
     private void count() {
@@ -191,6 +202,7 @@ final class SessionState {
         }
         ended = true;
         feed.watchers().forEach(watcher -> watcher.pin.close());
+        outbox.close();
         hub.close();
         try {
             hub.flush();

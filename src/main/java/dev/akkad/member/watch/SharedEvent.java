@@ -4,51 +4,61 @@ import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
-import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One event, shared by all its watchers. The previous value is looked up at most once, and only on demand. */
+/** One event in {@link RecentRevisions}, shared by all its watchers. */
 final class SharedEvent {
-    private final Event event;
-    private final Function<Event, @Nullable KeyValue> prevKvs;
+    final long position;
+    final Event event;
 
-    /** Made on demand, because each young collection copies the recent events. */
-    private @Nullable List<WatchEvent> plain;
+    /** Made on demand, because each young collection copies the recent events. Sessions may race to make it. */
+    private @Nullable WatchEvent plain;
 
-    private @Nullable List<WatchEvent> withPrevKv;
+    /** The hub sets it before it tells any session that needs it. */
+    private @Nullable WatchEvent withPrevKv;
 
-    SharedEvent(Event event, Function<Event, @Nullable KeyValue> prevKvs) {
+    SharedEvent(long position, Event event) {
+        this.position = position;
         this.event = event;
-        this.prevKvs = prevKvs;
     }
 
-    Event event() {
-        return event;
+    long revision() {
+        return event.revision().main();
     }
 
     /** The memory that it retains, including the previous value once that is loaded. */
     long bytes() {
-        KeyValue prevKv = withPrevKv == null ? null : withPrevKv.get(0).prevKv();
+        KeyValue prevKv = withPrevKv == null ? null : withPrevKv.prevKv();
         return (long) KeyValueCodec.encodedSize(event.kv()) + (prevKv == null ? 0 : KeyValueCodec.encodedSize(prevKv));
     }
 
-    /** The event with as much as has been loaded; looks nothing up. */
-    WatchEvent retained() {
-        return withPrevKv == null ? new WatchEvent(event, null) : withPrevKv.get(0);
+    /** Looks the previous value up, unless that is done. Returns by how much {@link #bytes} has grown. */
+    long loadPrevKv(Function<Event, @Nullable KeyValue> prevKvs) {
+        if (withPrevKv != null || event.isCreate()) {
+            return 0;
+        }
+        long before = bytes();
+        withPrevKv = new WatchEvent(event, prevKvs.apply(event));
+        return bytes() - before;
     }
 
-    /** The event as a singleton list, the same instance for all watchers. */
-    List<WatchEvent> asList(boolean prevKv) {
-        if (!prevKv || event.isCreate()) {
-            if (plain == null) {
-                plain = List.of(new WatchEvent(event, null));
-            }
-            return plain;
+    /** The event with as much as has been loaded. */
+    WatchEvent retained() {
+        return withPrevKv == null ? new WatchEvent(event, null) : withPrevKv;
+    }
+
+    /** The same instance for all watchers. */
+    WatchEvent watched(boolean prevKv) {
+        if (prevKv && !event.isCreate()) {
+            return Objects.requireNonNull(withPrevKv, "the hub has loaded the previous value");
         }
-        if (withPrevKv == null) {
-            withPrevKv = List.of(new WatchEvent(event, prevKvs.apply(event)));
+        WatchEvent known = plain;
+        if (known == null) {
+            known = new WatchEvent(event, null);
+            plain = known;
         }
-        return withPrevKv;
+        return known;
     }
 }

@@ -17,7 +17,8 @@ public record StreamSummary(String client, int watchers, List<KeyRange> ranges, 
 
     static StreamSummary of(String client, Collection<Watcher> watchers, int queuedEvents) {
         List<Watcher> lagging = watchers.stream()
-                .filter(watcher -> watcher.mode != Watcher.Mode.SYNCED && watcher.mode != Watcher.Mode.CREATING)
+                .filter(watcher -> watcher.unread != null
+                        || watcher.mode != Watcher.Mode.SYNCED && watcher.mode != Watcher.Mode.CREATING)
                 .toList();
         return new StreamSummary(
                 client,
@@ -28,7 +29,7 @@ public record StreamSummary(String client, int watchers, List<KeyRange> ranges, 
                         .map(watcher -> watcher.selection.range())
                         .toList(),
                 lagging.stream()
-                        .mapToLong(watcher -> Math.max(1, watcher.nextRevision - 1))
+                        .mapToLong(watcher -> Math.max(1, watcher.unreadRevision() - 1))
                         .min()
                         .orElse(0),
                 queuedEvents);

@@ -3,17 +3,12 @@ package dev.akkad.member.watch;
 import dev.akkad.base.Checks;
 import dev.akkad.base.Dispatch;
 import dev.akkad.heap.HeapPlan;
-import dev.akkad.heap.ReadPins;
-import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.meter.WatchMeters;
-import dev.akkad.member.watch.HubReply.WatcherEvents;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.mvcc.KeyValue;
-import dev.akkad.mvcc.Watchers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,21 +17,22 @@ import java.util.Queue;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the synced watchers and sends new events to their sessions.
+ * Holds the synced watchers, keeps new events in {@link RecentRevisions}, and tells the sessions where theirs are.
  *
  * <p>A plain object owned by the actor that applies entries. The owner calls {@link #publish} for every new main
  * revision, {@link #flush} once per batch, {@link #compacted} at every compaction and {@link #handle} for every {@link
  * HubCommand}. When the machine is replaced (restart, installed snapshot), it creates a new hub and sends {@link
  * HubStarted} to {@link WatchSessions}.
  *
- * <p>A join that has missed many events is queued, with its session's later commands behind it. The owner processes
+ * <p>A join that needs many previous values is queued, with its session's later commands behind it. The owner processes
  * them in bounded steps with {@link #takeTurn}, and applies entries in between.
  *
- * <p>Invariant: a session receives revision R only after every event up to R of its registered watchers.
+ * <p>Invariant: a session receives revision R only after the spans of all events up to R of its registered watchers.
  */
 public final class WatchHub {
     private static final Dispatch<WatchHub, HubCommand, Optional<HubReply>> HANDLE =
@@ -44,17 +40,12 @@ public final class WatchHub {
                     .on(HubCommand.Join.class, WatchHub::onJoin)
                     .on(HubCommand.Leave.class, WatchHub::onLeave)
                     .on(HubCommand.ReadRevision.class, WatchHub::onReadRevision)
+                    .on(HubCommand.Acknowledge.class, WatchHub::onAcknowledge)
                     .on(HubCommand.Hold.class, WatchHub::onHold)
                     .on(HubCommand.Close.class, WatchHub::onClose)
                     .build();
 
-    /**
-     * Limit for the previous values sent in one flush, and another for the deletes. Watchers that need more read them
-     * from history.
-     */
-    static final long FORMER_BYTES_MAX = 8L << 20;
-
-    /** A watcher that wants more events of a large revision reads them from history, and leaves the limit to others. */
+    /** A watcher that wants more events of a large revision reads them from history, and leaves the room to others. */
     private static final int LARGE_EVENTS_MAX = 1024;
 
     /** A join that has missed at most this many events is processed at once. */
@@ -63,76 +54,32 @@ public final class WatchHub {
     /** A turn ends after the command that reaches this many scanned events. */
     static final int TURN_EVENTS = 4096;
 
-    /** Held events are sent at this size, which leaves room in the session's {@link Outbox}. */
-    static final long HELD_BYTES_MAX = Outbox.BYTES_MAX / 2;
+    /** A group is suspended when it has had no idle member for this part of the recent revisions, normally 256. */
+    private static final int SUSPENDING_PART = 16;
 
-    private static final long EVENT_OVERHEAD_BYTES = Outbox.BYTES_MAX / Outbox.EVENTS_MAX;
-
-    /** A session with at least one registered watcher, and its events since the last flush. */
-    private static final class Session {
-        final HubSubscriber subscriber;
-        final Map<Long, Registration> registrations = new HashMap<>();
-        List<WatcherEvents> unflushed = new ArrayList<>();
-        boolean isHeld;
-        long heldBytes;
-
-        Session(HubSubscriber subscriber) {
-            this.subscriber = subscriber;
-        }
-
-        /** Returns whether a flush has just become due. */
-        boolean add(WatcherEvents events) {
-            unflushed.add(events);
-            if (!isHeld) {
-                return unflushed.size() == 1;
-            }
-            boolean hadRoom = heldBytes < HELD_BYTES_MAX;
-            for (WatchEvent event : events.events()) {
-                heldBytes += EVENT_OVERHEAD_BYTES + event.bytes();
-            }
-            return hadRoom && heldBytes >= HELD_BYTES_MAX;
-        }
-    }
-
-    private static final class Registration {
-        final Session session;
-        final long ticket;
-        final EventSelection selection;
-        final long fromRevision;
-        final ReadPins.Pin pin;
-        /** Events of the revision being published. */
-        List<WatchEvent> matched = List.of();
-        /** Whether they are too large to send at once. */
-        boolean overrun;
-
-        Registration(Session session, HubCommand.Join join) {
-            this.session = session;
-            this.ticket = join.ticket();
-            this.selection = join.selection();
-            this.fromRevision = join.nextRevision();
-            this.pin = join.pin();
-        }
-    }
+    /** One that needs previous values cannot be suspended. Its members are overrun instead, and later. */
+    private static final int OVERRUNNING_PART = 4;
 
     private final HubToken token = new HubToken();
     private final Function<Event, @Nullable KeyValue> prevKvs;
-    private final Watchers<Registration> watchers = new Watchers<>();
-    private final Map<HubSubscriber, Session> sessions = new LinkedHashMap<>();
+    private final WatcherGroups groups = new WatcherGroups();
     private final RecentRevisions recent;
+    private final HubSessions sessions;
     private final long formerBytesMax;
-    private final List<Registration> matched = new ArrayList<>();
-    private final List<Registration> overrun = new ArrayList<>();
-    private final List<Session> unflushed = new ArrayList<>();
+    private final Consumer<Registration> onChanged = this::onChanged;
+    /** The groups that want the event which is being published. */
+    private final List<WatcherGroup> matched = new ArrayList<>();
+
+    private final Consumer<WatcherGroup> onMatched = matched::add;
     /** Queued commands by session; sessions are served round-robin. */
     private final Map<HubSubscriber, Queue<HubCommand>> waiting = new LinkedHashMap<>();
 
     private BiPredicate<KeyRange, Long> isQuietSince = (range, revision) -> false;
+    private LongConsumer unreadBytes = bytes -> {};
     private long currentRevision;
     private long compactRevision;
     /** The size of the previous values looked up since the last {@link #flush}. */
     private long formerBytes;
-    /** What the deletes since then take of the heap. Unlike puts, they are not bounded by the size of their entries. */
-    private long deletedBytes;
 
     private long joins;
     private long missedRevisions;
@@ -145,15 +92,10 @@ public final class WatchHub {
      */
     public WatchHub(
             long currentRevision, long compactRevision, Function<Event, @Nullable KeyValue> prevKvs, HeapPlan heap) {
-        this(
-                currentRevision,
-                compactRevision,
-                prevKvs,
-                new RecentRevisions(heap),
-                Math.min(FORMER_BYTES_MAX, heap.recentEventBytes()));
+        this(currentRevision, compactRevision, prevKvs, new RecentRevisions(heap), Long.MAX_VALUE);
     }
 
-    /** @param formerBytesMax limit for the previous values sent in one flush */
+    /** @param formerBytesMax limit for the previous values loaded in one flush, within half of the room */
     WatchHub(
             long currentRevision,
             long compactRevision,
@@ -161,15 +103,27 @@ public final class WatchHub {
             RecentRevisions recent,
             long formerBytesMax) {
         this.recent = recent;
-        this.formerBytesMax = formerBytesMax;
+        this.formerBytesMax = Math.min(formerBytesMax, recent.roomBytes() / 2);
         this.currentRevision = currentRevision;
         this.compactRevision = compactRevision;
         this.prevKvs = prevKvs;
+        this.sessions = new HubSessions(token, recent, groups);
+        recent.lacks(currentRevision);
     }
 
     /** @param index whether a range has no change from a revision on, so that its watcher has missed nothing */
     public void askIndex(BiPredicate<KeyRange, Long> index) {
         isQuietSince = index;
+    }
+
+    /** @param gauge is set to the heap of the recent revisions while sessions have yet to read any, and else to 0 */
+    public void countIn(LongConsumer gauge) {
+        unreadBytes = gauge;
+        count();
+    }
+
+    private void count() {
+        unreadBytes.accept(sessions.hasUnread() ? recent.heapBytes() : 0);
     }
 
     /** The token for {@link HubStarted}. */
@@ -178,7 +132,7 @@ public final class WatchHub {
     }
 
     public int watcherCount() {
-        return watchers.size();
+        return groups.watchers();
     }
 
     /** What this hub retains, and what its joins have cost. Walks the recent revisions. */
@@ -189,27 +143,32 @@ public final class WatchHub {
     /** Adds a main revision, its events in sub-revision order. Sessions receive them at the next {@link #flush}. */
     public void publish(long revision, List<Event> events) {
         advanceTo(revision);
-        List<SharedEvent> shared = new ArrayList<>(events.size());
         for (Event event : events) {
-            shared.add(match(event, Integer.MAX_VALUE));
+            SharedEvent shared = new SharedEvent(recent.end(), event);
+            match(shared, Integer.MAX_VALUE);
+            recent.add(shared);
         }
-        deliver();
-        recent.add(revision, shared);
+        sessions.overrunDropped(revision);
     }
 
     /**
-     * The same for a revision that is too large for memory.
+     * The same for a revision that is too large for memory. Only the events of watchers that want few are kept.
      *
      * @param scan visits its events while the visitor returns true
      */
     public void publishLarge(long revision, Consumer<Predicate<Event>> scan) {
+        groups.resumeAll(recent.end(), currentRevision);
         advanceTo(revision);
+        recent.lacks(revision);
+        long fullAt = recent.addedBytes() + recent.roomBytes() / 2;
         scan.accept(event -> {
-            match(event, LARGE_EVENTS_MAX);
-            return watchers.size() > 0;
+            SharedEvent shared = new SharedEvent(recent.end(), event);
+            if (match(shared, recent.addedBytes() < fullAt ? LARGE_EVENTS_MAX : 0)) {
+                recent.add(shared);
+            }
+            return groups.watchers() > 0;
         });
-        deliver();
-        recent.clear();
+        sessions.overrunDropped(revision);
     }
 
     private void advanceTo(long revision) {
@@ -217,67 +176,59 @@ public final class WatchHub {
             throw new AssertionError("revision " + revision + " after " + currentRevision);
         }
         currentRevision = revision;
-    }
-
-    private SharedEvent match(Event event, int eventsMax) {
-        SharedEvent one = new SharedEvent(event, prevKvs);
-        long plain = one.bytes();
-        long deletedBefore = deletedBytes;
-        watchers.match(event.kv().key(), registration -> match(registration, one, eventsMax));
-        formerBytes += one.bytes() - plain;
-        deletedBytes += deletedBytes == deletedBefore ? 0 : WatchEvent.OBJECT_BYTES + plain;
-        unregisterOverrun();
-        return one;
-    }
-
-    private void deliver() {
-        for (Registration registration : matched) {
-            if (registration.overrun) {
-                continue;
-            }
-            Session session = registration.session;
-            if (session.add(new WatcherEvents(registration.ticket, currentRevision, registration.matched))) {
-                unflushed.add(session);
-            }
-            registration.matched = List.of();
-        }
-        matched.clear();
+        recent.stretch(sessions.hasUnread() || !waiting.isEmpty());
     }
 
     /**
-     * Unregisters overrun watchers. One small entry may delete a thousand large values, and a {@code prev_kv} watcher
-     * wants them all; it reads them from history instead, at its client's pace. Until the session has heard of
-     * all of them, it must not hear of the current revision.
+     * Returns whether any watcher gets the event from memory. One small entry may delete a thousand large values, and a
+     * {@code prev_kv} watcher wants them all; it reads them from history instead, at its client's pace.
+     *
+     * @param eventsMax for each group in this revision
      */
-    private void unregisterOverrun() {
-        long delivered = currentRevision - 1;
-        for (Registration registration : overrun) {
-            registration.pin.hold(delivered);
-            Session session = registration.session;
-            remove(session.subscriber, registration.ticket);
-            flush(session, delivered);
-            session.subscriber.tell(new HubReply.Overrun(token, delivered, registration.ticket));
+    private boolean match(SharedEvent shared, int eventsMax) {
+        boolean isWanted = false;
+        groups.match(shared.event.kv().key(), onMatched);
+        boolean loadsPrevKvs = formerBytes < formerBytesMax;
+        for (int i = 0; i < matched.size(); i++) {
+            WatcherGroup group = matched.get(i);
+            boolean prevKv = group.selection.prevKv();
+            if (!group.selection.acceptsType(shared.event)) {
+                continue;
+            }
+            if (group.eventsOf(currentRevision) >= eventsMax || prevKv && !loadsPrevKvs) {
+                overrun(group, true);
+            } else if (prevKv && isUnheeded(group, OVERRUNNING_PART)) {
+                overrun(group, false);
+            } else {
+                formerBytes += prevKv ? shared.loadPrevKv(prevKvs) : 0;
+                group.onEvent(shared, onChanged);
+                isWanted = true;
+                if (!prevKv && isUnheeded(group, SUSPENDING_PART) && recent.reachBackTo(currentRevision)) {
+                    groups.suspend(group);
+                }
+            }
         }
-        overrun.clear();
+        matched.clear();
+        return isWanted;
     }
 
-    /** Sends each affected session one message with everything published since the last flush, unless it is held. */
+    private boolean isUnheeded(WatcherGroup group, int part) {
+        return group.unheededRevisions() > recent.revisionsMax() / part;
+    }
+
+    private void onChanged(Registration registration) {
+        sessions.onChanged(registration, currentRevision);
+    }
+
+    private void overrun(WatcherGroup group, boolean isLarge) {
+        List.copyOf(group.members()).forEach(member -> sessions.overrun(member, currentRevision, isLarge));
+    }
+
+    /** Tells each session that is not behind of everything published since the last flush, in one message. */
     public void flush() {
-        for (Session session : unflushed) {
-            flush(session, currentRevision);
-        }
-        unflushed.clear();
+        sessions.flush(currentRevision);
         formerBytes = 0;
-        deletedBytes = 0;
-    }
-
-    private void flush(Session session, long revision) {
-        List<WatcherEvents> events = session.unflushed;
-        if (!events.isEmpty()) {
-            session.unflushed = new ArrayList<>();
-            session.heldBytes = 0;
-            session.subscriber.tell(new HubReply.EventsPublished(token, revision, events));
-        }
+        count();
     }
 
     /**
@@ -287,10 +238,7 @@ public final class WatchHub {
     public void compacted(long revision) {
         compactRevision = Math.max(compactRevision, revision);
         flush();
-        for (Session session : sessions.values()) {
-            flush(session, currentRevision);
-            session.subscriber.tell(new HubReply.RevisionReached(token, currentRevision));
-        }
+        sessions.tellReached(currentRevision);
     }
 
     /**
@@ -303,7 +251,7 @@ public final class WatchHub {
             return false;
         }
         Queue<HubCommand> earlier = waiting.get(command.session());
-        if (earlier == null && !isCostly(command)) {
+        if (command instanceof HubCommand.Acknowledge || earlier == null && !isCostly(command)) {
             carryOut(command);
             return false;
         }
@@ -313,7 +261,6 @@ public final class WatchHub {
         boolean isFirst = waiting.isEmpty();
         waiting.computeIfAbsent(command.session(), session -> new ArrayDeque<>())
                 .add(command);
-        recent.stretch(true);
         return isFirst;
     }
 
@@ -334,7 +281,6 @@ public final class WatchHub {
             carryOut(command);
             end -= IMMEDIATE_EVENTS_MAX; // a command that scans nothing is not free either
         }
-        recent.stretch(!waiting.isEmpty());
         return !waiting.isEmpty();
     }
 
@@ -347,9 +293,14 @@ public final class WatchHub {
 
     private boolean isCostly(HubCommand command) {
         return command instanceof HubCommand.Join join
+                && lacksPrevKvs(join)
                 && recent.reachBackTo(join.nextRevision())
-                && recent.hasMoreThan(IMMEDIATE_EVENTS_MAX, join.nextRevision())
+                && recent.end() - recent.positionOf(join.nextRevision()) > IMMEDIATE_EVENTS_MAX
                 && mayHaveMissed(join);
+    }
+
+    private boolean lacksPrevKvs(HubCommand.Join join) {
+        return join.selection().prevKv() && !groups.isLoaded(join.selection(), join.nextRevision());
     }
 
     private boolean mayHaveMissed(HubCommand.Join join) {
@@ -359,55 +310,60 @@ public final class WatchHub {
 
     private void carryOut(HubCommand command) {
         flush();
-        Session session = sessions.get(command.session());
-        if (session != null) {
+        HubSession session = sessions.find(command.session());
+        if (session != null && (command instanceof HubCommand.Join || command instanceof HubCommand.ReadRevision)) {
             session.isHeld = false;
-            flush(session, currentRevision);
+            sessions.tellUntold(session, currentRevision);
         }
-        HANDLE.apply(this, command).ifPresent(command.session()::tell);
+        HANDLE.apply(this, command).ifPresent(reply -> tell(command.session(), reply));
+        sessions.overrunDropped(currentRevision);
+        count();
     }
 
-    private void match(Registration registration, SharedEvent event, int eventsMax) {
-        if (currentRevision < registration.fromRevision || !registration.selection.acceptsType(event.event())) {
-            return;
+    private void tell(HubSubscriber subscriber, HubReply reply) {
+        HubSession session = sessions.find(subscriber);
+        if (session == null) {
+            subscriber.tell(reply);
+        } else {
+            session.tell(reply);
         }
-
-        if (registration.matched.isEmpty()) {
-            matched.add(registration);
-        }
-        boolean isDelete = event.event().type() == Event.Type.DELETE;
-        if (registration.selection.prevKv() && formerBytes >= formerBytesMax
-                || isDelete && deletedBytes >= formerBytesMax
-                || registration.matched.size() == eventsMax) {
-            overrun.add(registration);
-            registration.overrun = true;
-            registration.matched = List.of();
-            return;
-        }
-        deletedBytes += isDelete ? Long.BYTES : 0;
-        registration.matched =
-                RecentRevisions.join(registration.matched, event.asList(registration.selection.prevKv()));
     }
 
     private Optional<HubReply> onJoin(HubCommand.Join join) {
-        boolean missed = mayHaveMissed(join);
-        boolean isServable = !missed || !isCompacted(join) && recent.reachBackTo(join.nextRevision());
         joins++;
-        missedRevisions += missed && isServable ? currentRevision + 1 - join.nextRevision() : 0;
-        List<WatcherEvents> events =
-                missed && isServable ? recent.select(join.ticket(), join.selection(), join.nextRevision()) : List.of();
-        if (!isServable || events == null) {
+        boolean hasMissed = mayHaveMissed(join);
+        if (hasMissed && !loadMissed(join)) {
             return Optional.of(new HubReply.Behind(token, currentRevision, join.ticket(), compactRevision));
         }
-        Session session = sessions.computeIfAbsent(join.session(), Session::new);
-        Registration registration = new Registration(session, join);
-        join.pin().release();
+        HubSession session = sessions.of(join.session());
         Checks.require(
-                session.registrations.put(join.ticket(), registration) == null,
+                !session.registrations.containsKey(join.ticket()),
                 "ticket: %s (expected: not used before)",
                 join.ticket());
-        watchers.add(join.selection().range(), registration);
-        return Optional.of(new HubReply.Joined(token, currentRevision, join.ticket(), events));
+        WatcherGroup group = groups.of(join.selection(), currentRevision + 1);
+        group.loadedFrom = Math.min(group.loadedFrom, join.nextRevision());
+        groups.resume(group, recent.end(), currentRevision);
+        Registration registration = new Registration(session, group, join);
+        session.registrations.put(join.ticket(), registration);
+        groups.add(registration);
+        join.pin().release();
+        Span missed = hasMissed ? recent.since(join.nextRevision()) : null;
+        if (missed != null) {
+            sessions.onMissed(session, missed);
+        }
+        return Optional.of(new HubReply.Joined(token, currentRevision, join.ticket(), missed));
+    }
+
+    /** Returns whether all that the watcher has missed is in memory now. */
+    private boolean loadMissed(HubCommand.Join join) {
+        if (isCompacted(join) || !recent.reachBackTo(join.nextRevision())) {
+            return false;
+        }
+        if (lacksPrevKvs(join)) {
+            missedRevisions += currentRevision + 1 - join.nextRevision();
+            recent.loadPrevKvs(join.selection(), join.nextRevision(), prevKvs);
+        }
+        return recent.reachBackTo(join.nextRevision());
     }
 
     /**
@@ -425,19 +381,20 @@ public final class WatchHub {
     }
 
     private Optional<HubReply> onLeave(HubCommand.Leave leave) {
-        remove(leave.session(), leave.ticket());
+        HubSession session = sessions.find(leave.session());
+        Registration registration = session == null ? null : session.registrations.get(leave.ticket());
+        if (registration != null) {
+            sessions.remove(registration);
+        }
         return Optional.empty();
     }
 
-    private void remove(HubSubscriber subscriber, long ticket) {
-        Session session = sessions.get(subscriber);
-        Registration registration = session == null ? null : session.registrations.remove(ticket);
-        if (session != null && registration != null) {
-            watchers.remove(registration.selection.range(), registration);
-            if (session.registrations.isEmpty()) {
-                sessions.remove(subscriber);
-            }
+    private Optional<HubReply> onAcknowledge(HubCommand.Acknowledge acknowledge) {
+        HubSession session = sessions.find(acknowledge.session());
+        if (session != null) {
+            sessions.onAcknowledged(session, acknowledge.revision(), currentRevision);
         }
+        return Optional.empty();
     }
 
     private Optional<HubReply> onReadRevision(HubCommand.ReadRevision read) {
@@ -445,17 +402,17 @@ public final class WatchHub {
     }
 
     private Optional<HubReply> onHold(HubCommand.Hold hold) {
-        Session session = sessions.get(hold.session());
+        HubSession session = sessions.find(hold.session());
         if (session != null) {
-            session.isHeld = true;
+            sessions.hold(session);
         }
         return Optional.empty();
     }
 
     private Optional<HubReply> onClose(HubCommand.Close close) {
-        Session session = sessions.remove(close.session());
+        HubSession session = sessions.find(close.session());
         if (session != null) {
-            session.registrations.values().forEach(r -> watchers.remove(r.selection.range(), r));
+            List.copyOf(session.registrations.values()).forEach(sessions::remove);
         }
         return Optional.empty();
     }

@@ -7,11 +7,14 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.heap.ReadPins;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.member.HeldEvents;
 import dev.akkad.member.WatchListener;
+import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.supervision.Supervision;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,9 @@ final class WatchSession implements SessionPorts {
     private final Parts parts;
     private final SessionState state;
     private final WatchMemory.Share memory;
+    /** Counts the events of the outbox, and those of history that wait in the mailbox. */
+    private final HeldEvents held;
+
     private @Nullable SessionCommand interrupted;
 
     private WatchSession(ActorRef<SessionCommand> self, TimerScheduler<SessionCommand> timers, Parts parts) {
@@ -45,7 +51,8 @@ final class WatchSession implements SessionPorts {
         this.timers = timers;
         this.parts = parts;
         this.memory = parts.listener().memory();
-        Outbox outbox = new Outbox(parts.settings().fragmentBytesMax(), Outbox.EVENTS_MAX);
+        this.held = new HeldEvents(memory);
+        Outbox outbox = new Outbox(parts.settings().fragmentBytesMax(), Outbox.EVENTS_MAX, held);
         this.state = new SessionState(self::tell, outbox, this);
         parts.meters().sessions.add(1);
     }
@@ -68,6 +75,9 @@ final class WatchSession implements SessionPorts {
     }
 
     private Behavior<SessionCommand> onCommand(SessionCommand command) {
+        if (command instanceof SessionCommand.HistoryRead read) {
+            held.release(eventsOf(read.result()));
+        }
         return state.handle(command) == SessionState.Next.STOP ? Behaviors.stopped() : Behaviors.same();
     }
 
@@ -115,7 +125,14 @@ final class WatchSession implements SessionPorts {
 
     @Override
     public void read(long readId, HistoryReader.Request request) {
-        parts.history().read(request, result -> self.tell(new SessionCommand.HistoryRead(readId, result)));
+        parts.history().read(request, result -> {
+            held.hold(eventsOf(result));
+            self.tell(new SessionCommand.HistoryRead(readId, result));
+        });
+    }
+
+    private static List<WatchEvent> eventsOf(HistoryReader.Result result) {
+        return result instanceof HistoryReader.Read read ? read.events() : List.of();
     }
 
     @Override
@@ -131,6 +148,11 @@ final class WatchSession implements SessionPorts {
     @Override
     public void queued(long bytes) {
         memory.addEvents(bytes);
+    }
+
+    @Override
+    public boolean hasMemoryToSpare() {
+        return memory.hasRoomToSpare();
     }
 
     @Override

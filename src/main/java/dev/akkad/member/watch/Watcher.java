@@ -38,7 +38,7 @@ final class Watcher {
     Mode mode = Mode.CREATING;
     /** The id of its registration at the hub; 0 = none. */
     long ticket;
-    /** Every event below this main revision is sent, queued in the outbox, or filtered out. */
+    /** Every event below this main revision is sent, queued in the outbox, in a span there, or filtered out. */
     long nextRevision;
     /** It reads history up to here (exclusive) before it joins the hub; at most nextRevision = join at once. */
     long historyEnd;
@@ -46,8 +46,8 @@ final class Watcher {
     boolean resumed;
     /** Whether it had events since the last progress tick. */
     boolean hadEvents;
-    /** Its newest response with events, while that waits in the outbox. */
-    Outbox.@Nullable Events queued;
+    /** Its newest span, while that waits in the outbox. */
+    Outbox.@Nullable Unread unread;
     /** Cancelled. */
     boolean gone;
 
@@ -68,6 +68,11 @@ final class Watcher {
         this.startRevision = create.startRevision();
         this.fragment = create.fragment();
         this.progressNotify = create.progressNotify();
+    }
+
+    /** The first revision whose events are neither sent nor queued, but at most in a span. */
+    long unreadRevision() {
+        return unread == null ? nextRevision : unread.firstRevision();
     }
 
     void revoke() {

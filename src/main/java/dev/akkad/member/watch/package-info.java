@@ -4,7 +4,7 @@
  * <pre>
  *  KeyspaceActor ── owns ──► WatchHub         the synced watchers; receives each new revision
  *        │   ▲                  │
- *        │   └── HubCommand ────┼──────────┐  Join, Leave, ReadRevision, Close
+ *        │   └── HubCommand ────┼──────────┐  Join, Acknowledge, Leave, …
  *        ▼                      ▼          │
  *  HistoryReader ─────────► WatchSession ──┘  one actor per stream, around the pure SessionState
  *     older revisions           │  ▲
@@ -18,8 +18,12 @@
  * <p>A watcher is either <em>synced</em>, registered at the hub, or it is catching up: it reads history in batches and
  * rejoins the hub where the history ends. A slow client therefore never blocks the applying thread.
  *
- * <p>All messages from the hub to a session travel in one ordered channel and carry the store's revision R, and every
- * event up to R precedes them. Progress responses and resuming rely on this alone.
+ * <p>The hub keeps each event once, in {@code RecentRevisions}. It tells a session only where a watcher's events are,
+ * as a {@code Span}, and tells it again when it has read them. The session reads them as its client gives credit. If
+ * they leave the memory before that, the watcher is <em>overrun</em>, and catches up.
+ *
+ * <p>All messages from the hub to a session travel in one ordered channel and carry the store's revision R, and the
+ * spans of all events up to R precede them. Progress responses and resuming rely on this alone.
  *
  * <p>Streams survive three failures. After the hub's, {@code HubStarted} announces a new one and each watcher rejoins
  * at its position; messages carry their hub's token, so stale ones are ignored. After the session's, {@code

@@ -109,8 +109,7 @@ public final class Bounds {
         hubDueNanos.put(member, nowNanos + HUB_INTERVAL_NANOS);
         WatchMeters.HubLoad load = watches.hubLoad();
         check(member, "bytes in its watch hub", load.retainedBytes(), HUB_BYTES_MAX);
-        // Each join looks at one more revision, to see that it has gone back far enough.
-        if (load.walkedRevisions() > load.missedRevisions() + load.joins()) {
+        if (load.walkedRevisions() > load.missedRevisions()) {
             findings.add(Findings.Kind.LIVENESS, "joins on %s walk more than they missed: %s".formatted(member, load));
         }
     }

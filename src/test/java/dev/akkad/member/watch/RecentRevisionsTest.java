@@ -7,38 +7,49 @@ import dev.akkad.heap.HeapPlan;
 import dev.akkad.mvcc.Event;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.Revision;
-import java.util.Collections;
-import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 final class RecentRevisionsTest {
     @Test
     void tinyEventsAreBoundedByTheirNumber() {
-        KeyValue tiny = new KeyValue(Bytes.utf8("k"), 1, 1, 1, Bytes.EMPTY, 0);
-        SharedEvent event = new SharedEvent(new Event(Event.Type.PUT, tiny, new Revision(1, 0)), unused -> null);
         RecentRevisions recent = new RecentRevisions(HeapPlan.UNLIMITED);
         for (int revision = 1; revision <= 4; revision++) {
-            recent.add(revision, Collections.nCopies(RecentRevisions.EVENTS_MAX / 2, event));
+            add(recent, revision, RecentRevisions.EVENTS_MAX / 2);
         }
 
         assertThat(recent.reachBackTo(3)).isTrue();
         assertThat(recent.reachBackTo(2)).isFalse();
     }
 
-    /** Takes about a second; joins that each walked the whole buffer would take many minutes. */
     @Test
-    @Timeout(30)
     void aJoinWalksOnlyTheRevisionsThatItMissed() {
-        int count = 500_000;
-        RecentRevisions recent = new RecentRevisions(count, Long.MAX_VALUE);
-        for (int revision = 1; revision <= count; revision++) {
-            recent.add(revision, List.of());
+        RecentRevisions recent = new RecentRevisions(HeapPlan.UNLIMITED);
+        for (int revision = 1; revision <= 1_000; revision++) {
+            add(recent, revision, 2);
         }
-        EventSelection selection = WatchHubTest.key("a");
 
-        for (int ticket = 1; ticket <= count && !Thread.currentThread().isInterrupted(); ticket++) {
-            assertThat(recent.select(ticket, selection, count)).isEmpty();
+        recent.loadPrevKvs(WatchHubTest.key("k"), 998, unused -> null);
+
+        assertThat(recent.walked()).isEqualTo(3);
+        assertThat(recent.scanned()).isEqualTo(6);
+    }
+
+    @Test
+    void aSpanWhoseEventsWereOverwrittenIsNotRead() {
+        RecentRevisions recent = new RecentRevisions(HeapPlan.UNLIMITED);
+        add(recent, 1, 1);
+        Span first = recent.since(1);
+        assertThat(first.read(WatchHubTest.key("k"), 10, 1_000)).isNotNull();
+
+        add(recent, 2, RecentRevisions.EVENTS_MAX);
+
+        assertThat(first.read(WatchHubTest.key("k"), 10, 1_000)).isNull();
+    }
+
+    private static void add(RecentRevisions recent, long revision, int events) {
+        KeyValue tiny = new KeyValue(Bytes.utf8("k"), 1, revision, 1, Bytes.EMPTY, 0);
+        for (int sub = 0; sub < events; sub++) {
+            recent.add(new SharedEvent(recent.end(), new Event(Event.Type.PUT, tiny, new Revision(revision, sub))));
         }
     }
 }

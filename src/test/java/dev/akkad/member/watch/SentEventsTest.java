@@ -3,7 +3,12 @@ package dev.akkad.member.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
+import dev.akkad.heap.Holding;
 import dev.akkad.heap.ReadPins;
+import dev.akkad.heap.WatchMemory;
+import dev.akkad.member.HeldEvents;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.Event;
@@ -17,7 +22,8 @@ final class SentEventsTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final KeyRange RANGE = KeyRange.single(KEY);
 
-    private final Outbox outbox = new Outbox(1 << 20, 100);
+    private final WatchMemory memory = new HeapPool(HeapPlan.UNLIMITED).watches();
+    private final Outbox outbox = new Outbox(1 << 20, 100, new HeldEvents(memory.of(Holding.unlimited())));
     private final Watcher watcher = new Watcher(
             1,
             1,
@@ -36,12 +42,10 @@ final class SentEventsTest {
 
         outbox.events(watcher, 2, events);
         assertThat(outbox.room(1)).isZero();
+        assertThat(memory.heldBytes()).isGreaterThan(Outbox.BYTES_MAX);
         assertThat(outbox.next()).isNotNull();
         outbox.sent();
         assertThat(outbox.room(1)).isPositive();
-
-        // Counted again, so it was no longer cached.
-        outbox.events(watcher, 2, events);
-        assertThat(outbox.room(1)).isZero();
+        assertThat(memory.heldBytes()).isZero();
     }
 }

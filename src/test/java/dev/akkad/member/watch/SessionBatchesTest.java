@@ -47,7 +47,7 @@ final class SessionBatchesTest {
     @Test
     void eachFullBatchIsSentAtOnce() {
         for (int i = 0; i < 2; i++) {
-            rig.world.put("a", "x".repeat((int) WatchHub.HELD_BYTES_MAX));
+            rig.world.put("a", "x".repeat((int) HubSessions.HELD_BYTES_MAX));
 
             assertThat(batches()).containsExactly(1);
         }

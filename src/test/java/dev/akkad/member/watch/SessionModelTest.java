@@ -31,6 +31,7 @@ class SessionModelTest {
         Run(long seed) {
             random = new Random(seed);
             rig = new SessionRig(random.nextBoolean() ? 300 : 1 << 20, 1 + random.nextInt(20), 1 + random.nextInt(20));
+            rig.world.listedEventsMax = 2 + random.nextInt(2);
             model = new StreamModel(rig.world);
         }
 

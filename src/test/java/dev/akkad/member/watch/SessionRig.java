@@ -1,7 +1,10 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.ReadPins;
+import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.member.HeldEvents;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.KeyRange;
@@ -24,6 +27,7 @@ final class SessionRig {
     final Deque<PendingRead> toReader = new ArrayDeque<>();
     final List<WatchResponse> sent = new ArrayList<>();
     final List<EtcdError> errors = new ArrayList<>();
+    final ReadPins pins = new ReadPins();
     int retries;
     int countedWatchers;
     boolean sendFails;
@@ -39,7 +43,10 @@ final class SessionRig {
 
     SessionRig(int fragmentBytesMax, int eventsMax, int recentMax) {
         world = new World(recentMax);
-        state = new SessionState(toSession::add, new Outbox(fragmentBytesMax, eventsMax), new RigPorts());
+        state = new SessionState(
+                toSession::add,
+                new Outbox(fragmentBytesMax, eventsMax, new HeldEvents(WatchMemory.unlimited())),
+                new RigPorts());
         toSession.add(world.started(toHub::add));
     }
 
@@ -72,6 +79,11 @@ final class SessionRig {
         public void read(long readId, HistoryReader.Request request) {
             step();
             toReader.add(new PendingRead(readId, request));
+        }
+
+        @Override
+        public ReadPins.Pin pin() {
+            return pins.pin();
         }
 
         @Override

@@ -258,7 +258,7 @@ class SessionStateTest {
     @Test
     void withoutCreditMemoryIsBoundedAndEverythingComesLater() {
         rig.credit(1).tell(SessionRig.create("a", "", 0));
-        int count = Outbox.EVENTS_MAX + 5000;
+        int count = RecentRevisions.STRETCH * RecentRevisions.REVISIONS_MAX + 500;
         for (int i = 0; i < count; i++) {
             world.put("a", "x");
             rig.run();
@@ -286,7 +286,7 @@ class SessionStateTest {
         small.world.put("a", "x");
         while (small.stepSession()) {}
 
-        assertThat(small.toHub).as("leaves and joins").isEmpty();
+        assertThat(small.toHub).as("no leaves and joins").hasOnlyElementsOfType(HubCommand.Acknowledge.class);
         assertThat(small.take()).hasSize(100);
     }
 

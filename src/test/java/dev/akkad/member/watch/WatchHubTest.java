@@ -1,5 +1,6 @@
 package dev.akkad.member.watch;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +15,7 @@ import dev.akkad.mvcc.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class WatchHubTest {
@@ -30,8 +32,8 @@ class WatchHubTest {
         world.put("a", "3");
 
         assertThat(told).hasSize(2);
-        assertThat(told.get(0)).isEqualTo(new HubReply.Joined(world.hub.token(), 2, 1, List.of()));
-        assertThat(events(1)).extracting(WatcherEvents::revision).containsExactly(4L);
+        assertThat(told.get(0)).isEqualTo(new HubReply.Joined(world.hub.token(), 2, 1, null));
+        assertThat(revisions(events(1).get(0))).containsExactly(4L);
     }
 
     @Test
@@ -47,9 +49,8 @@ class WatchHubTest {
         assertThat(told).hasSize(1);
         assertThat(told.get(0).revision()).isEqualTo(4);
         assertThat(events(0))
-                .extracting(
-                        e -> e.ticket() + "@" + e.revision() + "×" + e.events().size())
-                .containsExactly("1@2×1", "2@2×1", "2@3×1", "1@4×1", "2@4×2");
+                .extracting(e -> e.ticket() + "@" + revisions(e))
+                .containsExactly("1@[2, 4]", "2@[2, 3, 4, 4]");
     }
 
     @Test
@@ -63,7 +64,7 @@ class WatchHubTest {
 
         assertThat(told.get(0)).isEqualTo(new HubReply.Behind(world.hub.token(), current, 1, -1));
         HubReply.Joined joined = (HubReply.Joined) told.get(1);
-        assertThat(joined.missed()).hasSize(5).allMatch(e -> e.revision() >= current - 9);
+        assertThat(missed(joined)).hasSize(5).allMatch(e -> e.revision() >= current - 9);
     }
 
     @Test
@@ -92,7 +93,7 @@ class WatchHubTest {
 
         assertThat(told.get(0)).isEqualTo(new HubReply.Behind(world.hub.token(), 11, 1, 8));
         assertThat(told.get(1)).isInstanceOf(HubReply.Joined.class);
-        assertThat(((HubReply.Joined) told.get(2)).missed()).hasSize(5);
+        assertThat(missed(told.get(2))).hasSize(5);
     }
 
     /** Its previous values may be gone. As in etcd, it is notified instead of getting events without them. */
@@ -115,6 +116,7 @@ class WatchHubTest {
         join(1, withPrevKv, world.applied + 1);
         for (int i = 0; i < 100; i++) {
             world.delete("a" + i);
+            acknowledge();
         }
         told.clear();
 
@@ -137,13 +139,11 @@ class WatchHubTest {
         }
         world.applyAll();
 
-        List<WatcherEvents> all = told.stream()
-                .filter(HubReply.EventsPublished.class::isInstance)
-                .flatMap(reply -> ((HubReply.EventsPublished) reply).events().stream())
-                .toList();
-        assertThat(all).filteredOn(events -> events.ticket() == 2).hasSize(100);
-        assertThat(all).filteredOn(events -> events.ticket() == 1).hasSize(42);
-        assertThat(told).contains(new HubReply.Overrun(world.hub.token(), 143, 1));
+        assertThat(told).hasSize(2);
+        assertThat(told.get(0)).isEqualTo(new HubReply.Overrun(world.hub.token(), 101, 1, 102, 123));
+        assertThat(events(1))
+                .singleElement()
+                .satisfies(events -> assertThat(events.span().events()).isEqualTo(100));
         assertThat(world.hub.watcherCount()).isEqualTo(1);
     }
 
@@ -209,6 +209,7 @@ class WatchHubTest {
         join(2, new EventSelection(a, false, true, false), 2);
         told.clear();
         world.put("a", "1");
+        acknowledge();
         world.delete("a");
 
         assertThat(events(0)).extracting(WatcherEvents::ticket).containsExactly(2L);
@@ -248,11 +249,11 @@ class WatchHubTest {
         hub.flush();
 
         assertThat(lookups).hasValue(1);
-        List<WatchEvent> plain = events(0).get(3).events();
-        assertThat(plain.get(0).prevKv()).isNull();
-        assertThat(events(0).get(4).events()).isSameAs(events(0).get(5).events());
-        assertThat(events(0).get(4).events().get(0).prevKv())
-                .isEqualTo(first.get(0).kv());
+        EventSelection withPrevKv = new EventSelection(a, false, false, true);
+        assertThat(read(events(0).get(0).span(), key("a")).get(1).prevKv()).isNull();
+        WatchEvent shared = read(events(0).get(1).span(), withPrevKv).get(1);
+        assertThat(read(events(0).get(2).span(), withPrevKv).get(1)).isSameAs(shared);
+        assertThat(shared.prevKv()).isEqualTo(first.get(0).kv());
     }
 
     @Test
@@ -261,13 +262,13 @@ class WatchHubTest {
     }
 
     @Test
-    void joinsThatMissedMuchTakeTurnsWithWritesAndMissNothing() {
+    void joinsThatNeedManyPreviousValuesTakeTurnsWithWritesAndMissNothing() {
         for (int i = 0; i < RecentRevisions.REVISIONS_MAX; i++) {
             world.put("a", "x");
         }
         for (int ticket = 1; ticket <= 3; ticket++) {
             assertThat(world.hub.handle(new HubCommand.Join(
-                            world.hub.token(), session, ticket, key("a"), 2, false, ReadPins.none())))
+                            world.hub.token(), session, ticket, withPrevKv("a" + ticket), 2, false, ReadPins.none())))
                     .isEqualTo(ticket == 1);
         }
         world.hub.handle(new HubCommand.ReadRevision(world.hub.token(), session, 9));
@@ -277,8 +278,8 @@ class WatchHubTest {
             world.put("a", "y");
             told.clear();
             assertThat(world.hub.takeTurn()).isTrue();
-            assertThat(told).hasSize(1);
-            assertThat(((HubReply.Joined) told.get(0)).missed()).hasSize(RecentRevisions.REVISIONS_MAX + ticket);
+            assertThat(told).filteredOn(HubReply.Joined.class::isInstance).hasSize(1);
+            assertThat(missed(told.get(told.size() - 1)).size()).isEqualTo(RecentRevisions.REVISIONS_MAX + ticket);
         }
         assertThat(world.hub.takeTurn()).isFalse();
         assertThat(told).last().isInstanceOf(HubReply.RevisionRead.class);
@@ -290,8 +291,10 @@ class WatchHubTest {
             world.put("a", "x");
         }
         List<HubReply> other = new ArrayList<>();
-        world.hub.handle(new HubCommand.Join(world.hub.token(), session, 1, key("a"), 2, false, ReadPins.none()));
-        world.hub.handle(new HubCommand.Join(world.hub.token(), other::add, 1, key("a"), 3, false, ReadPins.none()));
+        world.hub.handle(
+                new HubCommand.Join(world.hub.token(), session, 1, withPrevKv("b"), 2, false, ReadPins.none()));
+        world.hub.handle(
+                new HubCommand.Join(world.hub.token(), other::add, 1, withPrevKv("b"), 3, false, ReadPins.none()));
         assertThat(other).singleElement().isInstanceOf(HubReply.Joined.class);
 
         world.hub.handle(new HubCommand.Close(world.hub.token(), session));
@@ -304,6 +307,31 @@ class WatchHubTest {
         world.hub.handle(new HubCommand.Join(
                 world.hub.token(), session, ticket, selection, nextRevision, false, ReadPins.none()));
         world.hub.takeTurn();
+    }
+
+    private void acknowledge() {
+        world.hub.handle(new HubCommand.Acknowledge(world.hub.token(), session, world.applied));
+    }
+
+    private static EventSelection withPrevKv(String end) {
+        return new EventSelection(range("a", end).range(), false, false, true);
+    }
+
+    private static List<WatchEvent> read(@Nullable Span span, EventSelection selection) {
+        return requireNonNull(requireNonNull(span).read(selection, 1 << 20, Long.MAX_VALUE))
+                .events();
+    }
+
+    /** Of the key {@code a}. */
+    private static List<WatchEvent> missed(HubReply joined) {
+        return read(((HubReply.Joined) joined).missed(), key("a"));
+    }
+
+    /** The first watcher has the key {@code a}, and the others all keys. */
+    private static List<Long> revisions(WatcherEvents events) {
+        return read(events.span(), events.ticket() == 1 ? key("a") : range("a", "z")).stream()
+                .map(WatchEvent::revision)
+                .toList();
     }
 
     private List<WatcherEvents> events(int index) {

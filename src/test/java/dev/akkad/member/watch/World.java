@@ -29,6 +29,9 @@ final class World {
     private final Map<Bytes, KeyValue> newest = new HashMap<>();
     long applied = 1;
     long compactRevision = -1;
+    /** A revision with more events counts as large. */
+    int listedEventsMax = Integer.MAX_VALUE;
+
     private final int recentMax;
     WatchHub hub;
 
@@ -43,7 +46,7 @@ final class World {
 
     private WatchHub hub() {
         RecentRevisions recent = new RecentRevisions(recentMax, RecentRevisions.BYTES_MAX);
-        long formerBytesMax = recentMax < RecentRevisions.REVISIONS_MAX ? FORMER_BYTES_FEW : WatchHub.FORMER_BYTES_MAX;
+        long formerBytesMax = recentMax < RecentRevisions.REVISIONS_MAX ? FORMER_BYTES_FEW : Long.MAX_VALUE;
         return new WatchHub(applied, compactRevision, this::prevKv, recent, formerBytesMax);
     }
 
@@ -87,7 +90,14 @@ final class World {
             return false;
         }
         applied++;
-        hub.publish(applied, at(applied));
+        List<Event> events = at(applied);
+        if (events.size() > listedEventsMax) {
+            hub.publishLarge(applied, visitor -> {
+                for (int i = 0; i < events.size() && visitor.test(events.get(i)); i++) {}
+            });
+        } else {
+            hub.publish(applied, events);
+        }
         return true;
     }
 

@@ -1,0 +1,79 @@
+package dev.akkad.member.watch;
+
+import dev.akkad.member.WatchListener.WatchEvent;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a watcher's events of whole revisions lie in {@link RecentRevisions}, possibly among those of other watchers.
+ * It stands for them on their way to the client, so that a watcher takes the same memory however far it is behind.
+ *
+ * @param first the position of the first event
+ * @param end the position after the last
+ * @param revisions how many have events of the watcher; an estimate if the hub has not counted them
+ * @param events the same for the events
+ */
+record Span(
+        RecentRevisions recent,
+        long first,
+        long end,
+        long firstRevision,
+        long lastRevision,
+        long revisions,
+        long events) {
+    /** @param rest null = nothing is left */
+    record Batch(List<WatchEvent> events, @Nullable Span rest) {}
+
+    Span through(Span later) {
+        return new Span(
+                recent,
+                first,
+                later.end,
+                firstRevision,
+                later.lastRevision,
+                revisions + later.revisions,
+                events + later.events);
+    }
+
+    /**
+     * Selects as many whole revisions as fit the limits, and at least one if there is any. Any thread may call it.
+     *
+     * @return null if they are no longer in memory
+     */
+    @Nullable
+    Batch read(EventSelection selection, int eventsMax, long bytesMax) {
+        List<WatchEvent> selected = new ArrayList<>((int) Math.min(events, eventsMax + 1L));
+        long bytes = ResponseSize.FRAME_BYTES;
+        long revision = 0;
+        long revisionStart = first;
+        int selectedBefore = 0;
+        for (long position = first; position < end; position++) {
+            SharedEvent shared = recent.at(position);
+            if (shared == null) {
+                return null;
+            }
+            if (!selection.accepts(shared.event)) {
+                continue;
+            }
+            if (shared.revision() != revision) {
+                revision = shared.revision();
+                revisionStart = position;
+                selectedBefore = selected.size();
+            }
+            WatchEvent event = shared.watched(selection.prevKv());
+            selected.add(event);
+            bytes += event.encodedSize();
+            if (selectedBefore > 0 && (selected.size() > eventsMax || bytes > bytesMax)) {
+                selected.subList(selectedBefore, selected.size()).clear();
+                return new Batch(selected, from(revisionStart, revision, selectedBefore));
+            }
+        }
+        return new Batch(selected, null);
+    }
+
+    private Span from(long position, long revision, int eventsRead) {
+        long left = Math.max(1, events - eventsRead);
+        return new Span(recent, position, end, revision, lastRevision, Math.min(revisions, left), left);
+    }
+}
