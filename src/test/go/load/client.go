@@ -19,7 +19,7 @@ const workloadNames = "put, range, srange (serializable), list (all keys), mixed
 	"count (all keys, once), first (the first --keys keys, once), hashkv, snapshot, defragment (each once), " +
 	"grant (a lease), streams (open --total watch streams), members (puts, gets and events at each connection, at --rate), " +
 	"crowd (--clients return to the first endpoint, which the caller restarts), " +
-	"fan-out (--total puts to --watchers of one key) or kubernetes (pods and secrets, at an API server)"
+	"fan-out (--total puts to --watchers of all keys) or kubernetes (pods and secrets, at an API server)"
 
 var workloads = map[string]operation{
 	"put":     (*client).put,

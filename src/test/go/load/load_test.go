@@ -103,20 +103,20 @@ func TestARepeatedEventIsAnErrorAndDoesNotCompleteADelivery(t *testing.T) {
 	}
 }
 
-func TestAFanOutCountsOnlyAWatcherThatGotEveryVersionOnce(t *testing.T) {
-	for versions, want := range map[string]int64{"123": 3, "12": 0, "122": 0, "134": 0} {
+func TestAFanOutCountsOnlyAWatcherThatGotEveryRevisionOnce(t *testing.T) {
+	for revisions, want := range map[string]int64{"123": 3, "12": 0, "122": 0, "134": 0} {
 		l := load{options: options{total: 3}}
 		l.tally.open()
-		answers := make(chan clientv3.WatchResponse, len(versions))
-		for _, digit := range versions {
-			answers <- clientv3.WatchResponse{Events: []*clientv3.Event{{Kv: &mvccpb.KeyValue{Version: int64(digit - '0')}}}}
+		answers := make(chan clientv3.WatchResponse, len(revisions))
+		for _, digit := range revisions {
+			answers <- clientv3.WatchResponse{Events: []*clientv3.Event{{Kv: &mvccpb.KeyValue{ModRevision: int64(digit - '0')}}}}
 		}
 		close(answers)
 
 		err := l.receiveAll(answers)
 
 		if got := l.tally.report().Count; got != want || (err == nil) != (want > 0) {
-			t.Errorf("versions %s: %d events, error: %v", versions, got, err)
+			t.Errorf("revisions %s: %d events, error: %v", revisions, got, err)
 		}
 	}
 }

@@ -82,7 +82,7 @@ func parse(arguments []string, help io.Writer) (options, error) {
 	flags.StringVar(&o.workload, "workload", "put", workloadNames)
 	flags.IntVar(&o.clients, "clients", 1, "clients, each with one call in flight")
 	flags.IntVar(&o.connections, "connections", 1, "connections that the clients and watchers share")
-	flags.IntVar(&o.watchers, "watchers", 1, "for watch: watchers, each of all keys; for fan-out: of one")
+	flags.IntVar(&o.watchers, "watchers", 1, "for watch and fan-out: watchers, each of all keys")
 	flags.IntVar(&o.keys, "keys", 10000, "size of the key space")
 	flags.IntVar(&o.firstKey, "first-key", 0, "number of the first key")
 	flags.IntVar(&o.keyStride, "key-stride", 1, "distance between the numbers of two keys")

@@ -33,7 +33,7 @@ class BenchClientRowsIT {
     @Test
     void watchersAndTheGatewayAreMeasured() {
         assertThat(figures("--rows=fan-out,gateway", "--load=go", "--seconds=1"))
-                .hasSize(13);
+                .hasSize(18);
     }
 
     @Test

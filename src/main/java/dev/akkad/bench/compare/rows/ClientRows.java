@@ -16,6 +16,10 @@ import java.util.List;
 public final class ClientRows {
     private static final List<Integer> WATCHERS = List.of(1_000, 10_000);
     private static final int EVENTS = 2_000_000;
+    private static final int WARM_WATCHERS = 5_000;
+    private static final int WARM_KEYS = 1_000;
+    private static final int WARM_UP_RUNS = 3;
+    private static final String WARM_HEAP = "-Xmx256m";
     private static final int EVENT_BYTES = 4;
     private static final double FAN_OUT_SECONDS_MAX = 600;
     private static final double GATEWAY_SECONDS = 20;
@@ -26,19 +30,29 @@ public final class ClientRows {
         for (int members : trial.options().sizes(1)) {
             for (int watchers : WATCHERS) {
                 String prefix = Cluster.title(members) + ", " + watchers + " watchers: ";
-                new Rounds(trial, "fan-out", prefix, cluster -> fanOut(trial, cluster, watchers))
+                new Rounds(trial, "fan-out", prefix, cluster -> fanOut(trial, cluster, watchers, 1, EVENTS / watchers))
                         .onNewClusters((server, own) -> Cluster.start(server, members, own));
             }
+            String prefix = Cluster.title(members) + ", warm, " + WARM_WATCHERS + " watchers of a prefix: ";
+            new Rounds(trial, "fan-out", prefix, cluster -> warmFanOut(trial, cluster))
+                    .onNewClusters((server, own) -> Cluster.start(server.withJavaOptions(WARM_HEAP), members, own));
         }
     }
 
-    private static List<Figure> fanOut(Trial trial, Cluster cluster, int watchers)
+    private static List<Figure> warmFanOut(Trial trial, Cluster cluster) throws IOException, InterruptedException {
+        for (int run = 0; run < WARM_UP_RUNS; run++) {
+            fanOut(trial, cluster, WARM_WATCHERS, WARM_KEYS, EVENTS / WARM_WATCHERS);
+        }
+        return fanOut(trial, cluster, WARM_WATCHERS, WARM_KEYS, WARM_KEYS);
+    }
+
+    private static List<Figure> fanOut(Trial trial, Cluster cluster, int watchers, int keys, int puts)
             throws IOException, InterruptedException {
         ProcessorProbe probe = new ProcessorProbe(cluster.pids());
         GoLoad.Outcome outcome = trial.load(cluster, EVENT_BYTES)
-                .of("fan-out")
+                .of("fan-out", keys)
                 .with("watchers", watchers)
-                .with("total", EVENTS / watchers)
+                .with("total", puts)
                 .with("clients", 10)
                 .with("connections", 10)
                 .runWithoutErrors(FAN_OUT_SECONDS_MAX, probe);
