@@ -2,7 +2,6 @@ package dev.akkad.api;
 
 import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
-import dev.akkad.api.call.ClientConnections;
 import dev.akkad.api.call.EventLoop;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;

@@ -1,7 +1,7 @@
 package dev.akkad.api;
 
-import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.Drain;
 import dev.akkad.api.call.EventLoop;
 import dev.akkad.api.call.ListenAddress;

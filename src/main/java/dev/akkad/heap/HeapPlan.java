@@ -169,7 +169,10 @@ public record HeapPlan(long heapBytes) {
         return poolBytes(dataBytes) / 8 * 7;
     }
 
-    /** What is reclaimed stays in memory until its owner has ended. So a flood may replace its stalled calls only so fast. */
+    /**
+     * What is reclaimed stays in memory until its owner has ended. So a flood may replace its stalled calls only so
+     * fast.
+     */
     public long reclaimedBytesPerSecond(long dataBytes) {
         return poolBytes(dataBytes) / 8;
     }

@@ -22,6 +22,7 @@ public final class WatchMemory {
 
     private static final int WATCHER_BYTES = 800;
     private static final int REFUSAL_BYTES = 300;
+    private static final int REQUEST_BYTES = 100;
 
     private final HeapPool pool;
     private final AtomicLong recentBytes = new AtomicLong();
@@ -92,8 +93,18 @@ public final class WatchMemory {
 
         /** The same for a refused watch, until its client has room for the response. */
         public void countRefusal(long keyBytes, int change) {
-            holding.add(Budget.WATCHES, change * (REFUSAL_BYTES + keyBytes));
-            if (change > 0) {
+            countUnrefusable(change * (REFUSAL_BYTES + keyBytes));
+        }
+
+        /** The same for a cancellation or a progress request, until the session has got it. */
+        public void countRequest(int change) {
+            countUnrefusable((long) change * REQUEST_BYTES);
+        }
+
+        /** A stream that sends these faster than they are answered is ended. */
+        private void countUnrefusable(long bytes) {
+            holding.add(Budget.WATCHES, bytes);
+            if (bytes > 0) {
                 pool.reclaimExcess();
             }
         }

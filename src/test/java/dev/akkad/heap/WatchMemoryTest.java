@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class WatchMemoryTest {
@@ -35,6 +36,16 @@ final class WatchMemoryTest {
         assertThat(largeCall.reclaimed).isNotNull();
         assertThat(smallCall.reclaimed).isNull();
         assertThat(small.hasRoomForWatcher()).isTrue();
+    }
+
+    @Test
+    void aStreamThatAsksFasterThanItsSessionAnswersIsEnded() {
+        small.countRequest(1);
+
+        IntStream.range(0, 1_000_000).forEach(request -> large.countRequest(1));
+
+        assertThat(largeCall.reclaimed).isNotNull();
+        assertThat(smallCall.reclaimed).isNull();
     }
 
     @Test

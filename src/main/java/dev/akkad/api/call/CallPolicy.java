@@ -1,13 +1,13 @@
 package dev.akkad.api.call;
 
-import org.jspecify.annotations.Nullable;
-import dev.akkad.heap.Holding;
-import dev.akkad.heap.HeapPool;
 import dev.akkad.heap.Budget;
+import dev.akkad.heap.HeapPool;
+import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the client port does with a method besides running it. Each method must name one, and no switch has a default.
@@ -59,8 +59,9 @@ public enum CallPolicy {
     }
 
     /**
-     * Takes a call's first bytes, and returns from which budget, or null if there is no room. Only its message will tell
-     * whether a transaction releases a lock, so it may borrow from the deletes while most of their minimum is free.
+     * Takes a call's first bytes, and returns from which budget, or null if there is no room. Only its message will
+     * tell whether a transaction releases a lock, so it may borrow from the deletes while most of their minimum is
+     * free.
      */
     public @Nullable Budget admit(HeapPool heap, Holding call, long bytes) {
         if (call.take(budget(), bytes)) {

@@ -1,15 +1,15 @@
 package dev.akkad.api.http;
 
-import org.jspecify.annotations.Nullable;
-import dev.akkad.heap.Budget;
 import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
+import dev.akkad.heap.Budget;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON gateway: each method of the API at the path that its schema names. */
 final class Gateway {
@@ -41,7 +41,7 @@ final class Gateway {
     }
 
     void handle(HttpServerRequest request, String path) {
-GatewayRoute route = routeOf(path);
+        GatewayRoute route = routeOf(path);
         boolean isWebSocket = request.canUpgradeToWebSocket();
         if (route == null) {
             refuse(request, NOT_FOUND);

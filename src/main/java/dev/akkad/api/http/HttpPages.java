@@ -1,16 +1,14 @@
 package dev.akkad.api.http;
 
-import dev.akkad.heap.Budget;
-import dev.akkad.api.call.ClientConnection;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
 import dev.akkad.api.metrics.HealthCheckNames;
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.EtcdVersion;
+import dev.akkad.heap.Budget;
 import dev.akkad.tls.TlsContext;
 import io.netty.handler.codec.DateFormatter;
-import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;

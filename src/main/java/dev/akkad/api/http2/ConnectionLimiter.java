@@ -1,11 +1,11 @@
 package dev.akkad.api.http2;
 
-import dev.akkad.api.call.ClientConnections;
 import dev.akkad.api.call.ClientConnection;
-import io.netty.buffer.ByteBuf;
-import dev.akkad.heap.HeapPool;
-import dev.akkad.heap.HeapPlan;
+import dev.akkad.api.call.ClientConnections;
 import dev.akkad.base.PendingConnections;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -55,7 +55,6 @@ public final class ConnectionLimiter {
      */
     public record Limits(long timeoutMillis, long graceMillis, int softLimit, int hardLimit, int handshakesMax) {
         private static final int HANDSHAKES_MAX = 16_384;
-
 
         public static Limits forOneOf(int eventLoops) {
             long handshakes = Math.min(HANDSHAKES_MAX, HeapPlan.ofThisProcess().handshakes());

@@ -1,14 +1,14 @@
 package dev.akkad.api.http2;
 
-import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.Vertx;
 import dev.akkad.heap.HeapPool;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.socket.nio.NioChannelOption;
+import io.vertx.core.Vertx;
 import io.vertx.core.impl.transports.EpollTransport;
 import io.vertx.core.impl.transports.NioTransport;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.spi.transport.Transport;
 import java.net.StandardSocketOptions;
@@ -39,7 +39,9 @@ public final class GuardedTransport implements io.vertx.core.transport.Transport
         this.fronts = List.copyOf(fronts);
     }
 
-    /** Makes the connections of a Vert.x that has this transport draw from the heap's pool. Call it before it listens. */
+    /**
+     * Makes the connections of a Vert.x that has this transport draw from the heap's pool. Call it before it listens.
+     */
     public static void countConnections(Vertx vertx, HeapPool heap) {
         if (((VertxInternal) vertx).transport() instanceof Guarding transport) {
             transport.limiter().countIn(heap);

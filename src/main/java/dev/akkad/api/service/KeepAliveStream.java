@@ -66,7 +66,8 @@ public final class KeepAliveStream implements GrpcStream {
         while (!unsubmitted.isEmpty() && (submitted == 0 || call.holding().hasRoom(Budget.KEEP_ALIVES, SLOT_BYTES))) {
             Slot slot = unsubmitted.remove();
             submitted++;
-            call.member().keepAlive(slot.leaseId, outcome -> call.loop().inbox().execute(() -> onOutcome(slot, outcome)));
+            call.member()
+                    .keepAlive(slot.leaseId, outcome -> call.loop().inbox().execute(() -> onOutcome(slot, outcome)));
         }
     }
 

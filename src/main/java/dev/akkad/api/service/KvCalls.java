@@ -75,7 +75,8 @@ public final class KvCalls {
         EtcdError refusal = Requests.refusal(txn);
         if (refusal != null) {
             call.refuse(refusal);
-        } else if (Requests.mayReturnManyKeys(txn) && call.loop().member().answers().isFull()) {
+        } else if (Requests.mayReturnManyKeys(txn)
+                && call.loop().member().answers().isFull()) {
             call.refuse(EtcdError.ANSWERS_TOO_LARGE);
         } else {
             Request request = Requests.of(txn);

@@ -92,7 +92,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
         switch (request.getRequestUnionCase()) {
             case CREATE_REQUEST -> open(create(request.getCreateRequest()));
             case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
-            case PROGRESS_REQUEST -> session.progress();
+            case PROGRESS_REQUEST -> progress();
             case REQUESTUNION_NOT_SET -> {}
         }
     }
@@ -115,7 +115,13 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     private void cancel(long watchId) {
         watches.onCancelAsked(watchId);
+        memory.countRequest(1);
         session.cancel(watchId);
+    }
+
+    private void progress() {
+        memory.countRequest(1);
+        session.progress();
     }
 
     /** An empty key means the first key there is. */

@@ -1,19 +1,18 @@
 package dev.akkad.member.auth;
 
-import java.util.HashMap;
 import dev.akkad.heap.Budget;
 import dev.akkad.heap.HeapPlan;
 import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.AuthChange;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +106,8 @@ public final class SimpleTokens {
         holders.entrySet().stream()
                 .map(entry -> new Token(entry.getKey(), entry.getValue().user, entry.getValue().usedAtMillis))
                 .sorted(Comparator.comparingLong(Token::usedAtMillis).reversed())
-                .forEachOrdered(token -> ranked.add(new Ranked(token.text(), seen.merge(token.user(), 1, Integer::sum))));
+                .forEachOrdered(
+                        token -> ranked.add(new Ranked(token.text(), seen.merge(token.user(), 1, Integer::sum))));
         ranked.sort(Comparator.comparingInt(Ranked::newerOfUser));
         ranked.subList((int) Math.max(0, ranked.size() - count), ranked.size())
                 .forEach(token -> holders.remove(token.text()));

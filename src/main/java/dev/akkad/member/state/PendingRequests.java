@@ -97,7 +97,9 @@ public final class PendingRequests {
             return this;
         }
 
-        /** Call before it is registered, for a keep-alive. The heap never refuses one, because its stream paces them. */
+        /**
+         * Call before it is registered, for a keep-alive. The heap never refuses one, because its stream paces them.
+         */
         public Waiting renewing() {
             isRenewal = true;
             return this;

@@ -291,9 +291,7 @@ final class Outbox {
         if (credit <= 0) {
             return null;
         }
-        while (parts.isEmpty()
-                && !entries.isEmpty()
-                && !isSpan(entries.element())) {
+        while (parts.isEmpty() && !entries.isEmpty() && !isSpan(entries.element())) {
             open(entries.element());
             entries.remove();
         }

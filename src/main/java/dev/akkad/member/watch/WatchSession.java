@@ -77,6 +77,8 @@ final class WatchSession implements SessionPorts {
     private Behavior<SessionCommand> onCommand(SessionCommand command) {
         if (command instanceof SessionCommand.HistoryRead read) {
             held.release(eventsOf(read.result()));
+        } else if (command instanceof SessionCommand.Cancel || command instanceof SessionCommand.RequestProgress) {
+            memory.countRequest(-1);
         }
         return state.handle(command) == SessionState.Next.STOP ? Behaviors.stopped() : Behaviors.same();
     }

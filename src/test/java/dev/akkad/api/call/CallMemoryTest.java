@@ -1,6 +1,5 @@
 package dev.akkad.api.call;
 
-import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -19,6 +18,7 @@ import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.Origin;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
+import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveRequest;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
@@ -88,7 +88,8 @@ final class CallMemoryTest {
 
         for (int id = 1; id <= 20; id++) {
             Objects.requireNonNull(session.receiver)
-                    .onMessage(LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray());
+                    .onMessage(
+                            LeaseKeepAliveRequest.newBuilder().setID(id).build().toByteArray());
         }
 
         assertThat(session.error).isNull();

@@ -158,8 +158,8 @@ final class Leaks {
                     dead.add(connection.open(Api.WATCH).read().halfClose());
                 }
             });
-            scene.whenTheMajorityIsThere(
-                    () -> scene.await("the dead streams end", () -> dead.stream().allMatch(Call::hasEnded)));
+            scene.whenTheMajorityIsThere(() ->
+                    scene.await("the dead streams end", () -> dead.stream().allMatch(Call::hasEnded)));
         }
     }
 

@@ -205,7 +205,8 @@ final class PendingRequestsTest {
         assertThat(answers).containsExactly(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
         assertThat(id * (PendingRequests.WAITING_BYTES + bytes))
                 .isLessThan(heap.plan().poolBytes(0));
-        assertThat(requests.admit(new PendingRequests.Waiting(-1, PendingRequests.Kind.LEASE, 0, answers::add).renewing()))
+        assertThat(requests.admit(
+                        new PendingRequests.Waiting(-1, PendingRequests.Kind.LEASE, 0, answers::add).renewing()))
                 .isTrue();
         assertThat(requests.admit(new PendingRequests.Waiting(-2, PendingRequests.Kind.PROPOSAL, 0, 50, answers::add)
                         .releasing()))
