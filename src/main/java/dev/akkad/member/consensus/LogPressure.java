@@ -1,5 +1,6 @@
 package dev.akkad.member.consensus;
 
+import dev.akkad.raft.RoleName;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
 import dev.akkad.member.meter.Drops;
@@ -112,6 +113,9 @@ public final class LogPressure {
 
     /** Whether to transfer the leadership now. Call once per tick. */
     StoreLag.Decision leadership(Raft raft, long nowMillis) {
+        if (raft.role() != RoleName.LEADER) {
+            storeLag.follows(nowMillis);
+        }
         long durable = machineState.durableIndex();
         boolean isBehind = machineState.store() != null && durable < raft.released();
         boolean keepsClientsWaiting = machineState.appliedIndex() < raft.released() || isAbove(HIGH, raft);

@@ -23,6 +23,9 @@ import java.util.Map;
 final class StoreLag {
     private static final int DOUBLINGS_MAX = 4;
 
+    /** Only a leader asks for current reports, once a second. */
+    private static final long REPORTS_MILLIS = 2500;
+
     /**
      * A voter that could take over, with its last report. Both times are 0 if it has sent none.
      *
@@ -37,6 +40,7 @@ final class StoreLag {
     enum Stay implements Decision {
         WITHIN_PATIENCE,
         NO_SUCCESSOR,
+        AWAITING_REPORTS,
         OTHERS_BUSY_TOO
     }
 
@@ -48,10 +52,16 @@ final class StoreLag {
     private int handOvers;
     private long stored;
     private long movedAtMillis;
+    private long reportsDueMillis = Long.MIN_VALUE;
 
     StoreLag(Duration requestTimeout, long nowMillis) {
         this.timeoutMillis = requestTimeout.toMillis();
         this.movedAtMillis = nowMillis;
+    }
+
+    /** Call at each tick at which this member does not lead. */
+    void follows(long nowMillis) {
+        reportsDueMillis = nowMillis + REPORTS_MILLIS;
     }
 
     /** Call at each tick at which the store holds up nobody. */
@@ -76,7 +86,7 @@ final class StoreLag {
                 sharedMillis.put(voter.id(), voter.reportedAtMillis() - movedAtMillis);
             }
         }
-        Decision decision = decide(voters, nowMillis - movedAtMillis);
+        Decision decision = decide(voters, nowMillis);
         if (decision instanceof Yield) {
             handOvers = Math.min(handOvers + 1, DOUBLINGS_MAX);
             beginWait(nowMillis);
@@ -95,7 +105,8 @@ final class StoreLag {
         return leaderMillis > 0 && voter.busyMillis() >= Math.max(MemberReport.STUCK_MILLIS, leaderMillis / 2);
     }
 
-    private Decision decide(List<Voter> voters, long waitedMillis) {
+    private Decision decide(List<Voter> voters, long nowMillis) {
+        long waitedMillis = nowMillis - movedAtMillis;
         // The patience doubles with each transfer, because voters that send no report may all be equally slow.
         long patience = timeoutMillis << handOvers;
         if (waitedMillis <= patience) {
@@ -103,6 +114,9 @@ final class StoreLag {
         }
         if (voters.isEmpty()) {
             return Stay.NO_SUCCESSOR;
+        }
+        if (nowMillis < reportsDueMillis) {
+            return Stay.AWAITING_REPORTS;
         }
         for (Voter voter : voters) {
             long took = sharedMillis.getOrDefault(voter.id(), 0L);

@@ -46,6 +46,15 @@ final class StoreLagTest {
     }
 
     @Test
+    void aNewLeaderFirstWaitsForCurrentReports() {
+        lag.follows(14_000);
+
+        assertThat(lag.heldUp(0, List.of(new Voter(2, 3000, 3000)), 14_100)).isEqualTo(StoreLag.Stay.AWAITING_REPORTS);
+        assertThat(lag.heldUp(0, List.of(new Voter(2, 15_000, 15_000)), 17_000))
+                .isEqualTo(StoreLag.Stay.OTHERS_BUSY_TOO);
+    }
+
+    @Test
     void aReportFromBeforeTheWaitSaysNothing() {
         lag.keepsUp(20_000);
 
