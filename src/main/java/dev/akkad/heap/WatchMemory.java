@@ -109,6 +109,11 @@ public final class WatchMemory {
             }
         }
 
+        /** Spans count with their watches. As events, they could keep their own stream from reading them. */
+        public void addSpans(long bytes) {
+            holding.add(Budget.WATCHES, bytes);
+        }
+
         /** @param bytes negative for events that have left a queue */
         public synchronized void addEvents(long bytes) {
             holding.add(Budget.EVENTS, isClosed ? 0 : bytes);

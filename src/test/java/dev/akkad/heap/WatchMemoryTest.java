@@ -49,6 +49,15 @@ final class WatchMemoryTest {
     }
 
     @Test
+    void aStreamIsNotStoppedByItsOwnSpans() {
+        large.addEvents(plan.maximumBytes(Budget.EVENTS, 0) * 3 / 5);
+
+        small.addSpans(10 * WatchMemory.QUEUED_BYTES_MIN);
+
+        assertThat(small.isFull()).isFalse();
+    }
+
+    @Test
     void onlyAStreamThatHoldsMuchIsStoppedAndClosingItFreesAll() {
         large.addEvents(13 << 20);
         assertThat(large.takeFrame(80 << 20)).as("one is always admitted").isTrue();

@@ -17,6 +17,8 @@ final class HubSessions {
     /** Held events are told when the recent revisions have grown by this. */
     static final long HELD_BYTES_MAX = 512 << 10;
 
+    private static final int OVERRUN_PART = 32;
+
     private final HubToken token;
     private final RecentRevisions recent;
     private final WatcherGroups groups;
@@ -155,10 +157,12 @@ final class HubSessions {
         if (recent.droppedRevision() < unreadFrom) {
             return;
         }
+        // Those that are nearly as far behind go too, or each of the next puts would walk all sessions again.
+        long lastOverrun = recent.droppedRevision() + (recent.newestRevision() - recent.droppedRevision()) / OVERRUN_PART;
         unreadFrom = HubSession.NONE;
         for (HubSession session : List.copyOf(unread)) {
             long from = session.unreadFrom();
-            if (from > recent.droppedRevision()) {
+            if (from > lastOverrun) {
                 unreadFrom = Math.min(unreadFrom, from);
                 continue;
             }

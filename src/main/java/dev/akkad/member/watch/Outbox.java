@@ -1,5 +1,6 @@
 package dev.akkad.member.watch;
 
+import java.util.Objects;
 import dev.akkad.member.HeldEvents;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
@@ -50,12 +51,13 @@ final class Outbox {
     static final class Unread implements Entry {
         private final Watcher watcher;
         private final long progressesBefore;
-        private Span span;
+        /** Null once it is dropped, because it may refer to the memory of a former hub. */
+        private @Nullable Span span;
+
         /** The watcher's spans before and after it, from which progress responses separate it. */
         private @Nullable Unread earlier;
 
         private @Nullable Unread later;
-        private boolean isDropped;
 
         private Unread(Watcher watcher, long progressesBefore, Span span) {
             this.watcher = watcher;
@@ -68,12 +70,12 @@ final class Outbox {
         }
 
         Span span() {
-            return span;
+            return Objects.requireNonNull(span);
         }
 
         /** Of the watcher's oldest span. */
         long firstRevision() {
-            return oldest().span.firstRevision();
+            return oldest().span().firstRevision();
         }
 
         private Unread oldest() {
@@ -176,7 +178,7 @@ final class Outbox {
     boolean span(Watcher watcher, Span span, int watchers) {
         Unread last = watcher.unread;
         if (last != null && last.progressesBefore == progresses) {
-            last.span = last.span.through(span);
+            last.span = last.span().through(span);
         } else if (spans < eventsMax(watchers)) {
             Unread next = new Unread(watcher, progresses, span);
             if (last == null) {
@@ -225,7 +227,7 @@ final class Outbox {
             release(due);
             return;
         }
-        spannedEvents += rest.events() - due.span.events();
+        spannedEvents += rest.events() - due.span().events();
         due.span = rest;
         if (due.progressesBefore == progresses) {
             entries.add(entries.remove());
@@ -238,7 +240,7 @@ final class Outbox {
             return;
         }
         Unread oldest = watcher.unread.oldest();
-        watcher.nextRevision = oldest.span.firstRevision();
+        watcher.nextRevision = oldest.span().firstRevision();
         if (oldest.progressesBefore != progresses && queuedProgresses > 0) {
             dropProgressBehind(oldest);
         }
@@ -299,7 +301,7 @@ final class Outbox {
     }
 
     private static boolean isSpan(Entry entry) {
-        return entry instanceof Unread unread && !unread.isDropped;
+        return entry instanceof Unread unread && unread.span != null;
     }
 
     void sent() {
@@ -368,12 +370,12 @@ final class Outbox {
 
     /** @param oldest of its watcher's spans */
     private void release(Unread oldest) {
-        if (oldest.isDropped) {
+        if (oldest.span == null) {
             return;
         }
-        oldest.isDropped = true;
         spans--;
         spannedEvents -= oldest.span.events();
+        oldest.span = null;
         if (oldest.later == null) {
             oldest.watcher.unread = null;
             watchersWithSpans--;

@@ -100,6 +100,11 @@ final class RecentRevisions {
         return droppedRevision;
     }
 
+    /** The revision of the last event that was added. */
+    long newestRevision() {
+        return newestRevision;
+    }
+
     /** The number of events that {@link #loadPrevKvs} has scanned so far. */
     long scanned() {
         return scanned;
@@ -178,7 +183,7 @@ final class RecentRevisions {
     /** All events from that revision on, which the buffer must {@link #reachBackTo}. */
     Span since(long revision) {
         long start = positionOf(revision);
-        return new Span(this, start, end, revision, newestRevision, newestRevision + 1 - revision, end - start);
+        return new Span(this, WatcherGroup.NONE, start, end, revision, newestRevision, newestRevision + 1 - revision, end - start);
     }
 
     /**

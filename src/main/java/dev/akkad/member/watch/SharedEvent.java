@@ -19,9 +19,27 @@ final class SharedEvent {
     /** The hub sets it before it tells any session that needs it. */
     private @Nullable WatchEvent withPrevKv;
 
+    /** The group that had no event for the longest before this one, and for how many positions. */
+    private long gapGroup = WatcherGroup.NONE;
+
+    private int gap;
+
     SharedEvent(long position, Event event) {
         this.position = position;
         this.event = event;
+    }
+
+    /** The hub notes, before it tells any session, that a group's last event lay before {@code start}. */
+    void noteGap(long group, long start) {
+        if (position - start > gap) {
+            gapGroup = group;
+            gap = (int) Math.min(Integer.MAX_VALUE, position - start);
+        }
+    }
+
+    /** From there up to this event, the group is known to have none. */
+    long gapStartOf(long group) {
+        return group == gapGroup ? position - gap : position;
     }
 
     long revision() {

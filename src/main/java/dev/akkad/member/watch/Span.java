@@ -1,5 +1,8 @@
 package dev.akkad.member.watch;
 
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.PrimitiveIterator;
 import dev.akkad.member.WatchListener.WatchEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Where a watcher's events of whole revisions lie in {@link RecentRevisions}, possibly among those of other watchers.
  * It stands for them on their way to the client, so that a watcher takes the same memory however far it is behind.
  *
+ * @param group the id of the {@link WatcherGroup} that has matched the events, or {@link WatcherGroup#NONE}
  * @param first the position of the first event
  * @param end the position after the last
  * @param revisions how many have events of the watcher; an estimate if the hub has not counted them
@@ -16,18 +20,23 @@ import org.jspecify.annotations.Nullable;
  */
 record Span(
         RecentRevisions recent,
+        long group,
         long first,
         long end,
         long firstRevision,
         long lastRevision,
         long revisions,
         long events) {
+    /** A span is sparse if it has more than so many positions for each event of its own. */
+    private static final int SPARSE = 8;
+
     /** @param rest null = nothing is left */
     record Batch(List<WatchEvent> events, @Nullable Span rest) {}
 
     Span through(Span later) {
         return new Span(
                 recent,
+                later.group,
                 first,
                 later.end,
                 firstRevision,
@@ -48,7 +57,8 @@ record Span(
         long revision = 0;
         long revisionStart = first;
         int selectedBefore = 0;
-        for (long position = first; position < end; position++) {
+        for (PrimitiveIterator.OfLong positions = positions(); positions.hasNext(); ) {
+            long position = positions.nextLong();
             SharedEvent shared = recent.at(position);
             if (shared == null) {
                 return null;
@@ -72,8 +82,25 @@ record Span(
         return new Batch(selected, null);
     }
 
+    /** All that may hold its events. A sparse span leaves out the gaps that the hub has noted for its group. */
+    PrimitiveIterator.OfLong positions() {
+        if (end - first <= SPARSE * events) {
+            return LongStream.range(first, end).iterator();
+        }
+        LongStream.Builder newestFirst = LongStream.builder();
+        for (long position = end - 1; position >= first; position--) {
+            newestFirst.add(position);
+            SharedEvent shared = recent.at(position);
+            position = shared == null ? first : shared.gapStartOf(group);
+        }
+        long[] found = newestFirst.build().toArray();
+        return IntStream.rangeClosed(1, found.length)
+                .mapToLong(i -> found[found.length - i])
+                .iterator();
+    }
+
     private Span from(long position, long revision, int eventsRead) {
         long left = Math.max(1, events - eventsRead);
-        return new Span(recent, position, end, revision, lastRevision, Math.min(revisions, left), left);
+        return new Span(recent, group, position, end, revision, lastRevision, Math.min(revisions, left), left);
     }
 }

@@ -149,7 +149,7 @@ final class WatchSession implements SessionPorts {
 
     @Override
     public void queued(long bytes) {
-        memory.addEvents(bytes);
+        memory.addSpans(bytes);
     }
 
     @Override

@@ -14,6 +14,9 @@ final class WatcherGroup {
     /** An event of the group, with the numbers of its revisions and events before it. */
     record Mark(long position, long revision, long revisions, long events) {}
 
+    /** The id of no group. */
+    static final long NONE = 0;
+
     final EventSelection selection;
     /** The previous values of its events are loaded from this revision on, if it selects them. */
     long loadedFrom;
@@ -21,6 +24,7 @@ final class WatcherGroup {
     /** The idle ones come first. */
     private final List<Registration> members = new ArrayList<>(1);
 
+    private final long id;
     private int idle;
     private long end;
     private long lastRevision;
@@ -29,7 +33,8 @@ final class WatcherGroup {
     private int eventsOfRevision;
     private int unheededRevisions;
 
-    WatcherGroup(EventSelection selection, long loadedFrom) {
+    WatcherGroup(long id, EventSelection selection, long loadedFrom) {
+        this.id = id;
         this.selection = selection;
         this.loadedFrom = loadedFrom;
     }
@@ -79,6 +84,9 @@ final class WatcherGroup {
             revisions++;
             eventsOfRevision = 0;
         }
+        if (events > 0) { // nothing is known of the time before the group
+            event.noteGap(id, end);
+        }
         end = event.position + 1;
         events++;
         eventsOfRevision++;
@@ -112,6 +120,7 @@ final class WatcherGroup {
         makeIdle(member);
         return new Span(
                 recent,
+                id,
                 from.position(),
                 end,
                 from.revision(),

@@ -18,6 +18,7 @@ final class WatcherGroups {
     private final Watchers<WatcherGroup> matched = new Watchers<>();
     private final Set<WatcherGroup> suspended = new LinkedHashSet<>();
     private int watchers;
+    private long lastId = WatcherGroup.NONE;
 
     int watchers() {
         return watchers;
@@ -27,7 +28,7 @@ final class WatcherGroups {
     WatcherGroup of(EventSelection selection, long nextRevision) {
         WatcherGroup group = groups.get(selection);
         if (group == null) {
-            group = new WatcherGroup(selection, nextRevision);
+            group = new WatcherGroup(++lastId, selection, nextRevision);
             groups.put(selection, group);
             matched.add(selection.range(), group);
         }

@@ -1,5 +1,7 @@
 package dev.akkad.member.watch;
 
+import dev.akkad.member.WatchListener.WatchEvent;
+import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Allocations;
@@ -72,6 +74,29 @@ final class FanOutTest {
         List<WatchResponse> responses = rig.credit(1_000_000).take();
         assertThat(responses.stream().mapToLong(WatchResponse::eventCount).sum())
                 .isEqualTo(2L * WATCHERS * PUTS);
+    }
+
+    @Test
+    void aWatcherThatIsBehindVisitsOnlyItsOwnEvents() {
+        List<HubReply> mailbox = new ArrayList<>();
+        HubSubscriber session = mailbox::add;
+        for (int i = 0; i < 100; i++) {
+            world.hub.handle(new HubCommand.Join(
+                    world.hub.token(), session, i + 1, WatchHubTest.key("k" + i), 2, false, ReadPins.none()));
+        }
+        mailbox.clear();
+
+        IntStream.range(0, PUTS).forEach(i -> world.write(new Change("k" + i % 100, "v")));
+        world.applyAll();
+
+        assertThat(((HubReply.EventsPublished) mailbox.get(0)).events()).hasSize(100).allSatisfy(told -> {
+            assertThat(told.span().positions()).toIterable().hasSize(PUTS / 100);
+            EventSelection own = WatchHubTest.key("k" + (told.ticket() - 1));
+            assertThat(Objects.requireNonNull(told.span().read(own, PUTS, Long.MAX_VALUE)).events())
+                    .extracting(WatchEvent::revision)
+                    .hasSize(PUTS / 100)
+                    .isSorted();
+        });
     }
 
     @Test
