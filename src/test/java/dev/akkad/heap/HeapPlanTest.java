@@ -91,7 +91,7 @@ final class HeapPlanTest {
         reaches(pool, Budget.WATCH_RESPONSES, 0.15 * (double) working);
         reaches(pool, Budget.ARRIVING, (double) full / 3 * Math.pow(share, 1.5));
         reaches(pool, Budget.WRITES, Math.max(2.0 * MIB, (double) full / 2 * share * share));
-        assertThat(usualLog).isEqualTo(Math.round((double) (full / 16) * share * Math.sqrt(share)));
+        assertThat(usualLog).isEqualTo(Math.round((double) full / 16 * share * Math.sqrt(share)));
     }
 
     private static void reaches(HeapPool pool, Budget budget, double bytes) {

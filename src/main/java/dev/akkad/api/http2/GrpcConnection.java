@@ -116,6 +116,8 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
             ChannelHandlerContext context,
             ListenAddress listen) {
         GrpcConnection connection = new GrpcConnection(loop, router, handler, context, listen);
+        // By default, the input of sixteen reads is kept, which is up to 2 MiB of direct memory for each connection.
+        handler.setDiscardAfterReads(1);
         handler.decoder().frameListener(connection);
         handler.encoder().lifecycleManager(new FailedWrites(handler));
         EmptyFrames.install(handler.decoder());

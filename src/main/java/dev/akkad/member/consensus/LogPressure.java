@@ -1,6 +1,5 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.raft.RoleName;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.QueueLimits;
 import dev.akkad.member.meter.Drops;
@@ -11,6 +10,7 @@ import dev.akkad.member.state.PeerReports;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
+import dev.akkad.raft.RoleName;
 import java.util.Comparator;
 import java.util.List;
 

@@ -158,7 +158,8 @@ final class HubSessions {
             return;
         }
         // Those that are nearly as far behind go too, or each of the next puts would walk all sessions again.
-        long lastOverrun = recent.droppedRevision() + (recent.newestRevision() - recent.droppedRevision()) / OVERRUN_PART;
+        long lastOverrun =
+                recent.droppedRevision() + (recent.newestRevision() - recent.droppedRevision()) / OVERRUN_PART;
         unreadFrom = HubSession.NONE;
         for (HubSession session : List.copyOf(unread)) {
             long from = session.unreadFrom();

@@ -1,6 +1,5 @@
 package dev.akkad.member.watch;
 
-import java.util.Objects;
 import dev.akkad.member.HeldEvents;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
@@ -9,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -183,7 +183,15 @@ final class RecentRevisions {
     /** All events from that revision on, which the buffer must {@link #reachBackTo}. */
     Span since(long revision) {
         long start = positionOf(revision);
-        return new Span(this, WatcherGroup.NONE, start, end, revision, newestRevision, newestRevision + 1 - revision, end - start);
+        return new Span(
+                this,
+                WatcherGroup.NONE,
+                start,
+                end,
+                revision,
+                newestRevision,
+                newestRevision + 1 - revision,
+                end - start);
     }
 
     /**

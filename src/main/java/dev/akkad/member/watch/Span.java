@@ -1,11 +1,11 @@
 package dev.akkad.member.watch;
 
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import java.util.PrimitiveIterator;
 import dev.akkad.member.WatchListener.WatchEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.PrimitiveIterator;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**

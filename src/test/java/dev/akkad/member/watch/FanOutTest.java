@@ -1,16 +1,16 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.member.WatchListener.WatchEvent;
-import java.util.Objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Allocations;
 import dev.akkad.heap.HeapPlan;
 import dev.akkad.heap.ReadPins;
+import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.watch.World.Change;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -89,14 +89,17 @@ final class FanOutTest {
         IntStream.range(0, PUTS).forEach(i -> world.write(new Change("k" + i % 100, "v")));
         world.applyAll();
 
-        assertThat(((HubReply.EventsPublished) mailbox.get(0)).events()).hasSize(100).allSatisfy(told -> {
-            assertThat(told.span().positions()).toIterable().hasSize(PUTS / 100);
-            EventSelection own = WatchHubTest.key("k" + (told.ticket() - 1));
-            assertThat(Objects.requireNonNull(told.span().read(own, PUTS, Long.MAX_VALUE)).events())
-                    .extracting(WatchEvent::revision)
-                    .hasSize(PUTS / 100)
-                    .isSorted();
-        });
+        assertThat(((HubReply.EventsPublished) mailbox.get(0)).events())
+                .hasSize(100)
+                .allSatisfy(told -> {
+                    assertThat(told.span().positions()).toIterable().hasSize(PUTS / 100);
+                    EventSelection own = WatchHubTest.key("k" + (told.ticket() - 1));
+                    assertThat(Objects.requireNonNull(told.span().read(own, PUTS, Long.MAX_VALUE))
+                                    .events())
+                            .extracting(WatchEvent::revision)
+                            .hasSize(PUTS / 100)
+                            .isSorted();
+                });
     }
 
     @Test
