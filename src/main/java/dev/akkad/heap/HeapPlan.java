@@ -91,6 +91,11 @@ public record HeapPlan(long heapBytes) {
         return reserveBytes() / 2;
     }
 
+    /** Beyond the reserve, the data may grow by this while a compaction is due, before further entries wait for it. */
+    public long urgentGrowthBytes() {
+        return reserveBytes() / 2;
+    }
+
     /** A standby repeats what its source has admitted into the reserve, and copies each compaction a little later. */
     public long standbyReserveBytes() {
         return reserveBytes() * 3 / 2;
@@ -170,11 +175,11 @@ public record HeapPlan(long heapBytes) {
     }
 
     /**
-     * What is reclaimed stays in memory until its owner has ended. So a flood may replace its stalled calls only so
+     * What is reclaimed stays in memory until its owner has ended. So new calls may replace others only so
      * fast.
      */
     public long reclaimedBytesPerSecond(long dataBytes) {
-        return poolBytes(dataBytes) / 8;
+        return poolBytes(dataBytes) / 16;
     }
 
     /** The largest request that all members can take at the same time. */

@@ -35,6 +35,7 @@ public final class HeapPool {
             Budget.WATCHES,
             Budget.SNAPSHOTS);
 
+    private static final Set<Budget> ALL = EnumSet.allOf(Budget.class);
     private static final Set<Budget> BESIDE_WRITE_PATH = EnumSet.complementOf(EnumSet.copyOf(WRITE_PATH));
 
     final Reclaimer reclaimer = new Reclaimer(this);
@@ -187,16 +188,21 @@ public final class HeapPool {
     public void reclaimExcess() {
         long data = dataBytes();
         if (held.of(Budget.WATCHES) > plan.toleratedWatchBytes(data)) {
-            long bytesMax = plan.maximumBytes(Budget.WATCHES, data);
-            reclaimer.reclaimAny(EnumSet.of(Budget.WATCHES), () -> held.of(Budget.WATCHES) <= bytesMax);
+            long maximum = plan.maximumBytes(Budget.WATCHES, data);
+            reclaimer.reclaimAny(EnumSet.of(Budget.WATCHES), () -> held.of(Budget.WATCHES) <= maximum);
         }
-        if (held.of(BESIDE_WRITE_PATH) > plan.poolBytes(data)) {
-            long bytesMax = plan.reclaimedPoolBytes(data);
-            reclaimer.reclaimStalled(BESIDE_WRITE_PATH, any -> true, () -> held.of(BESIDE_WRITE_PATH) <= bytesMax);
-            if (held.of(LASTING) > plan.poolBytes(data)) {
-                reclaimer.reclaimAny(LASTING, () -> held.of(LASTING) <= bytesMax);
-            }
+        long poolBytes = plan.poolBytes(data);
+        long bytesMax = plan.reclaimedPoolBytes(data);
+        if (totalBytes() > poolBytes) {
+            reclaimer.reclaimStalled(ALL, any -> true, () -> totalBytes() <= bytesMax);
         }
+        if (held.of(LASTING) > poolBytes) {
+            reclaimer.reclaimAny(LASTING, () -> held.of(LASTING) <= bytesMax);
+        }
+    }
+
+    private long totalBytes() {
+        return held.of(ALL) + logBytes.getAsLong();
     }
 
     /** Call after the connections' {@link Holder#onSecond}. */

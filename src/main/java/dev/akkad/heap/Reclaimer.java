@@ -36,7 +36,16 @@ final class Reclaimer {
     /** A search visits every client and stalled holding, so each refusal pays for only this many of those visits. */
     private static final int VISITS_PER_REFUSAL = 64;
 
-    private record Search(Budget budget, boolean isOutweighed) {}
+    /**
+     * Who outweighs a claim. Each kind is paced by itself, so that a flood cannot use up the pace of those it harms.
+     */
+    private enum Standing {
+        NOT_OUTWEIGHED,
+        BELOW_OWN_CONNECTION,
+        BELOW_OTHER_CLIENT
+    }
+
+    private record Search(Budget budget, Standing standing) {}
 
     final Tally refusals = new Tally();
     final Tally reclaims = new Tally();
@@ -57,8 +66,8 @@ final class Reclaimer {
 
     private int holders;
 
-    /** In this second. */
     private long reclaimedBytes;
+    private final Map<Standing, Long> reclaimedInSecond = new EnumMap<>(Standing.class);
 
     Reclaimer(HeapPool pool) {
         this.pool = pool;
@@ -100,15 +109,27 @@ final class Reclaimer {
     }
 
     private boolean search(Claim claim) {
-        Search kind = new Search(claim.budget, claim.isOutweighed());
+        Search kind = new Search(claim.budget, claim.standing());
         if (unpaidVisits.merge(kind, -VISITS_PER_REFUSAL, Integer::sum) > 0) {
             return false;
         }
-        if (kind.isOutweighed() || reclaimedBytes < pool.plan().reclaimedBytesPerSecond(pool.dataBytes())) {
-            // As much as the headroom is freed besides, so that the next requests need no search.
-            reclaimStalled(claim.rivals, claim::mayTakeFrom, () -> claim.fits(-claim.headroom));
-        }
         heaviest.compute(claim.budget, (budget, former) -> heaviestFor(claim));
+        Standing standing = claim.standing();
+        if (reclaimedInSecond.getOrDefault(standing, 0L) < pool.plan().reclaimedBytesPerSecond(pool.dataBytes())) {
+            long before = reclaimedBytes;
+            reclaimFor(claim);
+            reclaimedInSecond.merge(standing, reclaimedBytes - before, Long::sum);
+        }
+        boolean hasRoom = claim.fits(0) || claim.fitsHeadroom();
+        Holder found = heaviest.get(claim.budget);
+        int visits = holders + stalled.size() + (found != null && claim.isOutweighed() ? found.holdingCount() : 0);
+        unpaidVisits.put(kind, hasRoom ? 0 : visits);
+        return hasRoom;
+    }
+
+    private void reclaimFor(Claim claim) {
+        // As much as the headroom is freed besides, so that the next requests need no search.
+        reclaimStalled(claim.rivals, claim::mayTakeFrom, () -> claim.fits(-claim.headroom));
         // A burst of writes passes, so nobody is interrupted for what that has taken.
         long passing = pool.takenByWrites(claim.budget);
         if (claim.isOutweighed() && !claim.fits(claim.headroom + passing)) {
@@ -118,23 +139,18 @@ final class Reclaimer {
                     holding -> holding.owner.isInterruptible(),
                     () -> claim.fits(passing));
         }
-        boolean hasRoom = claim.fits(0) || claim.fitsHeadroom();
-        Holder found = heaviest.get(claim.budget);
-        int visits = holders + stalled.size() + (found != null && claim.isOutweighed() ? found.holdingCount() : 0);
-        unpaidVisits.put(kind, hasRoom ? 0 : visits);
-        return hasRoom;
     }
 
     /** By now other holdings may have stalled, so a search may find more. */
     synchronized void onSecond() {
         unpaidVisits.clear();
-        reclaimedBytes = 0;
+        reclaimedInSecond.clear();
     }
 
     /** The heaviest connection of the heaviest client, or else of the asker's own. */
     private @Nullable Holder heaviestFor(Claim claim) {
         Holder found = heaviestOf(heaviestClient(claim.rivals), claim.rivals);
-        return found != null && claim.isOutweighedBy(found) || claim.asker == null
+        return claim.asker == null || (found != null && claim.isOutweighedBy(found))
                 ? found
                 : heaviestOf(claim.asker.client, claim.rivals);
     }
@@ -274,8 +290,16 @@ final class Reclaimer {
         }
 
         boolean isOutweighed() {
+            return standing() != Standing.NOT_OUTWEIGHED;
+        }
+
+        Standing standing() {
             Holder heavy = heaviest.get(budget);
-            return heavy != null && isOutweighedBy(heavy);
+            if (heavy == null || !isOutweighedBy(heavy)) {
+                return Standing.NOT_OUTWEIGHED;
+            }
+            boolean isOwn = asker != null && asker.client == heavy.client;
+            return isOwn ? Standing.BELOW_OWN_CONNECTION : Standing.BELOW_OTHER_CLIENT;
         }
 
         /** A leak must not grow at the cost of a client that holds little and has only paused. */

@@ -21,7 +21,7 @@ public final class WatchMemory {
     public static final int QUEUED_BYTES_MIN = 32 << 10;
 
     private static final int WATCHER_BYTES = 800;
-    private static final int REFUSAL_BYTES = 300;
+    private static final int REFUSAL_BYTES = 600;
     private static final int REQUEST_BYTES = 100;
 
     private final HeapPool pool;

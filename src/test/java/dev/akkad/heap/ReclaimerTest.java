@@ -32,7 +32,13 @@ final class ReclaimerTest {
     void aLeakOnOneConnectionGivesWayToAnother(String client) {
         int leaked = TestCall.fill(leak, Budget.WATCHES, STREAM);
 
-        int opened = TestCall.fill(pool.connect(client, client + ":2"), Budget.WATCHES, STREAM);
+        Holder second = pool.connect(client, client + ":2");
+        int opened = TestCall.fill(second, Budget.WATCHES, STREAM);
+        assertThat(opened * STREAM).as("in one second").isLessThan(plan.poolBytes(0) / 10);
+        for (int i = 0; i < 10; i++) {
+            pool.onSecond();
+            opened += TestCall.fill(second, Budget.WATCHES, STREAM);
+        }
 
         assertThat(opened).as("until it holds half as much as the leak").isBetween(leaked * 3 / 10, leaked * 4 / 10);
         assertThat(TestCall.fill(leak, Budget.WATCHES, STREAM)).isZero();

@@ -47,7 +47,7 @@ final class CallMemory implements Holding.Owner {
         this.budget = method.policy().budget();
         this.isOpenEnded = method.policy().isOpenEnded();
         this.holding = call.loop().hold(transport.connection(), this);
-        this.request = new RequestMemory(holding, call.loop().member().heap().plan());
+        this.request = new RequestMemory(holding, call.loop().member().heap().plan(), method.policy());
     }
 
     /** Returns whether the call goes on. If there is no room for it, it is refused. */
@@ -96,14 +96,10 @@ final class CallMemory implements Holding.Owner {
     /** Call before the handler gets the whole request. Returns false if there is no room to keep it. */
     boolean onDispatch(int bytes) {
         isDispatched = true;
-        if (bytes <= RequestMemory.COVERED_BYTES) {
+        if (bytes <= RequestMemory.SMALL_BYTES) {
             return true;
         }
         request.onArrived();
-        if (bytes <= RequestMemory.SMALL_BYTES) {
-            holding.add(budget, bytes); // kept for the log of slow requests
-            return true;
-        }
         return method.policy().isKeptByMemberOnly() || holding.take(budget, (long) COPIES_OF_LASTING_REQUEST * bytes);
     }
 
@@ -146,7 +142,7 @@ final class CallMemory implements Holding.Owner {
     @Override
     public void onReclaimed(Budget largest, Holding.Reason reason) {
         call.loop().inbox().execute(() -> {
-            if (mustEnd()) {
+            if (mustEnd(reason)) {
                 ClientConnection connection = transport.connection();
                 if (connection != null) {
                     connection.logEnded("call of " + method.name(), largest, reason);
@@ -157,9 +153,10 @@ final class CallMemory implements Holding.Owner {
     }
 
     /** Its client may have gone on since the decision. A write may be in the log by now, and is then answered. */
-    private boolean mustEnd() {
+    private boolean mustEnd(Holding.Reason reason) {
         if (call.isEnded()) {
-            return progress() != NOT_WAITING;
+            // Its response may say that it has got a lock, and only a stalled client does without that.
+            return reason == Holding.Reason.STALLED && progress() != NOT_WAITING;
         }
         boolean isRead = method.policy() == CallPolicy.RANGE || !method.isUnary();
         return isRead || isInterruptible();

@@ -35,6 +35,11 @@ public final class ClientConnection implements Holding.Owner {
     private Holding own;
     private long bytes = PLAIN_BYTES;
     private long calls;
+    private long callsBefore;
+
+    /** Whether it has had a call in this second or the last, so that it is in use even between two calls. */
+    private volatile boolean wasCalled;
+
     private volatile boolean isRegistered;
 
     ClientConnection(ClientConnections all, Channel channel) {
@@ -98,6 +103,8 @@ public final class ClientConnection implements Holding.Owner {
     }
 
     void onSecond() {
+        wasCalled = calls != callsBefore || hasCalls();
+        callsBefore = calls;
         holder.onSecond();
     }
 
@@ -112,6 +119,9 @@ public final class ClientConnection implements Holding.Owner {
     /** Call for each request that is admitted. */
     public void onCall() {
         calls++;
+        if (!wasCalled) {
+            wasCalled = true;
+        }
     }
 
     void logRefused(Budget budget) {
@@ -129,7 +139,7 @@ public final class ClientConnection implements Holding.Owner {
 
     @Override
     public boolean isInterruptible() {
-        return isRegistered && !hasCalls();
+        return isRegistered && !wasCalled && !hasCalls();
     }
 
     private boolean hasCalls() {

@@ -74,7 +74,8 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
         this.channel = channel;
         this.memory = new RequestMemory(
                 loop.hold(channel.connection(), new Text()),
-                loop.member().heap().plan());
+                loop.member().heap().plan(),
+                route.method().policy());
         this.releaseDrain = route.isStream() ? () -> {} : loop.drain().hold();
         this.messageBytesMax = loop.settings().limits().messageBytesMax();
         this.objects =

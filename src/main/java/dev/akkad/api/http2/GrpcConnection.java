@@ -205,7 +205,9 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
             if (stream == null || !isGrpc(headers)) {
                 return false;
             }
-            sendRefusals();
+            if (unsentRefusals >= REFUSALS_PER_FLUSH) {
+                sendRefusals();
+            }
             exchange = new GrpcExchange(this, stream, headers);
             stream.setProperty(exchangeKey, exchange);
             pings.onStreamOpened();
@@ -221,9 +223,6 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
 
     /** A refused call is in no budget, and keeps its stream until the refusal is sent. One read can bring thousands. */
     private void sendRefusals() {
-        if (unsentRefusals < REFUSALS_PER_FLUSH) {
-            return;
-        }
         answers.write();
         context.channel().flush();
         if (context.channel().isWritable()) {
@@ -305,6 +304,9 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         GrpcExchange exchange = stream == null ? null : stream.getProperty(exchangeKey);
         if (exchange != null) {
             exchange.onWindowUpdate(windowSizeIncrement);
+        }
+        if (!blocked.isEmpty()) {
+            flushSoon(); // a stream may have room only once its queue is sent, and no further update may follow
         }
         unblock();
     }
@@ -560,6 +562,9 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
 
         @Override
         public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
+            if (unsentRefusals > 0) {
+                sendRefusals(); // the codec's own flush then sends the resets, before the next connection is read
+            }
             loop.clock().onRead(); // so that reading the clock schedules no task
             idlePing.onHeard();
             loop.clock().onTurnEnd();

@@ -125,7 +125,8 @@ final class GrpcExchange implements Transport {
 
     @Override
     public boolean hasUnread() {
-        return !isGone() && connection.handler().encoder().flowController().hasFlowControlled(stream);
+        Http2RemoteFlowController windows = connection.handler().encoder().flowController();
+        return !isGone() && windows.hasFlowControlled(stream) && (windows.windowSize(stream) <= 0 || onRoom != null);
     }
 
     @Override

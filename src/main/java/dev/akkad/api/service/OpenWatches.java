@@ -38,6 +38,8 @@ final class OpenWatches {
     /** The watches that the client has cancelled, until the session says so. */
     private final Set<Long> cancelling = new HashSet<>();
 
+    private int refusing;
+
     private record Creation(Demand watch, boolean isAdmitted) {}
 
     OpenWatches(GrpcCall call, WatchMemory.Share memory) {
@@ -52,6 +54,11 @@ final class OpenWatches {
         return open.isEmpty() && creating.isEmpty();
     }
 
+    /** How many refused watches wait for their responses. */
+    int refusing() {
+        return refusing;
+    }
+
     /** Whether no watch is left, and every cancellation has been answered. */
     boolean isOver() {
         return isEmpty() && cancelling.isEmpty();
@@ -64,6 +71,7 @@ final class OpenWatches {
         Demand watch = record.watchDemand(range);
         if (!hasRoom) {
             creating.add(new Creation(watch, false));
+            refusing++;
             memory.countRefusal(bytesOf(range), 1);
             return NO_HEAP;
         }
@@ -75,6 +83,7 @@ final class OpenWatches {
         boolean isAdmitted = decision != ClientLimits.WatchDecision.REFUSED;
         creating.add(new Creation(watch, isAdmitted));
         if (!isAdmitted) {
+            refusing++;
             memory.countRefusal(bytesOf(range), 1);
             return TOO_MANY;
         }
@@ -150,6 +159,7 @@ final class OpenWatches {
         if (creation.isAdmitted()) {
             memory.countWatcher(bytesOf(creation.watch().ranges().get(0)), -1);
         } else {
+            refusing--;
             memory.countRefusal(bytesOf(creation.watch().ranges().get(0)), -1);
         }
         ClientLimits limits = loop.oversight().limits();

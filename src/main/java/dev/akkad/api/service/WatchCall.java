@@ -32,6 +32,9 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private static final int CREDIT_BATCH = 8;
     private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
 
+    /** A refusal takes memory until it is sent, and there is none, so the stream reads no more while so many wait. */
+    private static final int REFUSING_MAX = 256;
+
     private static final long LIMIT_RETRY_MILLIS = 10;
 
     /** After half a minute the stream fails, so that its other watchers learn that they hear nothing. */
@@ -62,6 +65,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private @Nullable LargeRevisionSender large;
 
     private boolean isHalfClosed;
+    private boolean isInputPaused;
     private boolean isPaused;
     private int heldCredit;
     private boolean awaitsLimit;
@@ -110,6 +114,10 @@ public final class WatchCall implements GrpcStream, WatchListener {
             session.create(create);
         } else {
             session.refuse(create, refusal);
+        }
+        if (!isInputPaused && watches.refusing() >= REFUSING_MAX) {
+            isInputPaused = true;
+            call.pauseRequest();
         }
     }
 
@@ -169,6 +177,10 @@ public final class WatchCall implements GrpcStream, WatchListener {
                     call.isEnded() ? null : watches.onResponse(response)));
         }
         flush();
+        if (isInputPaused && watches.refusing() == 0) {
+            isInputPaused = false;
+            call.resumeRequest();
+        }
     }
 
     @Override

@@ -68,6 +68,6 @@ final class RemovalPace {
         long bytes = machine.heap().bytes();
         boolean isDue = machine.finishedCompactRevision() < machine.compactRevision();
         lowestBytes = isDue ? Math.min(lowestBytes, bytes) : bytes;
-        return bytes > plan.limitBytes() + plan.reserveBytes() && bytes - lowestBytes > plan.reserveBytes() / 2;
+        return bytes > plan.limitBytes() + plan.reserveBytes() && bytes - lowestBytes > plan.urgentGrowthBytes();
     }
 }

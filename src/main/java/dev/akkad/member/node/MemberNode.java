@@ -361,7 +361,8 @@ public final class MemberNode implements Member {
     }
 
     private void read(Credentials caller, Request request, Reply<Outcome> reply) {
-        long id = inFlight.admit(waiting(PendingRequests.Kind.READ, PendingRead.heapBytes(request), reply));
+        PendingRequests.Waiting waiting = waiting(PendingRequests.Kind.READ, PendingRead.heapBytes(request), reply);
+        long id = inFlight.admit(PendingRead.continuesList(request) ? waiting.paced() : waiting);
         if (id == 0) {
             return;
         }

@@ -28,6 +28,11 @@ public record PendingRead(
         return (int) Math.min(Integer.MAX_VALUE, Math.max(0, weigh(request) - USUAL_BYTES));
     }
 
+    /** Whether it is a later part of a list, whose refusal would break off a download. */
+    public static boolean continuesList(Request request) {
+        return request instanceof Request.Range range && range.delivery().continues();
+    }
+
     private static long weigh(Request request) {
         if (request instanceof Request.Range range) {
             return weigh(range.range());

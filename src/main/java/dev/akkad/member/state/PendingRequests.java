@@ -67,6 +67,7 @@ public final class PendingRequests {
         private long growthBytes;
         private boolean isDelete;
         private boolean isRenewal;
+        private boolean isPaced;
         private volatile Reply<Outcome> reply;
         private volatile @Nullable Handed handed;
         private volatile boolean running;
@@ -102,6 +103,12 @@ public final class PendingRequests {
          */
         public Waiting renewing() {
             isRenewal = true;
+            return paced();
+        }
+
+        /** The same for the next part of a list, which its call asks for only after the last has been sent. */
+        public Waiting paced() {
+            isPaced = true;
             return this;
         }
 
@@ -179,7 +186,7 @@ public final class PendingRequests {
     /** Like {@link #register}, for a client's request, which is also refused if the heap has no room for it. */
     public boolean admit(Waiting waiting) {
         // A write may exceed its budget by its own size, so that one of any size is taken while few wait.
-        boolean hasRoom = (waiting.isRenewal || heap.hasRoom(waiting.budget(), waiting.ownBytes()))
+        boolean hasRoom = (waiting.isPaced || heap.hasRoom(waiting.budget(), waiting.ownBytes()))
                 && (waiting.writeBytes() == 0 || heap.hasRoom(Budget.WRITES, 0));
         if (!hasRoom) {
             waiting.reply().complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));

@@ -16,8 +16,9 @@ final class RequestMemoryTest {
     private final HeapPool heap = new HeapPool(new HeapPlan(72 * MIB));
 
     private final Holder connection = heap.connect("client", "client:1");
-    private final RequestMemory first = new RequestMemory(TestCall.on(connection).holding, heap.plan());
-    private final RequestMemory second = new RequestMemory(TestCall.on(connection).holding, heap.plan());
+    private final RequestMemory first = new RequestMemory(TestCall.on(connection).holding, heap.plan(), CallPolicy.PUT);
+    private final RequestMemory second =
+            new RequestMemory(TestCall.on(connection).holding, heap.plan(), CallPolicy.PUT);
 
     @Test
     void theRequestThatIsRefusedMakesRoomForTheOther() {
@@ -49,5 +50,12 @@ final class RequestMemoryTest {
 
         assertThat(first.growTo(60_000)).isFalse();
         assertThat(second.growTo(RequestMemory.SMALL_BYTES)).isTrue();
+    }
+
+    @Test
+    void aSmallRequestIsRefusedWhenTheCallsHaveNoRoom() {
+        TestCall.fill(connection, Budget.CALLS, 1000);
+
+        assertThat(first.growTo(RequestMemory.SMALL_BYTES)).isFalse();
     }
 }

@@ -3,6 +3,7 @@ package dev.akkad.it.rude;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.wire.GrpcErrors;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import io.grpc.Status;
 import java.util.Map;
@@ -55,9 +56,13 @@ final class Outcomes {
     }
 
     private static boolean isClear(String method, Status.Code code, String text) {
+        if (text.endsWith("debug data: " + EtcdError.CALL_RECLAIMED.text())) {
+            return code == Status.Code.UNAVAILABLE; // the call met the closing of its idle connection
+        }
         if (COMPOSED.contains(method) && code == Status.Code.UNKNOWN) {
             return CLEAR.containsKey(text)
                     || text.equals(NO_HEAP_TO_WATCH)
+                    || text.equals(GrpcErrors.SESSION_EXPIRED.text()) // the lockers share a seat, which leaves with any
                     || text.equals(OVERLOAD) && !RETRIED.contains(method);
         }
         String plain = text.replace("; try again", "");

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -77,6 +79,30 @@ final class RudeClientsIT {
                     e);
         } finally {
             System.out.print(scene.outcomes());
+        }
+    }
+
+    @Test
+    void hungDownloadsBlockNoBackupAndTheVerdictNamesALeak() {
+        TestCluster cluster = start(new Draw(0, 64, 1, true, Draw.Majority.KEPT, false, List.of()));
+        try (Scene scene = new Scene(cluster, cluster.member(0))) {
+            Stock.write(scene);
+            List<BooleanSupplier> hung =
+                    Stream.generate(() -> Stalls.beginDownload(scene)).limit(4).toList();
+
+            scene.await("a fifth succeeds", () -> Stalls.beginDownload(scene).getAsBoolean());
+            assertThat(hung).as("nobody needed their memory").allMatch(BooleanSupplier::getAsBoolean);
+
+            new Leaks.WatchStreams(6400, 0, 1).act(scene);
+            scene.await(
+                    "the verdict names the leak",
+                    () -> cluster.etcdctl()
+                            .akkadctl()
+                            .run("status")
+                            .stdout()
+                            .replaceAll("\\s+", " ")
+                            .matches(".*watches take .* The client 127.0.0.1 holds the most.*"));
+            scene.outcomes().check();
         }
     }
 

@@ -11,6 +11,7 @@ import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** Clients that stop reading. In the end some read on, and must get either all that they asked for or an error. */
@@ -84,19 +85,28 @@ final class Stalls {
         }
 
         private static void download(Scene scene, boolean isWoken) {
-            Download download = new Download();
-            Call<SnapshotResponse> call = scene.connect()
-                    .open(Api.SNAPSHOT)
-                    .stalling()
-                    .wholeIf(download::isWhole)
-                    .send(SnapshotRequest.getDefaultInstance())
-                    .halfClose()
-                    .readOne(download::add);
-            scene.await("a download begins or is refused", () -> download.hasBegun() || call.hasEnded());
+            BooleanSupplier finish = beginDownload(scene);
             if (isWoken) {
-                scene.inTheEnd(() -> scene.await("a download ends", call.read(download::add)::hasEnded));
+                scene.inTheEnd(finish::getAsBoolean);
             }
         }
+    }
+
+    /** The download stalls after its first message. The result reads the rest, and tells whether it has succeeded. */
+    static BooleanSupplier beginDownload(Scene scene) {
+        Download download = new Download();
+        Call<SnapshotResponse> call = scene.connect()
+                .open(Api.SNAPSHOT)
+                .stalling()
+                .wholeIf(download::isWhole)
+                .send(SnapshotRequest.getDefaultInstance())
+                .halfClose()
+                .readOne(download::add);
+        scene.await("a download begins or is refused", () -> download.hasBegun() || call.hasEnded());
+        return () -> {
+            scene.await("a download ends", call.read(download::add)::hasEnded);
+            return call.end().join().isOk();
+        };
     }
 
     /** The last message of a snapshot is the hash of the others. */
