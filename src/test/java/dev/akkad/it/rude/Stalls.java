@@ -87,7 +87,10 @@ final class Stalls {
         private static void download(Scene scene, boolean isWoken) {
             BooleanSupplier finish = beginDownload(scene);
             if (isWoken) {
-                scene.inTheEnd(finish::getAsBoolean);
+                scene.inTheEnd(() -> {
+                    // The member may have ended the download by now, and must survive its reader either way.
+                    var unused = finish.getAsBoolean();
+                });
             }
         }
     }
