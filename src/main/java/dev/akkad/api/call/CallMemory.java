@@ -35,7 +35,7 @@ final class CallMemory implements Holding.Owner {
     private final Transport transport;
     private final boolean isOpenEnded;
     private Budget budget;
-    private boolean isCountedByMember;
+    private volatile boolean isCountedByMember;
 
     /** Whether its handler has the request, so that it may have taken effect. */
     private volatile boolean isDispatched;
@@ -80,6 +80,17 @@ final class CallMemory implements Holding.Owner {
         if (!isCountedByMember && method.isUnary() && !isOpenEnded) {
             isCountedByMember = true;
             holding.add(budget, -CALL_BYTES);
+        }
+    }
+
+    /**
+     * On any thread. The member counts the call no longer, but thousands that time out together wait long for a busy
+     * event loop, which would admit as many new ones meanwhile.
+     */
+    void onAnswered() {
+        if (isCountedByMember) {
+            isCountedByMember = false;
+            holding.add(budget, CALL_BYTES);
         }
     }
 

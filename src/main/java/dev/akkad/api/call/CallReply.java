@@ -58,6 +58,7 @@ final class CallReply<T> implements Reply<Outcome> {
 
     @Override
     public void complete(Outcome outcome) {
+        call.onAnswered();
         Inbox inbox = call.loop().inbox();
         long bytes = kind != Kind.MESSAGE
                         && outcome instanceof Outcome.Done done

@@ -117,6 +117,11 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         }
     }
 
+    /** On the thread that passes the member's outcome to the loop. */
+    void onAnswered() {
+        memory.onAnswered();
+    }
+
     /** By its lower-case name. */
     public @Nullable String header(String name) {
         return transport.header(name);

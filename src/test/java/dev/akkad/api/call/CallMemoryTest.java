@@ -11,7 +11,10 @@ import dev.akkad.base.Bytes;
 import dev.akkad.heap.Budget;
 import dev.akkad.heap.HeapPlan;
 import dev.akkad.heap.Holding;
+import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
+import dev.akkad.member.Reply;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
@@ -119,6 +122,22 @@ final class CallMemoryTest {
 
         assertThat(call(channel, "KV/Put", PUT).error).isNull();
         assertThat(member.heap().reclaims(Budget.CALLS)).isPositive();
+    }
+
+    @Test
+    void aCallIsCountedWhileItsAnswerWaitsForTheEventLoop() {
+        List<Reply<Outcome>> replies = new ArrayList<>();
+        member.first = (request, reply) -> replies.add(reply);
+        TestTransport get = call(channel, "KV/Range", GET);
+        long whileMemberCounts = member.heap().heldBytes(Budget.CALLS);
+
+        replies.get(0).complete(new Outcome.Refused(EtcdError.TOO_MANY_REQUESTS));
+
+        assertThat(get.error).isNull();
+        assertThat(member.heap().heldBytes(Budget.CALLS)).isGreaterThan(whileMemberCounts);
+        channel.runPendingTasks();
+        assertThat(get.error).isNotNull();
+        assertThat(member.heap().heldBytes(Budget.CALLS)).isZero();
     }
 
     @Test
