@@ -257,7 +257,7 @@ public final class MemberNode implements Member {
     /** Identifies the caller and passes the principal to {@code then}; refuses an invalid token. */
     void identified(Credentials caller, Reply<Outcome> reply, BiConsumer<Machine, Principal> then) {
         if (machine() == null) {
-            whenOpen(caller, 0, reply, () -> identified(caller, reply, then));
+            whenOpen(caller, null, reply, () -> identified(caller, reply, then));
         } else if (isAhead(caller)) {
             linearize(outcome -> {
                 if (outcome instanceof Outcome.Done) {
@@ -274,11 +274,11 @@ public final class MemberNode implements Member {
     /**
      * Holds a call until the state is whole. Internal calls fail at once: they retry, and health checks must not wait.
      */
-    private void whenOpen(Credentials caller, int bytes, Reply<Outcome> reply, Runnable then) {
+    private void whenOpen(Credentials caller, @Nullable Request request, Reply<Outcome> reply, Runnable then) {
         if (caller == Credentials.SELF) {
             refuse(reply, EtcdError.STOPPED);
         } else {
-            member.opening().hold(bytes, reply, then);
+            member.opening().hold(request, reply, then);
         }
     }
 
@@ -328,8 +328,7 @@ public final class MemberNode implements Member {
     void submit(Credentials caller, Request request, Reply<Outcome> reply) {
         Machine machine = machine();
         if (machine == null) {
-            int bytes = Math.toIntExact(Machine.cost(request) + PendingRead.heapBytes(request));
-            whenOpen(caller, bytes, reply, () -> submit(caller, request, reply));
+            whenOpen(caller, request, reply, () -> submit(caller, request, reply));
             return;
         }
         if (inFlight.isStopping()) {

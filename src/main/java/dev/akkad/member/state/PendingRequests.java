@@ -65,6 +65,7 @@ public final class PendingRequests {
         private final long startedMillis;
         private final int bytes;
         private long growthBytes;
+        private int keptBytes;
         private boolean isDelete;
         private boolean isRenewal;
         private boolean isPaced;
@@ -89,6 +90,12 @@ public final class PendingRequests {
         /** Call before it is registered. @param heapBytes what its entry may add to the account of the heap */
         public Waiting growing(long heapBytes) {
             growthBytes = heapBytes;
+            return this;
+        }
+
+        /** Call before it is registered. @param heapBytes its objects, which count in the heap but are no write */
+        public Waiting keeping(int heapBytes) {
+            keptBytes = heapBytes;
             return this;
         }
 
@@ -130,7 +137,7 @@ public final class PendingRequests {
 
         /** The rest, which counts in its own budget. */
         private int ownBytes() {
-            return isRenewal ? RENEWAL_BYTES : WAITING_BYTES + bytes - writeBytes();
+            return isRenewal ? RENEWAL_BYTES : WAITING_BYTES + keptBytes + bytes - writeBytes();
         }
 
         long id() {

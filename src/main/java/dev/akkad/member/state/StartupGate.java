@@ -3,6 +3,7 @@ package dev.akkad.member.state;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Reply;
 import dev.akkad.member.Startup;
@@ -81,11 +82,11 @@ public final class StartupGate {
 
     /** Runs {@code then} once the gate is open; a call that waits too long is refused. */
     public void hold(Reply<Outcome> reply, Runnable then) {
-        hold(0, reply, then);
+        hold(null, reply, then);
     }
 
-    /** @param bytes of the write that {@code then} keeps in memory */
-    public void hold(int bytes, Reply<Outcome> reply, Runnable then) {
+    /** @param request what {@code then} keeps in memory */
+    public void hold(@Nullable Request request, Reply<Outcome> reply, Runnable then) {
         if (inFlight.isStopping()) {
             reply.complete(new Outcome.Refused(EtcdError.STOPPED));
             return;
@@ -106,8 +107,10 @@ public final class StartupGate {
                 return reply.isWanted();
             }
         };
+        int bytes = request == null ? 0 : Math.toIntExact(Machine.cost(request));
         PendingRequests.Waiting waiting = new PendingRequests.Waiting(
-                id, PendingRequests.Kind.OPENING, env.clock().monotonicMillis(), bytes, held);
+                        id, PendingRequests.Kind.OPENING, env.clock().monotonicMillis(), bytes, held)
+                .keeping(request == null ? 0 : PendingRead.heapBytes(request));
         if (inFlight.pending.admit(waiting) && isOpen) {
             inFlight.pending.complete(id, OPEN); // it opened in the meantime
         }
