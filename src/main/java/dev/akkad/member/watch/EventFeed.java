@@ -90,6 +90,7 @@ final class EventFeed {
         watcher.pin.close();
         watchers.remove(watcher.id);
         lagging.remove(watcher);
+        outbox.forgetRewound(watcher);
         leaveHub(watcher);
     }
 
@@ -120,6 +121,7 @@ final class EventFeed {
         watcher.mode = Watcher.Mode.JOINING;
         byTicket.put(watcher.ticket, watcher);
         joins.add(watcher.ticket);
+        outbox.forgetRewound(watcher);
     }
 
     private void leaveHub(Watcher watcher) {
@@ -343,6 +345,7 @@ final class EventFeed {
                         watcher.pin));
         watcher.mode = Watcher.Mode.READING;
         reads.put(readIds, watcher);
+        outbox.forgetRewound(watcher);
     }
 
     void onHistoryRead(SessionCommand.HistoryRead command) {

@@ -98,6 +98,7 @@ final class Outbox {
     private int spans;
     private int watchersWithSpans;
     private long spannedEvents;
+    private long rewoundEvents;
     private long progresses;
     private int queuedProgresses;
     private int queuedAnswers;
@@ -113,9 +114,9 @@ final class Outbox {
         credit = Math.min(credit + Math.max(responses, 0), Long.MAX_VALUE / 2);
     }
 
-    /** Events that wait for the client. */
+    /** Events that wait for the client. Those that came after a {@link #rewind} are unknown. */
     int queuedEvents() {
-        return (int) Math.min(Integer.MAX_VALUE, heldEvents + spannedEvents);
+        return (int) Math.min(Integer.MAX_VALUE, heldEvents + spannedEvents + rewoundEvents);
     }
 
     void answer(WatchResponse response) {
@@ -245,8 +246,16 @@ final class Outbox {
             dropProgressBehind(oldest);
         }
         for (Unread each = oldest; each != null; each = each.later) {
+            watcher.rewoundEvents += each.span().events();
+            rewoundEvents += each.span().events();
             release(each); // it stays in the queue, because thousands of watchers may be rewound at once
         }
+    }
+
+    /** The watcher fetches the events of its dropped spans again, or is cancelled. */
+    void forgetRewound(Watcher watcher) {
+        rewoundEvents -= watcher.rewoundEvents;
+        watcher.rewoundEvents = 0;
     }
 
     private void dropProgressBehind(Unread first) {

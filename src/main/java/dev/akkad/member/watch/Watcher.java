@@ -48,6 +48,9 @@ final class Watcher {
     boolean hadEvents;
     /** Its newest span, while that waits in the outbox. */
     Outbox.@Nullable Unread unread;
+    /** The events of the spans that it has lost, until it fetches them again. */
+    long rewoundEvents;
+
     /** Cancelled. */
     boolean gone;
 

@@ -7,6 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SessionBacklogTest {
     private final SessionRig rig = new SessionRig(1 << 20, Outbox.EVENTS_MAX, RecentRevisions.REVISIONS_MAX);
@@ -95,6 +96,23 @@ final class SessionBacklogTest {
         assertThat(responses.stream().filter(response -> response.events().isEmpty()))
                 .isEmpty();
         assertThat(revisions(responses, 1)).hasSize(210).isSorted().doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eventsThatHaveLeftTheHubUnreadArePendingUntilTheWatcherResumesOrEnds(boolean isCancelled) {
+        rig.wantsBatches = true;
+        watch(1);
+        put(10, "x".repeat(1 << 20));
+        assertThat(rig.world.hub.watcherCount()).isZero();
+        assertThat(rig.countedEvents).isBetween(1, 10);
+
+        if (isCancelled) {
+            rig.tell(new SessionCommand.Cancel(1)).run();
+        }
+        rig.credit(1_000_000).take();
+
+        assertThat(rig.countedEvents).isZero();
     }
 
     @ParameterizedTest

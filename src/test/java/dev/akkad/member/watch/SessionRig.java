@@ -30,6 +30,7 @@ final class SessionRig {
     final ReadPins pins = new ReadPins();
     int retries;
     int countedWatchers;
+    int countedEvents;
     boolean sendFails;
     boolean wantsBatches;
     /** The actor fails at this step from now, once; 0 = at none. See {@link #step}. */
@@ -101,6 +102,7 @@ final class SessionRig {
         public void changed(int watchers, int slowWatchers, int pendingEvents) {
             step();
             countedWatchers += watchers;
+            countedEvents += pendingEvents;
         }
     }
 
