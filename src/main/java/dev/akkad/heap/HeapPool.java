@@ -189,7 +189,7 @@ public final class HeapPool {
         long data = dataBytes();
         if (held.of(Budget.WATCHES) > plan.toleratedWatchBytes(data)) {
             long maximum = plan.maximumBytes(Budget.WATCHES, data);
-            reclaimer.reclaimAny(EnumSet.of(Budget.WATCHES), () -> held.of(Budget.WATCHES) <= maximum);
+            reclaimer.reclaimAny(EnumSet.of(Budget.WATCHES), () -> false, () -> held.of(Budget.WATCHES) <= maximum);
         }
         long poolBytes = plan.poolBytes(data);
         long bytesMax = plan.reclaimedPoolBytes(data);
@@ -197,7 +197,10 @@ public final class HeapPool {
             reclaimer.reclaimStalled(ALL, any -> true, () -> totalBytes() <= bytesMax);
         }
         if (held.of(LASTING) > poolBytes) {
-            reclaimer.reclaimAny(LASTING, () -> held.of(LASTING) <= bytesMax);
+            reclaimer.reclaimAny(
+                    LASTING,
+                    () -> held.of(Budget.SNAPSHOTS) > held.of(LASTING) / 2,
+                    () -> held.of(LASTING) <= bytesMax);
         }
     }
 

@@ -155,13 +155,14 @@ final class Reclaimer {
                 : heaviestOf(claim.asker.client, claim.rivals);
     }
 
-    /** The last resort, which ends even a download that advances. */
-    synchronized void reclaimAny(Set<Budget> budgets, BooleanSupplier isEnough) {
+    /** The last resort. It ends even a download that advances, while {@code downloadsHoldMost}. */
+    synchronized void reclaimAny(Set<Budget> budgets, BooleanSupplier downloadsHoldMost, BooleanSupplier isEnough) {
         reclaimStalled(budgets, any -> true, isEnough);
         reclaimHeaviest(
                 budgets,
                 any -> true,
-                holding -> holding.owner.isInterruptible() || holding.bytes(Budget.SNAPSHOTS) > 0,
+                holding -> holding.owner.isInterruptible()
+                        || (holding.bytes(Budget.SNAPSHOTS) > 0 && downloadsHoldMost.getAsBoolean()),
                 isEnough);
     }
 

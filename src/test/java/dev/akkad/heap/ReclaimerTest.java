@@ -172,6 +172,23 @@ final class ReclaimerTest {
     }
 
     @Test
+    void aDownloadThatPinsLittleOutlastsTheSmallClientsThatFillThePool() {
+        TestCall backup = TestCall.on(leak);
+        backup.isInterruptible = false;
+        backup.holding.add(Budget.SNAPSHOTS, 2 * MIB);
+        for (int i = 0; i < 40; i++) {
+            TestCall.on(pool.connect("10.0.1." + i, "10.0.1." + i + ":1"))
+                    .holding
+                    .add(Budget.WAITERS, MIB);
+        }
+
+        pool.reclaimExcess();
+
+        assertThat(pool.heldBytes(Budget.WAITERS)).isLessThan(plan.poolBytes(0));
+        assertThat(backup.reclaimed).isNull();
+    }
+
+    @Test
     void aClosedConnectionReturnsAllAndTakesNothingMore() {
         TestCall call = download(leak);
         TestCall.fill(leak, Budget.WATCHES, STREAM);
