@@ -121,6 +121,9 @@ public interface WatchListener {
         private final int encodedSize;
         private volatile byte @Nullable [] encoded;
 
+        /** Most events have one watcher, and a copy for nobody would stay as long as the event is recent. */
+        private boolean wasEncoded;
+
         @SuppressWarnings("UnusedVariable") // through HOLDERS
         private volatile int holders;
 
@@ -167,9 +170,10 @@ public interface WatchListener {
                 return;
             }
             WatchWire.event(target, at, event, prevKv);
-            if (keepsEncoding()) {
+            if (wasEncoded && keepsEncoding()) {
                 encoded = Arrays.copyOfRange(target, at, at + encodedSize);
             }
+            wasEncoded = true;
         }
 
         private boolean keepsEncoding() {
