@@ -14,6 +14,7 @@ import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.auth.Jwt;
 import dev.akkad.member.auth.Passwords;
+import dev.akkad.member.auth.VerifiedPasswords;
 import dev.akkad.member.state.MemberEnvironment;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
@@ -47,6 +48,9 @@ final class Authenticator {
 
     private final PasswordQueue waiting;
 
+    /** Asked in the queue's turn only, or a guess could be tried against it without waiting for bcrypt. */
+    private final VerifiedPasswords verified;
+
     private record Attempt(String name, String password, Bytes hash) {}
 
     /**
@@ -62,6 +66,7 @@ final class Authenticator {
         MemberEnvironment env = node.context().env();
         this.waiting =
                 new PasswordQueue((int) Math.min(WAITING_MAX, env.heap().plan().waitingLogins()), hashing, env.clock());
+        this.verified = new VerifiedPasswords(Passwords::match, env.clock()::monotonicMillis);
         node.reports.loginWait(waiting::waitMillis);
         this.dummyHash = Passwords.unmatched(identities.settings().bcryptCost());
     }
@@ -163,7 +168,7 @@ final class Authenticator {
                     attempt.name(),
                     attempt,
                     reply,
-                    () -> Passwords.match(attempt.password(), attempt.hash()) ? attempt.hash() : Bytes.EMPTY,
+                    () -> verified.match(attempt.password(), attempt.hash()) ? attempt.hash() : Bytes.EMPTY,
                     matched -> {
                         // A user with an empty password can authenticate by certificate only.
                         if (!matched.isEmpty()
