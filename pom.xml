@@ -28,7 +28,7 @@
     <akka.version>2.8.5</akka.version>
     <scala.binary.version>2.13</scala.binary.version>
     <scala.version>2.13.18</scala.version>
-    <!-- Not beyond 5.0: the client port's guards use its internals (see LibraryHooks). -->
+    <!-- Only jetcd uses it, in the tests. It is not shipped. -->
     <vertx.version>5.0.12</vertx.version>
     <netty.version>4.2.22.Final</netty.version>
     <tcnative.version>2.0.87.Final</tcnative.version>
@@ -232,8 +232,12 @@
 
     <!-- client port -->
     <dependency>
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-core</artifactId>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http2</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -302,14 +306,6 @@
     </dependency>
 
     <!-- benchmark -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http2</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-epoll</artifactId>
-    </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
@@ -401,6 +397,11 @@
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-core</artifactId>
       <version>${jetcd.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-core</artifactId>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -775,6 +776,7 @@
                 <include>dev/akkad/client/*</include>
                 <include>dev/akkad/startup/akkadctl/*</include>
                 <include>dev/akkad/input/*</include>
+                <include>dev/akkad/net/*</include>
                 <include>dev/akkad/tls/*</include>
                 <include>dev/akkad/wire/pb/**</include>
                 <include>dev/akkad/wire/GrpcCode*</include>

@@ -2,7 +2,6 @@ package dev.akkad;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.akkad.api.http.HandWrittenProbes;
 import dev.akkad.cli.BenchProgram;
 import dev.akkad.cli.DiscoveryClient;
 import dev.akkad.cli.HelpProgram;
@@ -29,7 +28,6 @@ public final class Main {
 
     public static void main(String[] arguments) throws InterruptedException {
         LogProvider.install();
-        HandWrittenProbes.acceptBareLineFeeds();
         List<String> all = Typed.arguments(arguments);
         String program = all.isEmpty() ? "" : all.get(0);
         if (program.equals("bench")) {

@@ -122,10 +122,8 @@ final class ArchitectureTest {
             "akka..");
 
     @ArchTest
-    static final ArchRule VERTX_STAYS_AT_THE_CLIENT_PORT = only(
-            List.of("api", "page", "server", "engine", "embed.sim"),
-            "the client port and the page alone speak HTTP; jetcd in a world needs timers",
-            "io.vertx..");
+    static final ArchRule VERTX_IS_NOT_SHIPPED =
+            only(List.of("embed.sim"), "only a user's jetcd brings it, and needs its timers in a world", "io.vertx..");
 
     @ArchTest
     static final ArchRule CLUSTER_AND_REMOTING_HIDE_BEHIND_THE_PEER_TRANSPORT =
@@ -198,6 +196,8 @@ final class ArchitectureTest {
             .that(resideInAnyPackage(layersUpTo(LAST_INJECTED_LAYER)).and(notIn(ADAPTERS)))
             .and()
             .haveNameNotMatching(DISK_THREADS)
+            .and()
+            .doNotHaveSimpleName("SimpleServer") // only the lab and the tools have one
             .and()
             .doNotHaveSimpleName("DaemonThreads") // a call of it is forbidden instead
             .should()

@@ -1,9 +1,9 @@
 /**
- * The client port: gRPC and HTTP on one TCP port, served by Vert.x event loops.
+ * The client port: gRPC and HTTP on one TCP port, served by Netty's event loops.
  *
  * <p>Start with {@link dev.akkad.api.ClientPort}, then {@code Services}, which maps each method to its handler. The
- * subpackages are {@code call} (one call, on any transport), {@code http2} (gRPC and connections), {@code http} (JSON
- * gateway and pages), {@code service} (the methods) and {@code metrics}.
+ * subpackages are {@code port} (listeners and their guards), {@code call} (one call, on any transport), {@code http2}
+ * (gRPC), {@code http} (JSON gateway and pages), {@code service} (the methods) and {@code metrics}.
  *
  * <p>A call stays on the event loop of its connection. Its request goes to {@link dev.akkad.member.Member}, and the
  * outcome comes back through the loop's {@code Inbox}. Nothing blocks a loop, and calls take no locks.

@@ -1,7 +1,9 @@
 package dev.akkad.client;
 
+import dev.akkad.net.TcpKeepAlive;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -69,7 +71,9 @@ public final class Loops implements AutoCloseable {
         if (!isFile) {
             bootstrap.option(ChannelOption.TCP_NODELAY, true);
         }
-        bootstrap.connect(address).addListener(done -> {
+        ChannelFuture attempt = bootstrap.connect(address);
+        TcpKeepAlive.enable(attempt.channel());
+        attempt.addListener(done -> {
             if (!done.isSuccess()) {
                 connection.ready().completeExceptionally(done.cause());
             }

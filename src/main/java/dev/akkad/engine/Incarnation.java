@@ -6,6 +6,7 @@ import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.Oversight;
 import dev.akkad.api.metrics.Metrics;
+import dev.akkad.api.port.PortThreads;
 import dev.akkad.embed.AkkadException;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
@@ -20,7 +21,6 @@ import dev.akkad.member.system.SpareThreads;
 import dev.akkad.server.Certificates;
 import dev.akkad.server.MemberWiring;
 import dev.akkad.server.config.ServerSettings;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +58,7 @@ final class Incarnation {
     private final LocalNetwork.Link link;
     private final ExecutorService codecThread;
     private @Nullable ActorSystem<GuardianCommand> system;
-    private @Nullable Vertx vertx;
+    private @Nullable PortThreads portThreads;
     private Runnable closeMetrics = () -> {};
     private volatile boolean isKilled;
     private volatile boolean isLoopHeld;
@@ -83,12 +83,11 @@ final class Incarnation {
                 .withEventLoops(1);
         Metrics metrics = MemberWiring.metrics(settings);
         closeMetrics = metrics::close;
-        Vertx loops = ClientPort.embeddedVertx(threads.name() + "-");
-        vertx = loops;
+        PortThreads loops = new PortThreads(threads.name() + "-client", 1);
+        portThreads = loops;
+        ClientPort.Parts parts = new ClientPort.Parts(metrics, answerLoss, Oversight.topOnly(), List.of());
         // Beside the actors: in a young JVM each half loads a thousand classes or two.
-        CompletableFuture<ClientPort> port =
-                threads.begin(() -> await(ClientPort.start(loops, api, node(), metrics, answerLoss, Oversight.topOnly())
-                        .toCompletionStage()));
+        CompletableFuture<ClientPort> port = threads.begin(() -> await(ClientPort.start(loops, api, node(), parts)));
         ActorSystem<GuardianCommand> actors = LocalSystems.create(threads.name());
         system = actors;
         MemberPorts ports =
@@ -129,7 +128,7 @@ final class Incarnation {
     /** Returns once the client port stands still too. */
     void pause(Duration duration) {
         pause.hold(duration);
-        Objects.requireNonNull(vertx).runOnContext(nothing -> {
+        Objects.requireNonNull(portThreads).firstLoop().execute(() -> {
             isLoopHeld = true;
             pause.pass();
             isLoopHeld = false;
@@ -177,9 +176,8 @@ final class Incarnation {
     /** The clients' connections must be broken first. Nothing is handed over, and nothing more is said to anybody. */
     void kill() {
         silence();
-        CompletionStage<?> portClosed = vertx == null
-                ? CompletableFuture.completedStage(null)
-                : vertx.close().toCompletionStage();
+        CompletionStage<?> portClosed =
+                portThreads == null ? CompletableFuture.completedStage(null) : portThreads.close();
         try {
             if (system != null) {
                 system.terminate();

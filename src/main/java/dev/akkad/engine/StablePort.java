@@ -2,6 +2,7 @@ package dev.akkad.engine;
 
 import dev.akkad.embed.AkkadException;
 import dev.akkad.member.port.Relay;
+import dev.akkad.net.TcpKeepAlive;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -67,6 +68,7 @@ final class StablePort {
     }
 
     private void accept(Channel client) {
+        TcpKeepAlive.enable(client);
         if (target == null) {
             reset(client);
             return;
@@ -76,7 +78,7 @@ final class StablePort {
                 .channel(NioSocketChannel.class)
                 .handler(new Relay((channel, failure) -> reset(client), client))
                 .connect(target);
-        Channel member = attempt.channel();
+        Channel member = TcpKeepAlive.enable(attempt.channel());
         client.pipeline().addLast(new Relay((channel, failure) -> reset(client), member));
         connections.put(client, member);
         client.closeFuture().addListener(closed -> connections.remove(client));

@@ -24,12 +24,6 @@ final class Points {
     private final Consumer<String> crash;
     private final Object answering = new Object();
 
-    /** Handles a request and sends its response. */
-    @FunctionalInterface
-    interface Answering {
-        void run() throws IOException;
-    }
-
     /** @param crash halts the process; receives the reason */
     Points(RandomGenerator random, Consumer<String> crash) {
         this.random = random;
@@ -59,7 +53,7 @@ final class Points {
     }
 
     /** An injected failure can end the process, so it waits until the request that set it is answered. */
-    IOException failure(String text) throws IOException {
+    IOException failure(String text) {
         withoutCrash(() -> LOG.info("lab: {}", text));
         return new IOException(text);
     }
@@ -72,7 +66,7 @@ final class Points {
     }
 
     /** Defers crashes while {@code work} runs, so the client that sets a point always gets its response. */
-    void withoutCrash(Answering work) throws IOException {
+    void withoutCrash(Runnable work) {
         synchronized (answering) {
             work.run();
         }

@@ -1,8 +1,8 @@
 package dev.akkad.page;
 
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
+import dev.akkad.base.Bytes;
+import dev.akkad.net.http.HttpExchange;
+import dev.akkad.net.http.RequestHead;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +36,7 @@ final class Assets {
             "image/svg+xml");
     private static final int NOT_MODIFIED = 304;
 
-    private record Asset(String type, String tag, Buffer plain, Buffer compressed) {}
+    private record Asset(String type, String tag, Bytes plain, Bytes compressed) {}
 
     private final Map<String, Asset> loaded = new HashMap<>();
     private final boolean hasLab;
@@ -45,29 +45,26 @@ final class Assets {
         this.hasLab = hasLab;
     }
 
-    void serve(HttpServerRequest request) {
-        HttpServerResponse response = request.response();
+    void serve(HttpExchange exchange) {
+        RequestHead request = exchange.head();
         Asset asset = loaded.computeIfAbsent(request.path().equals("/") ? "/index.html" : request.path(), this::load);
         if (asset == null) {
-            var unused = response.setStatusCode(Exchange.NOT_FOUND)
-                    .putHeader("Content-Type", "text/plain")
-                    .end("Not found.\n");
+            exchange.setHeader("Content-Type", "text/plain").respond(Exchange.NOT_FOUND, "Not found.\n");
             return;
         }
-        response.putHeader("ETag", asset.tag())
-                .putHeader("Cache-Control", "no-cache")
-                .putHeader("Vary", "Accept-Encoding");
-        if (asset.tag().equals(request.getHeader("If-None-Match"))) {
-            var unused = response.setStatusCode(NOT_MODIFIED).end();
+        exchange.setHeader("ETag", asset.tag())
+                .setHeader("Cache-Control", "no-cache")
+                .setHeader("Vary", "Accept-Encoding");
+        if (asset.tag().equals(request.header("If-None-Match"))) {
+            exchange.respond(NOT_MODIFIED, "");
             return;
         }
-        boolean compresses =
-                String.valueOf(request.getHeader("Accept-Encoding")).contains("gzip");
+        boolean compresses = String.valueOf(request.header("Accept-Encoding")).contains("gzip");
         if (compresses) {
-            response.putHeader("Content-Encoding", "gzip");
+            exchange.setHeader("Content-Encoding", "gzip");
         }
-        var unused = response.putHeader("Content-Type", asset.type() + "; charset=utf-8")
-                .end(compresses ? asset.compressed() : asset.plain());
+        exchange.setHeader("Content-Type", asset.type() + "; charset=utf-8")
+                .respond(Exchange.OK, (compresses ? asset.compressed() : asset.plain()).unsafeArray());
     }
 
     private @Nullable Asset load(String path) {
@@ -89,8 +86,8 @@ final class Assets {
             return new Asset(
                     Objects.requireNonNull(TYPES.get(name.group(2))),
                     "W/\"" + Long.toHexString(sum.getValue()) + "\"",
-                    Buffer.buffer(plain),
-                    Buffer.buffer(compressed.toByteArray()));
+                    Bytes.wrap(plain),
+                    Bytes.wrap(compressed.toByteArray()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -10,26 +10,25 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
-import io.vertx.core.Context;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
+import dev.akkad.net.http.HttpExchange;
+import dev.akkad.net.http.RequestHead;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** One request to {@code /api} and its answer. The answering methods may be called on any thread. */
 final class Exchange {
+    static final int OK = 200;
     static final int BAD_REQUEST = 400;
     static final int UNAUTHORIZED = 401;
     static final int FORBIDDEN = 403;
     static final int NOT_FOUND = 404;
     static final int UNAVAILABLE = 503;
 
-    private static final int OK = 200;
     private static final int GONE = 410;
     private static final int BODY_BYTES_MAX = 4096;
     static final int LINES_MISSED_MAX = 30;
@@ -54,8 +53,8 @@ final class Exchange {
             EtcdError.EMPTY_KEY,
             BAD_REQUEST);
 
-    private final HttpServerRequest request;
-    private final Context loop;
+    private final HttpExchange http;
+    private final Executor loop;
     private final Supplier<Credentials> caller;
     private volatile boolean isOver;
     private final CompletableFuture<Optional<EtcdError>> decision = new CompletableFuture<>();
@@ -63,42 +62,42 @@ final class Exchange {
     private Runnable onEnd = () -> {};
 
     /** @param caller is asked anew for each check, so that a stream ends with its login */
-    Exchange(HttpServerRequest request, Context loop, Supplier<Credentials> caller) {
-        this.request = request;
+    Exchange(HttpExchange http, Executor loop, Supplier<Credentials> caller) {
+        this.http = http;
         this.loop = loop;
         this.caller = caller;
-        request.response().closeHandler(closed -> over()).putHeader("Cache-Control", "no-store");
+        http.setHeader("Cache-Control", "no-store").onClosed(this::over);
     }
 
     Credentials caller() {
         return caller.get();
     }
 
-    HttpServerRequest request() {
-        return request;
+    RequestHead request() {
+        return http.head();
     }
 
     /** A parameter in base64url; empty if it is absent. @throws IllegalArgumentException if it is malformed */
     Bytes bytes(String name) {
-        return Bytes.wrap(Base64.getUrlDecoder().decode(request.getParam(name, "")));
+        return Bytes.wrap(Base64.getUrlDecoder().decode(request().parameter(name, "")));
     }
 
     /** 0 if it is absent. @throws IllegalArgumentException if it is malformed or negative */
     long number(String name) {
-        long number = Long.parseLong(request.getParam(name, "0"));
+        long number = Long.parseLong(request().parameter(name, "0"));
         Checks.require(number >= 0, "%s: %d (expected: not negative)", name, number);
         return number;
     }
 
     /** Reads a short JSON body. Another site's form cannot send that type without the browser asking us first. */
     void withBody(Consumer<String> then) {
-        String length = String.valueOf(request.getHeader("Content-Length"));
-        if (!"application/json".equals(request.getHeader("Content-Type"))
+        String length = String.valueOf(request().header("Content-Length"));
+        if (!"application/json".equals(request().header("Content-Type"))
                 || !length.matches("\\d{1,4}")
                 || Integer.parseInt(length) > BODY_BYTES_MAX) {
             fail(BAD_REQUEST, "expected: application/json of at most " + BODY_BYTES_MAX + " bytes, with its length");
         } else {
-            request.body().onSuccess(body -> then.accept(body.toString(UTF_8)));
+            http.readBody(BODY_BYTES_MAX, body -> then.accept(new String(body, UTF_8)));
         }
     }
 
@@ -129,7 +128,7 @@ final class Exchange {
 
     /** Runs {@code work} on the loop, unless the exchange is over by then. */
     void later(Runnable work) {
-        loop.runOnContext(nothing -> {
+        loop.execute(() -> {
             if (!isOver) {
                 work.run();
             }
@@ -156,11 +155,10 @@ final class Exchange {
             decision.complete(Optional.empty());
         }
         later(() -> {
-            HttpServerResponse response = request.response();
-            if (!response.headWritten()) {
-                response.setStatusCode(status).putHeader("Content-Type", "application/json");
+            if (!http.hasBegun()) {
+                http.setHeader("Content-Type", "application/json");
             }
-            var unused = response.end(json + "\n");
+            http.respond(status, json + "\n");
             over();
         });
     }
@@ -168,10 +166,9 @@ final class Exchange {
     void download(Bytes content) {
         decision.complete(Optional.empty());
         later(() -> {
-            var unused = request.response()
-                    .putHeader("Content-Type", "application/octet-stream")
-                    .putHeader("Content-Disposition", "attachment")
-                    .end(Buffer.buffer(content.unsafeArray()));
+            http.setHeader("Content-Type", "application/octet-stream")
+                    .setHeader("Content-Disposition", "attachment")
+                    .respond(OK, content.unsafeArray());
             over();
         });
     }
@@ -181,20 +178,18 @@ final class Exchange {
         if (isOver) {
             return false;
         }
-        HttpServerResponse response = request.response();
-        linesMissed = response.writeQueueFull() ? linesMissed + 1 : 0;
+        linesMissed = http.isWritable() ? 0 : linesMissed + 1;
         if (linesMissed == LINES_MISSED_MAX) { // its place is needed
-            var unused = response.reset();
-            over();
+            http.abort();
         }
         if (linesMissed > 0) {
             return false;
         }
-        if (!response.headWritten()) {
+        if (!http.hasBegun()) {
             decision.complete(Optional.empty());
-            response.setChunked(true).putHeader("Content-Type", "application/x-ndjson");
+            http.setHeader("Content-Type", "application/x-ndjson");
         }
-        var unused = response.write(json + "\n");
+        http.write((json + "\n").getBytes(UTF_8));
         return true;
     }
 

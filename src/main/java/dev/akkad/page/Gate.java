@@ -1,14 +1,14 @@
 package dev.akkad.page;
 
+import dev.akkad.net.http.HttpExchange;
+import dev.akkad.net.http.RequestHead;
 import dev.akkad.tls.TlsContext;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.HostAndPort;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps other sites out, and has the browser enforce that nothing on the page runs or leaves. */
@@ -31,36 +31,31 @@ final class Gate {
     }
 
     /** Answers a request that may not pass. */
-    boolean admits(HttpServerRequest request) {
-        request.response()
-                .putHeader("Content-Security-Policy", POLICY)
-                .putHeader("X-Content-Type-Options", "nosniff")
-                .putHeader("Referrer-Policy", "no-referrer");
-        String refusal = refusal(request);
+    boolean admits(HttpExchange exchange) {
+        exchange.setHeader("Content-Security-Policy", POLICY)
+                .setHeader("X-Content-Type-Options", "nosniff")
+                .setHeader("Referrer-Policy", "no-referrer");
+        String refusal = refusal(exchange.head());
         if (refusal != null) {
-            var unused = request.response()
-                    .setStatusCode(Exchange.FORBIDDEN)
-                    .putHeader("Content-Type", "text/plain; charset=utf-8")
-                    .end(refusal + "\n");
+            exchange.setHeader("Content-Type", "text/plain; charset=utf-8").respond(Exchange.FORBIDDEN, refusal + "\n");
         }
         return refusal == null;
     }
 
-    private @Nullable String refusal(HttpServerRequest request) {
-        HostAndPort authority = request.authority();
-        String host = authority == null ? "" : authority.host().toLowerCase(Locale.ROOT);
+    private @Nullable String refusal(RequestHead request) {
+        String host = request.host().toLowerCase(Locale.ROOT);
+        SSLSession tls = request.tls();
         boolean isOurs = host.equals("localhost")
                 || ADDRESS.matcher(host).matches()
                 || hosts.contains(host)
-                || request.isSSL() && TlsContext.isOwnName(request.sslSession(), host);
+                || (tls != null && TlsContext.isOwnName(tls, host));
         if (!isOurs) {
             return "This host name is not allowed. Use localhost or an address, or add the name to --host-whitelist.";
         }
-        String site = request.getHeader("Sec-Fetch-Site");
+        String site = request.header("Sec-Fetch-Site");
         // A link may lead here from anywhere: the document holds no data, and the other site cannot read it.
-        boolean isLink = HttpMethod.GET.equals(request.method())
-                && "/".equals(request.path())
-                && "navigate".equals(request.getHeader("Sec-Fetch-Mode"));
+        boolean isLink =
+                request.is("GET") && "/".equals(request.path()) && "navigate".equals(request.header("Sec-Fetch-Mode"));
         return site == null || site.equals("same-origin") || site.equals("none") || isLink
                 ? null
                 : "Requests from other sites are refused.";

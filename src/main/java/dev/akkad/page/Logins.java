@@ -8,13 +8,14 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.node.Inspection;
+import dev.akkad.net.http.RequestHead;
 import dev.akkad.tls.TlsContext;
-import io.vertx.core.http.HttpServerRequest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSession;
 
 /**
  * Finds out who asks: by a token or a client certificate, as on the client port, or by a login of the page's own. An
@@ -42,8 +43,8 @@ final class Logins {
         this.certificatesNameUsers = certificatesNameUsers;
     }
 
-    Credentials of(HttpServerRequest request) {
-        String token = request.getHeader("Authorization");
+    Credentials of(RequestHead request) {
+        String token = request.header("Authorization");
         Login login = token == null ? null : logins.remove(token);
         long now = member.clock().monotonicMillis();
         if (token != null
@@ -53,8 +54,8 @@ final class Logins {
             logins.put(token, new Login(login.user(), login.authRevision(), now));
             return Credentials.of(null, login.user());
         }
-        return Credentials.of(
-                token, certificatesNameUsers && request.isSSL() ? TlsContext.commonName(request.sslSession()) : "");
+        SSLSession tls = certificatesNameUsers ? request.tls() : null;
+        return Credentials.of(token, tls == null ? "" : TlsContext.commonName(tls));
     }
 
     /** {@code POST /api/login}. */
@@ -74,7 +75,7 @@ final class Logins {
 
     /** {@code POST /api/logout}. The login's streams end at their next check, within a second. */
     void logout(Exchange exchange) {
-        Login ended = logins.remove(exchange.request().getHeader("Authorization"));
+        Login ended = logins.remove(exchange.request().header("Authorization"));
         exchange.answer(Json.object().put("ended", ended != null));
     }
 

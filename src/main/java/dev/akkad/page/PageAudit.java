@@ -6,7 +6,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.Reply;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.mvcc.KeyRange;
-import io.vertx.core.http.HttpServerRequest;
+import dev.akkad.net.http.RequestHead;
 import org.jspecify.annotations.Nullable;
 
 /** Audits the page's logins, denials and reads like those of the client port. @param log null = none */
@@ -27,8 +27,8 @@ record PageAudit(Inspection member, @Nullable AuditLog log) {
     }
 
     private Viewer viewer(Exchange exchange) {
-        HttpServerRequest request = exchange.request();
-        Remote remote = Remote.of(request);
+        RequestHead request = exchange.request();
+        Remote remote = Remote.of(request.channel());
         String user = member.member().user(exchange.caller());
         return new Viewer(
                 user.isEmpty() ? remote.name() : user, remote.address(), request.method() + " " + request.path());
@@ -37,7 +37,7 @@ record PageAudit(Inspection member, @Nullable AuditLog log) {
     /** Each route takes one of the two parameters and ignores the other, which must not mislead the log. */
     private static @Nullable KeyRange range(Exchange exchange) {
         try {
-            return switch (String.valueOf(exchange.request().path())) {
+            return switch (exchange.request().path()) {
                 case "/api/value", "/api/download", "/api/history" -> KeyRange.single(exchange.bytes("key"));
                 case "/api/folders", "/api/size", "/api/follow" -> KeyRange.prefixed(exchange.bytes("prefix"));
                 default -> null;

@@ -1,23 +1,33 @@
 package dev.akkad.page;
 
-import dev.akkad.api.ClientPort;
+import dev.akkad.api.call.ClientConnections;
+import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.Oversight;
-import dev.akkad.heap.HeapPool;
+import dev.akkad.api.http.PageMemory;
+import dev.akkad.api.port.Listener;
+import dev.akkad.api.port.PortLoop;
+import dev.akkad.api.port.PortThreads;
+import dev.akkad.api.port.Site;
+import dev.akkad.heap.Budget;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.member.FaultApi;
 import dev.akkad.member.Startup;
 import dev.akkad.member.node.Inspection;
+import dev.akkad.net.http.HeadObserver;
+import dev.akkad.net.http.Http1Connection;
+import dev.akkad.net.http.Http2Codec;
+import dev.akkad.net.http.HttpExchange;
+import dev.akkad.net.http.HttpLimits;
+import dev.akkad.net.http.RequestHead;
 import dev.akkad.tls.TlsContext;
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerRequest;
+import io.netty.channel.Channel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +57,9 @@ public final class PageServer {
             @Nullable FaultApi lab,
             Oversight oversight) {}
 
-    private final Vertx vertx;
-    private final Context loop;
+    private final PortThreads threads = new PortThreads("akkad-page", 1);
+    private final PortLoop loop = threads.firstLoop();
+    private final AtomicBoolean isAskingPeers = new AtomicBoolean();
     private final Inspection member;
     private final @Nullable String restriction;
     private final Gate gate;
@@ -65,8 +76,6 @@ public final class PageServer {
 
     private PageServer(Inspection member, Settings settings) {
         TlsContext tls = settings.tls();
-        this.vertx = ClientPort.vertx(1);
-        this.loop = vertx.getOrCreateContext();
         this.member = member;
         this.restriction = settings.restriction();
         this.gate = new Gate(settings.hosts());
@@ -90,7 +99,7 @@ public final class PageServer {
                 "GET /api/clients",
                 Privilege.ROOT,
                 new ClientRoutes(settings.oversight().top())::clients);
-        route("GET /api/watches", Privilege.ROOT, new WatchRoutes(member, vertx)::watches);
+        route("GET /api/watches", Privilege.ROOT, new WatchRoutes(member, loop)::watches);
         route("GET /api/leases", Privilege.ROOT, new LeaseRoutes(member, workers)::leases);
         if (settings.lab() != null) {
             routeLab(settings.lab());
@@ -100,19 +109,23 @@ public final class PageServer {
     /** Returns at once; see {@link #port}. */
     public static PageServer start(Inspection member, Settings settings) {
         PageServer page = new PageServer(member, settings);
-        page.loop.runOnContext(nothing -> page.listen(settings, member.member().heap()));
+        page.loop.offload(() -> page.listen(settings));
         return page;
     }
 
-    private void listen(Settings settings, HeapPool heap) {
-        ClientPort.httpServer(vertx, settings.tls(), heap)
-                .requestHandler(this::serve)
-                .listen(settings.port(), settings.host())
-                .onFailure(port::completeExceptionally)
-                .onSuccess(server -> {
-                    vertx.setPeriodic(SAMPLE_MILLIS, id -> sample());
-                    port.complete(server.actualPort());
-                });
+    private void listen(Settings settings) {
+        try {
+            ListenAddress address = new ListenAddress(settings.host(), settings.port(), settings.tls());
+            ClientConnections connections =
+                    new ClientConnections(member.member().heap());
+            int bound = new Listener(threads, address, connections, new Pages())
+                    .open(null)
+                    .join();
+            loop.repeat(SAMPLE_MILLIS, this::sample);
+            port.complete(bound);
+        } catch (RuntimeException e) {
+            port.completeExceptionally(e instanceof CompletionException ? e.getCause() : e);
+        }
     }
 
     /** Completes when it listens, or fails with the reason why it cannot. */
@@ -129,7 +142,15 @@ public final class PageServer {
     }
 
     private void askPeers() {
-        var unused = vertx.executeBlocking(Executors.callable(member.exchange()::askPeers));
+        if (isAskingPeers.compareAndSet(false, true)) {
+            loop.offload(() -> {
+                try {
+                    member.exchange().askPeers();
+                } finally {
+                    isAskingPeers.set(false);
+                }
+            });
+        }
     }
 
     private void now(Exchange exchange) {
@@ -171,17 +192,18 @@ public final class PageServer {
         exchange.answer(answer.status(), answer.body().strip());
     }
 
-    private void serve(HttpServerRequest request) {
-        if (!gate.admits(request)) {
+    private void serve(HttpExchange http) {
+        if (!PageMemory.admit(http, Budget.CALLS) || !gate.admits(http)) {
             return;
         }
-        String path = String.valueOf(request.path());
-        boolean isGet = HttpMethod.GET.equals(request.method());
+        RequestHead request = http.head();
+        String path = request.path();
+        boolean isGet = request.is("GET");
         if (isGet && !path.startsWith("/api/")) {
-            assets.serve(request);
+            assets.serve(http);
             return;
         }
-        Exchange exchange = new Exchange(request, loop, () -> logins.of(request));
+        Exchange exchange = new Exchange(http, loop::execute, () -> logins.of(request));
         String name = request.method() + " " + path;
         Consumer<Exchange> route = routes.get(name);
         Startup startup = member.member().startup();
@@ -199,6 +221,24 @@ public final class PageServer {
 
     public void close() {
         workers.close();
-        var unused = vertx.close();
+        var unused = threads.close();
+    }
+
+    private final class Pages implements Site {
+        @Override
+        public void serveHttp1(PortLoop unused, Channel connection, HeadObserver observer) {
+            Http1Connection.install(connection, HttpLimits.OF_PAGES, observer, PageServer.this::serve);
+        }
+
+        @Override
+        public void serveHttp2(PortLoop unused, Channel connection, HeadObserver observer) {
+            Http2Codec.install(connection, HttpLimits.OF_PAGES, observer, PageServer.this::serve);
+        }
+
+        /** No browser speaks it. */
+        @Override
+        public boolean takesPlainHttp2() {
+            return false;
+        }
     }
 }

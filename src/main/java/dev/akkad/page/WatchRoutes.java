@@ -2,11 +2,11 @@ package dev.akkad.page;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.api.call.EventLoop;
 import dev.akkad.member.meter.WatchMeters;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.member.watch.StreamSummary;
 import dev.akkad.mvcc.KeyRange;
-import io.vertx.core.Vertx;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -29,18 +29,18 @@ final class WatchRoutes {
             .thenComparingInt(StreamSummary::watchers);
 
     private final Inspection member;
-    private final Vertx vertx;
+    private final EventLoop loop;
     private @Nullable CompletableFuture<ObjectNode> round;
 
-    WatchRoutes(Inspection member, Vertx vertx) {
+    WatchRoutes(Inspection member, EventLoop loop) {
         this.member = member;
-        this.vertx = vertx;
+        this.loop = loop;
     }
 
     void watches(Exchange exchange) {
         if (round == null) {
             round = collect();
-            vertx.setTimer(KEPT_MILLIS, id -> round = null);
+            loop.after(KEPT_MILLIS, () -> round = null);
         }
         var unused = round.thenAccept(exchange::answer);
     }
@@ -56,7 +56,7 @@ final class WatchRoutes {
             }
         });
         CompletableFuture<ObjectNode> collected = new CompletableFuture<>();
-        vertx.setTimer(COLLECT_MILLIS, id -> {
+        loop.after(COLLECT_MILLIS, () -> {
             synchronized (worst) {
                 collected.complete(json(
                         worst.stream().sorted(SHORTEST_BACKLOG_FIRST.reversed()).toList()));

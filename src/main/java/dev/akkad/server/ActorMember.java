@@ -4,8 +4,9 @@ import dev.akkad.api.ClientPort;
 import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.ListenAddress;
-import dev.akkad.api.http2.Front;
 import dev.akkad.api.metrics.Metrics;
+import dev.akkad.api.port.Front;
+import dev.akkad.api.port.PortThreads;
 import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.StandbyState;
@@ -26,17 +27,18 @@ import dev.akkad.server.log.ExitLog;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.directory.Identity;
 import dev.akkad.store.directory.Supersession;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +55,7 @@ public final class ActorMember implements RunningMember {
     private final long memberId;
     private final MemberSystem member;
     private final Certificates certificates;
-    private final Vertx vertx;
+    private final PortThreads threads;
     private final PageHook.Page page;
     private final OversightHook clients;
     /** Closes the lab, the page, the metrics and the audit log. */
@@ -68,7 +70,7 @@ public final class ActorMember implements RunningMember {
             long memberId,
             MemberSystem member,
             Certificates certificates,
-            Vertx vertx,
+            PortThreads threads,
             PageHook.Page page,
             OversightHook clients,
             Runnable closeExtras,
@@ -76,7 +78,7 @@ public final class ActorMember implements RunningMember {
         this.memberId = memberId;
         this.member = member;
         this.certificates = certificates;
-        this.vertx = vertx;
+        this.threads = threads;
         this.page = page;
         this.clients = clients;
         this.closeExtras = closeExtras;
@@ -160,16 +162,17 @@ public final class ActorMember implements RunningMember {
                 metrics.bindMailboxes(member::mailboxes);
                 FrontMode frontMode = new FrontMode(
                         member.node()::standby, frontsServe, reason -> fail(termination, ExitCode.STARTUP, reason));
-                Vertx vertx = ClientPort.vertx(api.eventLoops(), fronts(api, member.node(), frontMode, metrics));
+                List<Front> fronts = fronts(api, member.node(), frontMode, metrics);
+                PortThreads threads = new PortThreads("akkad-client", api.eventLoops());
                 PageHook.Page page =
                         PageHook.start(settings, member.inspection(), certificates.client(), lab, clients.oversight());
                 Runnable closeExtras =
                         () -> List.<Runnable>of(page.close(), lab.close(), metrics::close, clients::close)
                                 .forEach(Runnable::run);
                 ActorMember running = new ActorMember(
-                        identity.memberId(), member, certificates, vertx, page, clients, closeExtras, termination);
+                        identity.memberId(), member, certificates, threads, page, clients, closeExtras, termination);
                 var unused = disqualified.thenAccept(running.disqualification::complete);
-                running.serve(api, metrics);
+                running.serve(api, metrics, fronts);
                 IdentityWatch.start(member, settings, identity, isLogEmpty);
                 return running;
             } catch (IOException | RuntimeException e) {
@@ -231,21 +234,29 @@ public final class ActorMember implements RunningMember {
         return identity;
     }
 
-    private void serve(ApiSettings api, Metrics metrics) {
-        certificates.monitor(vertx, member.node().meters().ports());
+    private void serve(ApiSettings api, Metrics metrics, List<Front> fronts) {
+        certificates.monitor(threads.firstLoop(), member.node().meters().ports());
         var unused = member.whenReady()
-                .thenRun(() -> vertx.executeBlocking(() -> {
-                    metrics.listenToCollector(member.node());
-                    return null;
-                }));
-        ClientPort.start(vertx, api, member.node(), metrics, AnswerLoss.NONE, clients.oversight())
-                .onSuccess(port::complete)
-                .onFailure(failure -> {
-                    port.completeExceptionally(failure);
-                    if (!stopping.get()) { // a stop during the start closes the port
-                        fail(termination, ExitCode.STARTUP, "cannot serve clients: " + failure.getMessage());
-                    }
-                });
+                .thenRunAsync(() -> metrics.listenToCollector(member.node()), threads.firstLoop()::offload);
+        ClientPort.Parts parts = new ClientPort.Parts(metrics, AnswerLoss.NONE, clients.oversight(), fronts);
+        CompletionStage<ClientPort> opening = ClientPort.start(threads, api, member.node(), parts);
+        opening.whenComplete((open, failure) -> {
+            if (failure == null) {
+                port.complete(open);
+            } else {
+                onPortFailed(
+                        failure instanceof CompletionException && failure.getCause() != null
+                                ? failure.getCause()
+                                : failure);
+            }
+        });
+    }
+
+    private void onPortFailed(Throwable cause) {
+        port.completeExceptionally(cause);
+        if (!stopping.get()) { // a stop during the start closes the port
+            fail(termination, ExitCode.STARTUP, "cannot serve clients: " + cause.getMessage());
+        }
     }
 
     private static int exitCode(ExitReason exitReason) {
@@ -344,10 +355,10 @@ public final class ActorMember implements RunningMember {
         return Optional.of(member.lastWrites());
     }
 
-    /** Lets running calls finish before the member stops. The port may not be open yet, or may have failed to open. */
-    private CompletionStage<Void> drained() {
+    /** The port may not be open yet, or may have failed to open. */
+    private CompletionStage<Void> ifPortIsOpen(Function<ClientPort, CompletionStage<Void>> step) {
         return port.isDone() && !port.isCompletedExceptionally()
-                ? port.join().drain(DRAIN_MILLIS_MAX).toCompletionStage()
+                ? step.apply(port.join())
                 : CompletableFuture.completedStage(null);
     }
 
@@ -358,14 +369,16 @@ public final class ActorMember implements RunningMember {
         }
         long startNanos = System.nanoTime();
         member.lastWrites().stopBegins();
-        var unused = drained().thenCompose(done -> member.stop()).whenComplete((done, failure) -> {
+        CompletionStage<Void> drained = ifPortIsOpen(open -> open.drain(DRAIN_MILLIS_MAX));
+        var unused = drained.thenCompose(done -> member.stop()).whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.warn("did not stop cleanly", failure);
             }
             closeExtras.run();
-            vertx.close()
-                    .onComplete(closed ->
-                            clients.stopTracing(startNanos).thenRun(() -> termination.complete(ExitCode.STOPPED)));
+            ifPortIsOpen(ClientPort::close)
+                    .thenCompose(closed -> threads.close())
+                    .thenCompose(closed -> clients.stopTracing(startNanos))
+                    .thenRun(() -> termination.complete(ExitCode.STOPPED));
         });
     }
 }

@@ -1,5 +1,6 @@
 package dev.akkad.server;
 
+import dev.akkad.api.port.PortLoop;
 import dev.akkad.member.meter.Guard;
 import dev.akkad.member.meter.PortMeters;
 import dev.akkad.member.system.FreshThread;
@@ -10,12 +11,10 @@ import dev.akkad.tls.TlsContext;
 import dev.akkad.tls.TlsException;
 import dev.akkad.tls.TlsFiles;
 import dev.akkad.tls.TlsSettings;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -60,13 +59,12 @@ public record Certificates(
     }
 
     /** On a timer, because otherwise only a new connection reads a renewed file. */
-    void monitor(Vertx vertx, PortMeters meters) {
+    void monitor(PortLoop loop, PortMeters meters) {
         bind(meters, PortMeters.Port.CLIENT, client);
         bind(meters, PortMeters.Port.PEER, peer);
         if (client != null || peer != null) {
-            vertx.setPeriodic(1, CHECK_MILLIS, timer -> {
-                var unused = vertx.executeBlocking(Executors.callable(this::checkExpiry));
-            });
+            loop.offload(this::checkExpiry);
+            loop.repeat(CHECK_MILLIS, () -> loop.offload(this::checkExpiry));
         }
     }
 

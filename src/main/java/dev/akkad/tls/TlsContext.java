@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
  * unusable, that is logged once and its last good version stays in use: a new certificate often arrives before its key.
  */
 public final class TlsContext {
+    /** A session keeps it under this key, because parsing a subject costs a tenth of a new connection. */
+    private static final String COMMON_NAME = "akkad.commonName";
+
     private static final Logger LOG = LoggerFactory.getLogger(TlsContext.class);
 
     private final TlsSettings settings;
@@ -247,9 +250,15 @@ public final class TlsContext {
 
     /** The common name of the peer's verified certificate; empty if it presented none. */
     public static String commonName(SSLSession session) {
+        if (session.getValue(COMMON_NAME) instanceof String known) {
+            return known;
+        }
         try {
             Certificate[] chain = session.getPeerCertificates();
-            return chain.length > 0 && chain[0] instanceof X509Certificate first ? HostNames.commonName(first) : "";
+            String name =
+                    chain.length > 0 && chain[0] instanceof X509Certificate first ? HostNames.commonName(first) : "";
+            session.putValue(COMMON_NAME, name);
+            return name;
         } catch (SSLPeerUnverifiedException e) {
             return "";
         }

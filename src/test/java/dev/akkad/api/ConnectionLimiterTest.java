@@ -8,13 +8,13 @@ import dev.akkad.Pki;
 import dev.akkad.Slow;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.ListenAddress;
-import dev.akkad.api.http2.ConnectionLimiter;
+import dev.akkad.api.port.ConnectionLimiter;
+import dev.akkad.api.port.PortThreads;
 import dev.akkad.tls.Protocols;
 import dev.akkad.tls.TlsContext;
 import dev.akkad.tls.TlsException;
 import dev.akkad.tls.TlsFiles;
 import dev.akkad.tls.TlsSettings;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -47,15 +47,15 @@ final class ConnectionLimiterTest {
 
     private final List<Socket> sockets = new ArrayList<>();
     private final FakeMember member = new FakeMember();
-    private Vertx vertx = ClientPort.vertx(1, SHORT, List.of());
+    private PortThreads threads = new PortThreads("test", 1, SHORT);
     private int port;
 
     private void listen(ConnectionLimiter.Limits limits, @Nullable TlsContext tls) {
-        PortFixture.await(vertx.close());
-        vertx = ClientPort.vertx(1, limits, List.of());
+        PortFixture.await(threads.close());
+        threads = new PortThreads("test", 1, limits);
         ApiSettings settings =
                 ApiSettings.on(new ListenAddress("127.0.0.1", 0, tls)).withEventLoops(1);
-        port = PortFixture.await(ClientPort.start(vertx, settings, member))
+        port = PortFixture.await(PortFixture.start(threads, settings, member))
                 .ports()
                 .get(0);
     }
@@ -65,7 +65,7 @@ final class ConnectionLimiterTest {
         for (Socket socket : sockets) {
             socket.close();
         }
-        PortFixture.await(vertx.close());
+        PortFixture.await(threads.close());
         member.close();
     }
 

@@ -8,6 +8,7 @@ import dev.akkad.Slow;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.Frames;
 import dev.akkad.api.call.ListenAddress;
+import dev.akkad.api.port.PortThreads;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyValue;
@@ -368,11 +369,9 @@ final class ConnectionRulesTest {
     @Test
     void aPortInUseFailsTheStart() {
         ApiSettings taken = ApiSettings.on(new ListenAddress("127.0.0.1", fixture.number()));
-        io.vertx.core.Vertx other = ClientPort.vertx(1);
+        PortThreads other = new PortThreads("test", 1);
 
-        var start = ClientPort.start(other, taken, fixture.member)
-                .toCompletionStage()
-                .toCompletableFuture();
+        var start = PortFixture.start(other, taken, fixture.member);
 
         assertThat(start).failsWithin(java.time.Duration.ofSeconds(20));
         PortFixture.await(other.close());

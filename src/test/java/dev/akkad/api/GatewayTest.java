@@ -6,16 +6,9 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.RawHttp;
 import dev.akkad.Slow;
-import dev.akkad.api.call.AnswerLoss;
 import dev.akkad.api.call.ApiSettings;
-import dev.akkad.api.call.GatewayRoute;
-import dev.akkad.api.call.ListenAddress;
-import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
-import dev.akkad.api.call.Oversight;
-import dev.akkad.api.call.VertxLoop;
 import dev.akkad.api.http.JsonText;
-import dev.akkad.api.http.JsonTransport;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.Bytes;
@@ -225,29 +218,6 @@ final class GatewayTest {
                 .isEqualTo(200);
         assertThat(fixture.get("/metrics").text())
                 .contains("etcd_server_client_requests_total{client_api_version=\"3.6.0\",type=\"unary\"} 1");
-    }
-
-    @Test
-    void aTokenComesInItsOwnHeaderOrAsMetadata() {
-        assertThat(header("authorization", "Authorization", "abc.7")).isEqualTo("abc.7");
-        assertThat(header("authorization", "Grpc-Metadata-Authorization", "abc.7"))
-                .isEqualTo("abc.7");
-        assertThat(header("token", "Grpc-Metadata-Token", "abc.7")).isEqualTo("abc.7");
-        assertThat(header("token", "Token", "abc.7")).isNull();
-    }
-
-    private String header(String asked, String sent, String value) {
-        var headers = io.vertx.core.MultiMap.caseInsensitiveMultiMap().add(sent, value);
-        Loop loop = new Loop(
-                new VertxLoop(fixture.vertx.getOrCreateContext()),
-                fixture.member,
-                ApiSettings.on(new ListenAddress("127.0.0.1", 0)),
-                fixture.metrics,
-                AnswerLoss.NONE,
-                Oversight.topOnly());
-        MethodTable methods = Services.table(new Metrics(ServerVersion.DEFAULT));
-        GatewayRoute route = java.util.Objects.requireNonNull(methods.route(PUT));
-        return new JsonTransport(loop, route, new HeadersOnly(headers)).header(asked);
     }
 
     @Test

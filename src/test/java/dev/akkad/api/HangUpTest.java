@@ -15,6 +15,7 @@ import dev.akkad.member.Reply;
 import dev.akkad.mvcc.KeyValue;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;
@@ -47,7 +48,7 @@ final class HangUpTest {
 
     private final PortFixture fixture = new PortFixture(settings -> settings.withEventLoops(1));
     // The server's event loop will be blocked; the clients' must not be.
-    private final Vertx vertx = ClientPort.vertx(1);
+    private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final HttpClientAgent client = vertx.createHttpClient(
             new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false));
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();

@@ -3,15 +3,18 @@ package dev.akkad.api;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.metrics.Metrics;
+import dev.akkad.api.port.PortThreads;
 import dev.akkad.member.Member;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +25,11 @@ public final class PortFixture implements AutoCloseable {
 
     public final FakeMember member = new FakeMember();
     public final Metrics metrics;
-    public final Vertx vertx = ClientPort.vertx(2);
+    public final PortThreads threads = new PortThreads("test", 2);
+
+    /** For HTTP clients. */
+    public final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+
     public final ClientPort port;
 
     public PortFixture() {
@@ -37,7 +44,8 @@ public final class PortFixture implements AutoCloseable {
     public PortFixture(@Nullable Member other, UnaryOperator<ApiSettings> change) {
         ApiSettings settings = change.apply(ApiSettings.on(new ListenAddress("127.0.0.1", 0)));
         metrics = new Metrics(settings.version());
-        port = await(ClientPort.start(vertx, settings, other == null ? member : other, metrics));
+        port = await(
+                ClientPort.start(threads, settings, other == null ? member : other, new ClientPort.Parts(metrics)));
     }
 
     public int number() {
@@ -88,15 +96,22 @@ public final class PortFixture implements AutoCloseable {
     }
 
     public static <T> T await(Future<T> future) {
-        return future.toCompletionStage()
-                .toCompletableFuture()
-                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                .join();
+        return await(future.toCompletionStage().toCompletableFuture());
+    }
+
+    public static <T> T await(CompletableFuture<T> future) {
+        return future.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+    }
+
+    /** A port without a fixture. */
+    public static CompletableFuture<ClientPort> start(PortThreads threads, ApiSettings settings, Member member) {
+        return ClientPort.start(threads, settings, member, new ClientPort.Parts(new Metrics(settings.version())));
     }
 
     @Override
     public void close() {
         await(port.close());
+        await(threads.close());
         await(vertx.close());
         member.close();
     }

@@ -87,7 +87,7 @@ final class PointsTest {
             try {
                 assertThat(striking.await(60, TimeUnit.SECONDS)).isTrue();
             } catch (InterruptedException e) {
-                throw new IOException(e);
+                throw new IllegalStateException(e);
             }
             assertThat(crashes).isEmpty();
         });

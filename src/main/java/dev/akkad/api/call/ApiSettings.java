@@ -92,7 +92,7 @@ public record ApiSettings(
      * @param requestBytesMax largest proposal, {@code --max-request-bytes}; a message may be
      *     {@link SizeLimits#MESSAGE_OVERHEAD_BYTES} longer
      * @param concurrentStreamsMax streams of one connection, at most 2^32 − 1
-     * @param resetsMax RST_STREAM frames a connection may send within {@link #RESET_WINDOW_SECONDS}: every cancelled
+     * @param resetsMax RST_STREAM frames a connection may send within half a minute: every cancelled
      *     call is one, so a busy client needs thousands, a flood is millions
      * @param pingIntervalMin shortest time between a client's pings, {@code --grpc-keepalive-min-time}
      * @param idlePing idle time after which a client is pinged, {@code --grpc-keepalive-interval}; 0 = never
@@ -105,7 +105,6 @@ public record ApiSettings(
             Duration pingIntervalMin,
             Duration idlePing,
             Duration pingTimeout) {
-        public static final int RESET_WINDOW_SECONDS = 30;
 
         private static final long STREAMS_MAX = 0xFFFF_FFFFL;
 

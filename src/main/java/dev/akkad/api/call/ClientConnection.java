@@ -4,6 +4,7 @@ import dev.akkad.heap.Budget;
 import dev.akkad.heap.Holder;
 import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.net.http.Connections;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -11,8 +12,6 @@ import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.impl.ConnectionBase;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,8 +54,9 @@ public final class ClientConnection implements Holding.Owner {
         return channel.attr(KEY).get();
     }
 
-    public static @Nullable ClientConnection of(HttpServerRequest request) {
-        return request.connection() instanceof ConnectionBase base ? of(base.channel()) : null;
+    /** With the name in its certificate, once its handshake is over. */
+    Remote remote() {
+        return remote;
     }
 
     boolean admit() {
@@ -172,12 +172,6 @@ public final class ClientConnection implements Holding.Owner {
                             context.newPromise());
         }
         channel.flush();
-        closeAtOnce();
-    }
-
-    /** Bypasses the handlers, which would wait until the client has read what is queued. */
-    public void closeAtOnce() {
-        ChannelHandlerContext first = channel.pipeline().firstContext();
-        var unused = first == null ? channel.close() : first.close();
+        Connections.closeAtOnce(channel);
     }
 }

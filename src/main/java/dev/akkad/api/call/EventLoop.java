@@ -1,6 +1,6 @@
 package dev.akkad.api.call;
 
-/** The thread and the clock on which calls run: Vert.x's, or those of a simulated member. */
+/** The thread and the clock on which calls run: Netty's, or those of a simulated member. */
 public interface EventLoop {
     /** From any thread. */
     void execute(Runnable task);
@@ -16,6 +16,11 @@ public interface EventLoop {
 
     /** @return whether the timer was still pending */
     boolean cancel(long timer);
+
+    /** Whether many clients wait for their TLS handshakes, or did a moment ago. */
+    default boolean isCrowded() {
+        return false;
+    }
 
     long nanos();
 }

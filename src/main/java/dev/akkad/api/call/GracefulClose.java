@@ -1,8 +1,8 @@
 package dev.akkad.api.call;
 
+import dev.akkad.net.http.Shutdown;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.vertx.core.net.impl.ShutdownEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * GOAWAY with the last stream id. Calls up to that id are served; the client knows that later ones were never started.
  * The codec closes the connection after the last response.
  *
- * <p>Sits before the codec in the pipeline, because the codec closes at once when Vert.x shuts down.
+ * <p>Sits before the codec in the pipeline, and holds the {@link Shutdown} back from it until the final GOAWAY.
  */
 public final class GracefulClose extends ChannelInboundHandlerAdapter {
     private static final long PING = 0x616b_6b61_6420_6279L;
@@ -38,7 +38,7 @@ public final class GracefulClose extends ChannelInboundHandlerAdapter {
         this.line = line;
     }
 
-    void begin(long millisMax) {
+    private void begin(long millisMax) {
         if (!hasBegun) {
             hasBegun = true;
             line.goAway(Integer.MAX_VALUE);
@@ -69,9 +69,9 @@ public final class GracefulClose extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
-        if (event instanceof ShutdownEvent shutdown && shutdown.timeout() > 0 && !isFinalSent) {
+        if (event instanceof Shutdown shutdown && !isFinalSent) {
             then = () -> ctx.fireUserEventTriggered(event);
-            begin(shutdown.timeUnit().toMillis(shutdown.timeout()));
+            begin(shutdown.millisMax());
         } else {
             super.userEventTriggered(ctx, event);
         }

@@ -20,6 +20,7 @@ public final class Loop {
     private final LeaderGuard leaderGuard;
     private final TurnClock clock;
     private final PieceQueue pieces;
+    private final DelayedWatches delayedWatches;
     private final Drain drain = new Drain();
 
     /** Of the calls that come over no connection, as in a simulated world. */
@@ -41,9 +42,10 @@ public final class Loop {
         this.usage = oversight.top().newTable();
         this.inbox = new Inbox(thread);
         this.pieces = new PieceQueue(thread, inbox, thread::nanos);
+        this.delayedWatches = new DelayedWatches(thread);
         this.leaderGuard = new LeaderGuard(member);
         this.clock = new TurnClock(thread::nanos, this::atEndOfTurn);
-        // Vert.x swallows the end of a connection's first read, so each drain also refreshes the clock.
+        // A read does not report its end if it closes the connection, so each drain also refreshes the clock.
         inbox.onDrain(clock::onTurnEnd);
     }
 
@@ -115,6 +117,10 @@ public final class Loop {
 
     PieceQueue pieces() {
         return pieces;
+    }
+
+    public DelayedWatches delayedWatches() {
+        return delayedWatches;
     }
 
     public Drain drain() {

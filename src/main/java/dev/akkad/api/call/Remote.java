@@ -1,8 +1,9 @@
 package dev.akkad.api.call;
 
 import dev.akkad.tls.TlsContext;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
-import io.vertx.core.http.HttpServerRequest;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import javax.net.ssl.SSLSession;
@@ -30,9 +31,13 @@ public record Remote(String address, String name) {
         return new Remote(UNIX, commonName.isEmpty() ? UNIX : commonName);
     }
 
-    public static Remote of(HttpServerRequest request) {
-        var socket = request.remoteAddress();
-        boolean isInet = socket != null && socket.isInetSocket();
-        return of(isInet ? new InetSocketAddress(socket.hostAddress(), socket.port()) : null, request.sslSession());
+    /** Of a connection that has had its handshake. */
+    public static Remote of(Channel channel) {
+        ClientConnection known = ClientConnection.of(channel);
+        if (known != null) {
+            return known.remote();
+        }
+        SslHandler ssl = channel.pipeline().get(SslHandler.class);
+        return of(channel.remoteAddress(), ssl == null ? null : ssl.engine().getSession());
     }
 }

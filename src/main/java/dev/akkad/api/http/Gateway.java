@@ -4,11 +4,10 @@ import dev.akkad.api.call.GatewayRoute;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.MethodTable;
 import dev.akkad.heap.Budget;
+import dev.akkad.net.http.Http1Exchange;
+import dev.akkad.net.http.HttpExchange;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerRequest;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON gateway: each method of the API at the path that its schema names. */
@@ -40,35 +39,30 @@ final class Gateway {
         return route == null ? Budget.CALLS : route.method().policy().budget();
     }
 
-    void handle(HttpServerRequest request, String path) {
+    void handle(HttpExchange exchange, String path) {
         GatewayRoute route = routeOf(path);
-        boolean isWebSocket = request.canUpgradeToWebSocket();
+        Http1Exchange upgrading = exchange instanceof Http1Exchange http1 && http1.asksForWebSocket() ? http1 : null;
         if (route == null) {
-            refuse(request, NOT_FOUND);
-        } else if (!isWebSocket && !HttpMethod.POST.equals(request.method())) {
-            refuse(request, WRONG_METHOD);
+            refuse(exchange, NOT_FOUND);
+        } else if (upgrading == null && !exchange.head().is("POST")) {
+            refuse(exchange, WRONG_METHOD);
         } else if (route.method().handler() == null) {
             refuse(
-                    request,
+                    exchange,
                     methods.unimplemented(
                             route.method().service(), route.method().name()));
-        } else if (isWebSocket) {
-            upgrade(request, route);
+        } else if (upgrading != null) {
+            upgrading.upgrade(
+                    WebSocketChannel.TOKEN_PROTOCOL,
+                    loop.settings().limits().messageBytesMax(),
+                    socket -> JsonTransport.serve(loop, route, new WebSocketChannel(socket)));
         } else {
-            JsonTransport.serve(loop, route, new HttpChannel(request));
+            JsonTransport.serve(loop, route, new HttpChannel(exchange));
         }
     }
 
-    private void upgrade(HttpServerRequest request, GatewayRoute route) {
-        // Vert.x responds to a failed handshake itself.
-        request.toWebSocket()
-                .onSuccess(socket -> JsonTransport.serve(loop, route, new WebSocketChannel(socket, request)));
-    }
-
-    private static void refuse(HttpServerRequest request, GrpcError error) {
-        var unused = request.response()
-                .setStatusCode(error.code().httpStatus())
-                .putHeader("Content-Type", "application/json")
-                .end(Buffer.buffer(JsonText.error(error)));
+    private static void refuse(HttpExchange exchange, GrpcError error) {
+        exchange.setHeader("Content-Type", "application/json")
+                .respond(error.code().httpStatus(), JsonText.error(error));
     }
 }

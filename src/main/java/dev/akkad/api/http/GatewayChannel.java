@@ -1,68 +1,17 @@
 package dev.akkad.api.http;
 
-import dev.akkad.api.call.ClientConnection;
-import dev.akkad.api.call.Remote;
-import io.vertx.core.MultiMap;
-import java.util.Map;
-import java.util.OptionalLong;
+import dev.akkad.net.http.Duplex;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the text of a gateway call: an HTTP request and its response, or a websocket. */
-public interface GatewayChannel {
-    /** Receives the client's input, on the loop. */
-    interface Listener {
-        /** The next bytes of the request; the listener takes ownership of the array. */
-        void onText(byte[] text);
-
-        /** The client will send nothing more. */
-        void onTextEnd();
-
-        /** The client has disconnected or read the whole response. May be called more than once. */
-        void onGone();
-    }
+interface GatewayChannel {
+    /** The request's text, and the backpressure of both directions. */
+    Duplex duplex();
 
     /** The first value of a header of the request. */
-    @Nullable
-    String header(String name);
-
-    default Remote remote() {
-        return Remote.UNKNOWN;
+    default @Nullable String header(String name) {
+        return duplex().head().header(name);
     }
-
-    /** Null if its port does not count connections. */
-    default @Nullable ClientConnection connection() {
-        return null;
-    }
-
-    /** The length of the request's headers. */
-    default int headBytes() {
-        return 0;
-    }
-
-    static int lengthOf(MultiMap headers) {
-        int length = 0;
-        for (Map.Entry<String, String> header : headers) {
-            length += header.getKey().length() + header.getValue().length();
-        }
-        return length;
-    }
-
-    /** While the client has not taken all that was written, the number of writes that it has; otherwise empty. */
-    default OptionalLong writesTaken() {
-        return OptionalLong.empty();
-    }
-
-    /** Sets the listener and starts reading. */
-    void listen(Listener listener);
-
-    void pause();
-
-    void resume();
-
-    boolean isWritable();
-
-    /** Runs {@code task} once when there is room again. */
-    void onRoom(Runnable task);
 
     /** Sends a complete response and ends the call. */
     void answer(int status, byte[] json);

@@ -1,8 +1,8 @@
 package dev.akkad.api.http;
 
 import dev.akkad.api.call.ApiSettings;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.HostAndPort;
+import dev.akkad.net.http.HttpExchange;
+import dev.akkad.net.http.RequestHead;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +20,12 @@ final class HttpAccess {
     }
 
     /** Adds the CORS headers if the request's origin is allowed. */
-    void allowOrigin(HttpServerRequest request) {
-        String origin = allowedOrigin(request.getHeader("Origin"));
+    void allowOrigin(HttpExchange exchange) {
+        String origin = allowedOrigin(exchange.head().header("Origin"));
         if (origin != null) {
-            request.response()
-                    .putHeader("Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE")
-                    .putHeader("Access-Control-Allow-Origin", origin)
-                    .putHeader("Access-Control-Allow-Headers", "accept, content-type, authorization");
+            exchange.setHeader("Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE")
+                    .setHeader("Access-Control-Allow-Origin", origin)
+                    .setHeader("Access-Control-Allow-Headers", "accept, content-type, authorization");
         }
     }
 
@@ -42,12 +41,11 @@ final class HttpAccess {
      * its own host name.
      */
     @Nullable
-    String refusal(HttpServerRequest request) {
-        if (hosts.isEmpty() || hosts.contains(ANY) || request.isSSL()) {
+    String refusal(RequestHead request) {
+        if (hosts.isEmpty() || hosts.contains(ANY) || request.tls() != null) {
             return null;
         }
-        HostAndPort authority = request.authority();
-        String host = authority == null ? "" : authority.host().replaceAll("^\\[|]$", "");
+        String host = request.host().replaceAll("^\\[|]$", "");
         return hosts.contains(host)
                 ? null
                 : "The host name \"" + host + "\" is not allowed over plain HTTP.\n"

@@ -7,13 +7,10 @@ import dev.akkad.api.metrics.HealthCheckNames;
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.EtcdVersion;
 import dev.akkad.heap.Budget;
+import dev.akkad.net.http.HttpExchange;
+import dev.akkad.net.http.RequestHead;
 import dev.akkad.tls.TlsContext;
 import io.netty.handler.codec.DateFormatter;
-import io.vertx.core.Handler;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Date;
@@ -23,17 +20,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Plain HTTP on the client port: health checks, metrics, debug pages and the JSON gateway. */
-public final class HttpPages implements Handler<HttpServerRequest> {
+public final class HttpPages implements Consumer<HttpExchange> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpPages.class);
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String NAME_IGNORED =
             "CommonName of client sending a request against gateway will be ignored and not used as expected\n";
-    private static final int OK = 200;
+    static final int OK = 200;
     private static final int TEMPORARY_REDIRECT = 307;
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
@@ -50,7 +49,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
     private HttpPages(Loop loop, @Nullable Gateway gateway, boolean isMetricsOnly) {
         this.loop = loop;
         this.checks = new HealthChecks(loop);
-        this.metrics = new MetricsPage(loop.metrics());
+        this.metrics = new MetricsPage(loop);
         this.access = new HttpAccess(loop.settings().http());
         this.gateway = gateway;
         this.isMetricsOnly = isMetricsOnly;
@@ -66,56 +65,58 @@ public final class HttpPages implements Handler<HttpServerRequest> {
     }
 
     @Override
-    public void handle(HttpServerRequest request) {
-        // The client has disconnected: there is nothing to report.
-        request.exceptionHandler(gone -> {});
-        request.response().exceptionHandler(gone -> {});
-        String path = request.path() == null ? "" : request.path();
-        if (!PageMemory.admit(request, gateway == null ? Budget.CALLS : gateway.budgetOf(path))) {
+    public void accept(HttpExchange exchange) {
+        RequestHead request = exchange.head();
+        String path = request.path();
+        if (!PageMemory.admit(exchange, gateway == null ? Budget.CALLS : gateway.budgetOf(path))) {
             return;
         }
         if (!isMetricsOnly) {
             String refusal = access.refusal(request);
             if (refusal != null) {
-                text(request, HttpAccess.MISDIRECTED, refusal);
+                text(exchange, HttpAccess.MISDIRECTED, refusal);
                 return;
             }
-            access.allowOrigin(request);
-            if (HttpMethod.OPTIONS.equals(request.method())) {
-                request.response().end();
+            access.allowOrigin(exchange);
+            if (request.is("OPTIONS")) {
+                exchange.respond(OK, "");
                 return;
             }
         }
-        route(request, path);
+        try {
+            route(exchange, path);
+        } catch (IllegalArgumentException malformed) {
+            text(exchange, BAD_REQUEST, "malformed address\n");
+        }
     }
 
-    private void route(HttpServerRequest request, String path) {
+    private void route(HttpExchange exchange, String path) {
         if (!Gateway.owns(path)) {
-            HandWrittenProbes.outlastHalfClose(request);
+            exchange.outlastHalfClose();
         }
         String clean = clean(path);
         if (!clean.equals(path)) {
-            request.response().putHeader("Location", clean + (request.query() == null ? "" : "?" + request.query()));
-            text(request, TEMPORARY_REDIRECT, "");
+            exchange.setHeader("Location", clean + exchange.head().query());
+            text(exchange, TEMPORARY_REDIRECT, "");
         } else if (gateway != null && Gateway.owns(path)) {
-            if (isNamedByItsCertificateAlone(request)) {
-                text(request, BAD_REQUEST, NAME_IGNORED);
+            if (isNamedByItsCertificateAlone(exchange.head())) {
+                text(exchange, BAD_REQUEST, NAME_IGNORED);
             } else {
-                gateway.handle(request, path);
+                gateway.handle(exchange, path);
             }
         } else if (path.equals("/version") && !isMetricsOnly) {
-            onGet(request, this::version);
+            onGet(exchange, this::version);
         } else if (path.equals("/debug/vars") && !isMetricsOnly) {
-            onGet(request, this::debugVars);
+            onGet(exchange, this::debugVars);
         } else if (path.startsWith("/debug/pprof") || path.equals("/debug/requests") || path.equals("/debug/events")) {
-            text(request, NOT_FOUND, "404 page not found\nakkad runs on the JVM: try jcmd PID JFR.start\n");
+            text(exchange, NOT_FOUND, "404 page not found\nakkad runs on the JVM: try jcmd PID JFR.start\n");
         } else if (path.equals("/health")) {
-            onGetOrHead(request, this::health);
+            onGetOrHead(exchange, this::health);
         } else if (path.equals("/metrics")) {
-            metrics.serve(request); // whatever the method, as in etcd
-        } else if (!routeChecks(request, path, "/livez", HealthCheckNames.LIVEZ)
-                && !routeChecks(request, path, "/readyz", checks.readyz())) {
-            notFound(request);
+            metrics.serve(exchange); // whatever the method, as in etcd
+        } else if (!routeChecks(exchange, path, "/livez", HealthCheckNames.LIVEZ)
+                && !routeChecks(exchange, path, "/readyz", checks.readyz())) {
+            notFound(exchange);
         }
     }
 
@@ -135,26 +136,27 @@ public final class HttpPages implements Handler<HttpServerRequest> {
         return "/" + String.join("/", parts) + (path.endsWith("/") && !parts.isEmpty() ? "/" : "");
     }
 
-    public static void grpcOnly(HttpServerRequest request) {
-        if (PageMemory.admit(request, Budget.CALLS)) {
-            text(request, NOT_FOUND, "this port serves only gRPC; HTTP is at --listen-client-http-urls\n");
+    public static void grpcOnly(HttpExchange exchange) {
+        if (PageMemory.admit(exchange, Budget.CALLS)) {
+            text(exchange, NOT_FOUND, "this port serves only gRPC; HTTP is at --listen-client-http-urls\n");
         }
     }
 
     /** The gateway ignores certificate names, because they may belong to a proxy: such a client gets an error. */
-    private boolean isNamedByItsCertificateAlone(HttpServerRequest request) {
-        return request.isSSL()
+    private boolean isNamedByItsCertificateAlone(RequestHead request) {
+        SSLSession tls = request.tls();
+        return tls != null
                 && loop.settings().listen().stream().anyMatch(ListenAddress::namesUsers)
                 && loop.member().isAuthEnabled()
-                && request.getHeader("Authorization") == null
-                && !TlsContext.commonName(request.connection().sslSession()).isEmpty()
+                && request.header("Authorization") == null
+                && !TlsContext.commonName(tls).isEmpty()
                 && loop.member().startup().isWhole(); // until then the auth state is unknown and the call waits
     }
 
     /** {@code /readyz} and {@code /readyz/} run all checks, {@code /readyz/name} that one. */
-    private boolean routeChecks(HttpServerRequest request, String path, String root, List<String> names) {
+    private boolean routeChecks(HttpExchange exchange, String path, String root, List<String> names) {
         if (path.equals(root) || path.equals(root + "/")) {
-            onGetOrHead(request, get -> new CheckRun(get, root.substring(1), names).start());
+            onGetOrHead(exchange, get -> new CheckRun(get, root.substring(1), names).start());
             return true;
         }
         if (!path.startsWith(root + "/")) {
@@ -162,46 +164,46 @@ public final class HttpPages implements Handler<HttpServerRequest> {
         }
         String name = path.substring(root.length() + 1);
         if (names.contains(name)) {
-            onGetOrHead(request, get -> new CheckRun(get, root.substring(1), List.of(name)).start());
+            onGetOrHead(exchange, get -> new CheckRun(get, root.substring(1), List.of(name)).start());
         } else {
-            notFound(request);
+            notFound(exchange);
         }
         return true;
     }
 
     /** For probes such as {@code wget --spider}. */
-    private static void onGetOrHead(HttpServerRequest request, Handler<HttpServerRequest> page) {
-        if (HttpMethod.HEAD.equals(request.method())) {
-            page.handle(request);
+    private static void onGetOrHead(HttpExchange exchange, Consumer<HttpExchange> page) {
+        if (exchange.head().is("HEAD")) {
+            page.accept(exchange);
         } else {
-            onGet(request, page);
+            onGet(exchange, page);
         }
     }
 
-    private static void onGet(HttpServerRequest request, Handler<HttpServerRequest> page) {
-        if (HttpMethod.GET.equals(request.method())) {
-            page.handle(request);
+    private static void onGet(HttpExchange exchange, Consumer<HttpExchange> page) {
+        if (exchange.head().is("GET")) {
+            page.accept(exchange);
         } else {
-            request.response().putHeader("Allow", "GET");
-            text(request, METHOD_NOT_ALLOWED, "Method Not Allowed\n");
+            exchange.setHeader("Allow", "GET");
+            text(exchange, METHOD_NOT_ALLOWED, "Method Not Allowed\n");
         }
     }
 
-    private static void notFound(HttpServerRequest request) {
-        text(request, NOT_FOUND, "404 page not found\n");
+    private static void notFound(HttpExchange exchange) {
+        text(exchange, NOT_FOUND, "404 page not found\n");
     }
 
-    private void version(HttpServerRequest request) {
+    private void version(HttpExchange exchange) {
         ServerVersion version = loop.settings().version();
         String cluster = loop.member().status().version().cluster();
         // As Go's server does. A backup compares its clock with this one.
-        request.response().putHeader("Date", DateFormatter.format(Date.from(Instant.now())));
-        json(request, OK, EtcdVersion.json(version.server(), cluster));
+        exchange.setHeader("Date", DateFormatter.format(Date.from(Instant.now())));
+        json(exchange, OK, EtcdVersion.json(version.server(), cluster));
     }
 
-    private void health(HttpServerRequest request) {
-        Set<String> excluded = new HashSet<>(request.params().getAll("exclude"));
-        boolean serializable = "true".equals(request.params().get("serializable"));
+    private void health(HttpExchange exchange) {
+        Set<String> excluded = new HashSet<>(exchange.head().parameters("exclude"));
+        boolean serializable = exchange.head().parameter("serializable", "").equals("true");
         checks.health(excluded, serializable, reason -> {
             boolean healthy = reason.isEmpty();
             loop.metrics().onHealthCheck(healthy);
@@ -211,62 +213,46 @@ public final class HttpPages implements Handler<HttpServerRequest> {
             StringBuilder page =
                     new StringBuilder("{\"health\":\"").append(healthy).append("\",\"reason\":");
             JsonText.quote(reason, page).append('}');
-            json(request, healthy ? OK : SERVICE_UNAVAILABLE, page.toString());
+            json(exchange, healthy ? OK : SERVICE_UNAVAILABLE, page.toString());
         });
     }
 
-    private void debugVars(HttpServerRequest request) {
+    private void debugVars(HttpExchange exchange) {
         send(
-                request,
+                exchange,
                 OK,
                 "application/json; charset=utf-8",
                 DebugVars.page(loop.member().status()));
     }
 
-    private static void json(HttpServerRequest request, int status, String body) {
-        send(request, status, "application/json", body);
+    private static void json(HttpExchange exchange, int status, String body) {
+        send(exchange, status, "application/json", body);
     }
 
-    static void text(HttpServerRequest request, int status, String body) {
-        request.response().putHeader("X-Content-Type-Options", "nosniff");
-        send(request, status, TEXT, body);
+    static void text(HttpExchange exchange, int status, String body) {
+        exchange.setHeader("X-Content-Type-Options", "nosniff");
+        send(exchange, status, TEXT, body);
     }
 
-    private static void send(HttpServerRequest request, int status, String contentType, String body) {
-        HttpServerResponse response = request.response();
-        if (!response.closed()) {
-            response.setStatusCode(status).putHeader("Content-Type", contentType);
-            end(request, Buffer.buffer(body));
-        }
-    }
-
-    /** Over HTTP/2, Vert.x would send the body in answer to HEAD too. */
-    static void end(HttpServerRequest request, Buffer body) {
-        if (HttpMethod.HEAD.equals(request.method())) {
-            request.response()
-                    .putHeader("Content-Length", Integer.toString(body.length()))
-                    .end();
-        } else {
-            PageMemory.countPage(request, body.length());
-            request.response().end(body);
-        }
+    private static void send(HttpExchange exchange, int status, String contentType, String body) {
+        exchange.setHeader("Content-Type", contentType).respond(status, body);
     }
 
     /** One run of several checks; the page is written when the last result is in. */
     private final class CheckRun {
-        private final HttpServerRequest request;
+        private final HttpExchange exchange;
         private final String type;
         private final List<String> names;
         private final boolean verbose;
         private final SortedMap<String, String> failures = new TreeMap<>();
 
         /** @param type livez or readyz */
-        CheckRun(HttpServerRequest request, String type, List<String> all) {
-            this.request = request;
+        CheckRun(HttpExchange exchange, String type, List<String> all) {
+            this.exchange = exchange;
             this.type = type;
-            Set<String> excluded = new HashSet<>(request.params().getAll("exclude"));
+            Set<String> excluded = new HashSet<>(exchange.head().parameters("exclude"));
             this.names = all.stream().filter(name -> !excluded.contains(name)).toList();
-            this.verbose = request.params().contains("verbose");
+            this.verbose = !exchange.head().parameters("verbose").isEmpty();
         }
 
         void start() {
@@ -304,7 +290,7 @@ public final class HttpPages implements Handler<HttpServerRequest> {
             if (healthy) {
                 page.append("ok\n");
             }
-            text(request, healthy ? OK : SERVICE_UNAVAILABLE, page.toString());
+            text(exchange, healthy ? OK : SERVICE_UNAVAILABLE, page.toString());
         }
 
         private static String line(String name, String failure) {

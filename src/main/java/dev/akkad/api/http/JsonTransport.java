@@ -19,6 +19,7 @@ import dev.akkad.heap.Budget;
 import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Response;
+import dev.akkad.net.http.Duplex;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.GrpcErrors;
@@ -27,6 +28,7 @@ import dev.akkad.wire.RangeWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.util.Locale;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Streams are one object a line, {@code {"result":…}}, until a last {@code {"error":…}} if they fail. A stream that
  * fails before its first answer still has its HTTP status.
  */
-public final class JsonTransport implements Transport, GatewayChannel.Listener, JsonObjects.Sink {
+final class JsonTransport implements Transport, Duplex.Listener, JsonObjects.Sink {
     /** JSON may be longer than the message it stands for: base64, names, white space. */
     private static final int JSON_FACTOR_MAX = 4;
 
@@ -51,6 +53,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     private final Loop loop;
     private final GatewayRoute route;
     private final GatewayChannel channel;
+    private final Duplex duplex;
     private final JsonObjects objects;
     private final int messageBytesMax;
 
@@ -68,12 +71,13 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     private boolean isOver;
     private volatile boolean hasCall;
 
-    public JsonTransport(Loop loop, GatewayRoute route, GatewayChannel channel) {
+    private JsonTransport(Loop loop, GatewayRoute route, GatewayChannel channel) {
         this.loop = loop;
         this.route = route;
         this.channel = channel;
+        this.duplex = channel.duplex();
         this.memory = new RequestMemory(
-                loop.hold(channel.connection(), new Text()),
+                loop.hold(connection(), new Text()),
                 loop.member().heap().plan(),
                 route.method().policy());
         this.releaseDrain = route.isStream() ? () -> {} : loop.drain().hold();
@@ -84,10 +88,11 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
 
     static void serve(Loop loop, GatewayRoute route, GatewayChannel channel) {
         JsonTransport transport = new JsonTransport(loop, route, channel);
-        channel.listen(transport);
+        channel.duplex().listen(transport);
+        channel.duplex().onClosed(transport::onClosed);
         String timeout = transport.header(TIMEOUT);
         CallPolicy policy = route.method().policy();
-        long bytes = EXCHANGE_BYTES + channel.headBytes();
+        long bytes = EXCHANGE_BYTES + channel.duplex().head().length();
         if (policy.admit(loop.member().heap(), transport.memory.holding(), bytes) == null) {
             transport.refuse(policy.statusOf(EtcdError.TOO_MANY_REQUESTS));
         } else if (timeout != null && Deadline.millis(timeout) == Deadline.MALFORMED) {
@@ -98,7 +103,7 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     // From the client
 
     @Override
-    public void onText(byte[] text) {
+    public void onData(byte[] text) {
         if (isOver || receiver != null && !route.takesMany()) {
             return; // what follows the only request is ignored, and must not fail it
         }
@@ -111,12 +116,19 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     }
 
     @Override
-    public void onTextEnd() {
+    public void onDataEnd() {
         objects.end();
     }
 
     @Override
-    public void onGone() {
+    public void onBuffered(int change) {
+        if (receiver != null) {
+            receiver.onBuffered(change);
+        }
+    }
+
+    /** The client has disconnected, or has read the whole response. */
+    private void onClosed() {
         over();
         memory.holding().close();
         Receiver target = receiver;
@@ -193,15 +205,19 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
 
     // From the call
 
-    /** Metadata of gRPC comes as {@code Grpc-Metadata-<name>}; some headers have a meaning of their own. */
     @Override
     public @Nullable String header(CharSequence name) {
+        return metadata(name, channel::header);
+    }
+
+    /** Metadata of gRPC comes as {@code Grpc-Metadata-<name>}; some headers have a meaning of their own. */
+    static @Nullable String metadata(CharSequence name, Function<String, @Nullable String> headers) {
         String key = name.toString().toLowerCase(Locale.ROOT);
         if (key.equals(TIMEOUT)) {
-            return channel.header(key);
+            return headers.apply(key);
         }
-        String own = key.equals("authorization") ? channel.header(key) : null;
-        return own == null ? channel.header(METADATA + key) : own;
+        String own = key.equals("authorization") ? headers.apply(key) : null;
+        return own == null ? headers.apply(METADATA + key) : own;
     }
 
     /** An HTTP proxy presents its own certificate, not its client's (CVE-2018-16886). */
@@ -212,25 +228,23 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
 
     @Override
     public Remote remote() {
-        return channel.remote();
+        return Remote.of(duplex.head().channel());
     }
 
     @Override
     public @Nullable ClientConnection connection() {
-        return channel.connection();
+        return ClientConnection.of(duplex.head().channel());
     }
 
     @Override
     public long progress(boolean awaitsRequest) {
-        return channel.writesTaken().orElse(Holding.Owner.NOT_WAITING);
+        return duplex.writesTaken().orElse(Holding.Owner.NOT_WAITING);
     }
 
-    /** HTTP/1 can take back nothing that it has queued. */
     @Override
     public void drop() {
-        ClientConnection connection = channel.connection();
-        if (connection != null && channel.writesTaken().isPresent()) {
-            connection.closeAtOnce();
+        if (duplex.writesTaken().isPresent()) {
+            duplex.drop();
         }
     }
 
@@ -243,25 +257,25 @@ public final class JsonTransport implements Transport, GatewayChannel.Listener, 
     @Override
     public void pause() {
         objects.pause();
-        channel.pause();
+        duplex.pause();
     }
 
     @Override
     public void resume() {
         objects.resume();
         if (!objects.isPaused()) {
-            channel.resume();
+            duplex.resume();
         }
     }
 
     @Override
     public boolean isWritable() {
-        return !isOver && channel.isWritable();
+        return !isOver && duplex.isWritable();
     }
 
     @Override
     public void onRoom(Runnable task) {
-        channel.onRoom(task);
+        duplex.onRoom(task);
     }
 
     @Override

@@ -1,14 +1,13 @@
 package dev.akkad.api.http;
 
+import dev.akkad.api.call.Loop;
 import dev.akkad.api.metrics.Metrics;
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.internal.ContextInternal;
+import dev.akkad.net.http.HttpExchange;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import org.slf4j.Logger;
@@ -25,53 +24,58 @@ final class MetricsPage {
     private static final Pattern GZIP = Pattern.compile("\\bgzip\\b(?! ?; ?q=0(\\.0*)?(,|$))");
     private static final int INTERNAL_ERROR = 500;
 
+    private final Loop loop;
     private final Metrics metrics;
+    private CompletableFuture<?> latest = CompletableFuture.completedFuture(null);
     private int pending;
 
-    MetricsPage(Metrics metrics) {
-        this.metrics = metrics;
+    MetricsPage(Loop loop) {
+        this.loop = loop;
+        this.metrics = loop.metrics();
     }
 
-    void serve(HttpServerRequest request) {
+    void serve(HttpExchange exchange) {
         if (pending == PENDING_MAX) {
-            fail(request, HttpPages.SERVICE_UNAVAILABLE, "too many scrapes at once\n");
+            fail(exchange, HttpPages.SERVICE_UNAVAILABLE, "too many scrapes at once\n");
             return;
         }
         pending++;
-        boolean gzips = GZIP.matcher(String.join(",", request.headers().getAll("Accept-Encoding")))
-                .find();
-        // Each request has a duplicate of the loop's context, and only tasks of one context are ordered.
-        Context loop = ((ContextInternal) Vertx.currentContext()).unwrap();
-        loop.executeBlocking(() -> gzips ? gzip(metrics.scrape()) : metrics.scrape())
-                .onComplete(page -> {
-                    pending--;
-                    if (page.failed()) {
-                        LOG.warn("cannot write the metrics", page.cause());
-                        fail(request, INTERNAL_ERROR, "cannot write the metrics\n");
-                    } else if (!request.response().closed()) {
-                        send(request, page.result(), gzips);
-                    }
-                });
+        List<String> accepted = exchange.head().headers().getAll("Accept-Encoding");
+        boolean gzips = GZIP.matcher(String.join(",", accepted)).find();
+        latest = latest.thenApplyAsync(done -> gzips ? gzip(metrics.scrape()) : metrics.scrape(), loop::offload)
+                .handleAsync(
+                        (page, failure) -> {
+                            pending--;
+                            if (failure == null) {
+                                send(exchange, page, gzips);
+                            } else {
+                                LOG.warn("cannot write the metrics", failure);
+                                fail(exchange, INTERNAL_ERROR, "cannot write the metrics\n");
+                            }
+                            return null;
+                        },
+                        loop.inbox()::execute);
     }
 
-    private void fail(HttpServerRequest request, int status, String text) {
+    private void fail(HttpExchange exchange, int status, String text) {
         metrics.onFailedScrape(status);
-        HttpPages.text(request, status, text);
+        HttpPages.text(exchange, status, text);
     }
 
-    private static void send(HttpServerRequest request, byte[] page, boolean isGzipped) {
-        HttpServerResponse response = request.response();
+    private static void send(HttpExchange exchange, byte[] page, boolean isGzipped) {
         if (isGzipped) {
-            response.putHeader("Content-Encoding", "gzip");
+            exchange.setHeader("Content-Encoding", "gzip");
         }
-        response.putHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
-        HttpPages.end(request, Buffer.buffer(page));
+        exchange.setHeader("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
+                .respond(HttpPages.OK, page);
     }
 
-    private static byte[] gzip(byte[] page) throws IOException {
+    private static byte[] gzip(byte[] page) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
             out.write(page);
+        } catch (IOException e) {
+            throw new UncheckedIOException("an array has no I/O", e);
         }
         return bytes.toByteArray();
     }

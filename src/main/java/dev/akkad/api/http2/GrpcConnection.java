@@ -7,6 +7,8 @@ import dev.akkad.api.call.GracefulClose;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.Remote;
+import dev.akkad.net.http.Connections;
+import dev.akkad.net.http.Http2Codec;
 import dev.akkad.tls.TlsContext;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -15,7 +17,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
-import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
@@ -24,16 +25,14 @@ import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.ssl.SslHandler;
-import java.util.ArrayDeque;
-import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the gRPC streams of one HTTP/2 connection from the codec before Vert.x makes requests of them; other streams go
- * on to Vert.x.
+ * Takes the gRPC streams of one HTTP/2 connection from the codec before they become plain HTTP exchanges, as the other
+ * streams do.
  *
- * <p>Our own code because it is the hot path (24 µs of processor time per put instead of 39): there are no per-stream
+ * <p>This is the hot path: there are no per-stream
  * queues, and unary responses that finish in the same turn of the loop are written as one buffer. The codec still
  * tracks stream states, windows and limits.
  *
@@ -53,7 +52,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
 
     private final Loop loop;
     private final Consumer<GrpcExchange> router;
-    private final Http2ConnectionHandler handler;
+    private final Http2Codec handler;
     private final ChannelHandlerContext context;
     private final Http2Connection.PropertyKey exchangeKey;
     private final PingGuard pings;
@@ -61,7 +60,6 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     private final IdlePing idlePing;
     private final GracefulClose closing;
     private final AnswerBuffer answers;
-    private final Queue<GrpcExchange> blocked = new ArrayDeque<>();
     private final @Nullable String peerCommonName;
     private final Remote remote;
     private final @Nullable ClientConnection client;
@@ -69,23 +67,17 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     /** The calls that were refused at their headers since the socket last had room. */
     private int unsentRefusals;
 
-    private boolean isAdmitted;
     private boolean isFlushDue;
     private boolean isClosing;
     /** The last stream id in the GOAWAY of {@link #closeForTooManyPings}, which the codec does not know of. */
     private int lastAcceptedStream = Integer.MAX_VALUE;
 
-    private GrpcConnection(
-            Loop loop,
-            Consumer<GrpcExchange> router,
-            Http2ConnectionHandler handler,
-            ChannelHandlerContext context,
-            ListenAddress listen) {
+    private GrpcConnection(Loop loop, Consumer<GrpcExchange> router, Http2Codec handler, ListenAddress listen) {
         super(handler.decoder().frameListener());
         this.loop = loop;
         this.router = router;
         this.handler = handler;
-        this.context = context;
+        this.context = handler.context();
         this.exchangeKey = handler.connection().newKey();
         this.pings = new PingGuard(loop.settings().limits().pingIntervalMin().toNanos());
         this.answers = new AnswerBuffer(context);
@@ -95,9 +87,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         this.peerCommonName = ssl == null || !listen.namesUsers()
                 ? null
                 : TlsContext.commonName(ssl.engine().getSession());
-        this.remote = Remote.of(
-                context.channel().remoteAddress(),
-                ssl == null ? null : ssl.engine().getSession());
+        this.remote = Remote.of(context.channel());
         this.client = ClientConnection.of(context.channel());
         this.idlePing = new IdlePing(loop, new Line());
         this.closing = new GracefulClose(loop, new ShutdownFrames());
@@ -109,23 +99,13 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
      * @param router receives each call
      * @param listen the address that accepted the connection
      */
-    public static void install(
-            Loop loop,
-            Consumer<GrpcExchange> router,
-            Http2ConnectionHandler handler,
-            ChannelHandlerContext context,
-            ListenAddress listen) {
-        GrpcConnection connection = new GrpcConnection(loop, router, handler, context, listen);
-        // By default, the input of sixteen reads is kept, which is up to 2 MiB of direct memory for each connection.
-        handler.setDiscardAfterReads(1);
+    public static void install(Loop loop, Consumer<GrpcExchange> router, Http2Codec handler, ListenAddress listen) {
+        GrpcConnection connection = new GrpcConnection(loop, router, handler, listen);
+        ChannelHandlerContext context = handler.context();
         handler.decoder().frameListener(connection);
-        handler.encoder().lifecycleManager(new FailedWrites(handler));
-        EmptyFrames.install(handler.decoder());
         handler.connection().addListener(connection.new StreamEnds());
         context.pipeline().addAfter(context.name(), null, connection.new SocketEvents());
         context.pipeline().addBefore(context.name(), null, new DelayedPingAck());
-        context.pipeline()
-                .addBefore(context.name(), null, new Farewell(handler.connection(), () -> connection.isClosing));
         context.pipeline().addBefore(context.name(), null, connection.closing);
         loop.drain().onConnected(connection.closing);
         connection.idlePing.start();
@@ -150,14 +130,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         return client;
     }
 
-    private void admit() {
-        if (!isAdmitted) {
-            isAdmitted = true;
-            ConnectionLimiter.admit(context.pipeline());
-        }
-    }
-
-    Http2ConnectionHandler handler() {
+    Http2Codec handler() {
         return handler;
     }
 
@@ -192,9 +165,8 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         }
     }
 
-    /** @return false if Vert.x should handle the stream */
+    /** @return false if the stream is plain HTTP */
     private boolean onHeaders(int streamId, Http2Headers headers, boolean endOfStream) {
-        admit();
         Http2Stream stream = handler.connection().stream(streamId);
         GrpcExchange exchange = stream == null ? null : stream.getProperty(exchangeKey);
         if (exchange == null) {
@@ -227,9 +199,8 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         context.channel().flush();
         if (context.channel().isWritable()) {
             unsentRefusals = 0;
-        } else if (unsentRefusals > UNSENT_REFUSALS_MAX && client != null) {
-            isClosing = true;
-            client.closeAtOnce();
+        } else if (unsentRefusals > UNSENT_REFUSALS_MAX) {
+            Connections.closeAtOnce(context.channel());
         }
     }
 
@@ -279,7 +250,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         if (exchange == null) {
             return super.onDataRead(ctx, streamId, data, padding, endOfStream);
         }
-        int consumed = exchange.onData(data);
+        int consumed = data.isReadable() ? exchange.onData(data) : 0; // no window bounds empty frames
         if (endOfStream) {
             exchange.onEnd();
         }
@@ -289,11 +260,9 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     @Override
     public void onSettingsRead(ChannelHandlerContext ctx, Http2Settings settings) throws Http2Exception {
         super.onSettingsRead(ctx, settings);
-        admit();
         if (settings.headerTableSize() != null) {
             answers.onHeaderTableChanged();
         }
-        unblock();
     }
 
     @Override
@@ -305,10 +274,6 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         if (exchange != null) {
             exchange.onWindowUpdate(windowSizeIncrement);
         }
-        if (!blocked.isEmpty()) {
-            flushSoon(); // a stream may have room only once its queue is sent, and no further update may follow
-        }
-        unblock();
     }
 
     /** Whether any stream has data waiting for the client's window, as a large message does. */
@@ -364,33 +329,6 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
     }
 
     // Outbound
-
-    /**
-     * Netty counts what is queued for any stream against the connection's window, so one stream that the client does
-     * not read would stop all others. A stream with nothing queued therefore only needs both windows open.
-     */
-    boolean isWritable(Http2Stream stream) {
-        Http2RemoteFlowController windows = handler.encoder().flowController();
-        return windows.isWritable(stream)
-                || !windows.hasFlowControlled(stream)
-                        && windows.windowSize(stream) > 0
-                        && windows.windowSize(handler.connection().connectionStream()) > 0
-                        && context.channel().isWritable();
-    }
-
-    /** Calls {@link GrpcExchange#onRoom} when the stream or the socket may be writable again. */
-    void awaitRoom(GrpcExchange exchange) {
-        blocked.add(exchange);
-    }
-
-    private void unblock() {
-        for (int i = blocked.size(); i > 0; i--) {
-            GrpcExchange exchange = blocked.remove();
-            if (!exchange.onRoom()) {
-                blocked.add(exchange);
-            }
-        }
-    }
 
     /**
      * Fast path: writes a complete unary response, if the windows and the stream's state allow it.
@@ -483,7 +421,6 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         isFlushDue = false;
         answers.write();
         context.channel().flush();
-        unblock(); // a stream's queue may be empty now
     }
 
     /** Call before the codec writes: buffered frames go first, because they may belong to the same stream. */
@@ -532,8 +469,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
 
         @Override
         public void close() {
-            isClosing = true; // the client is unreachable, so no GOAWAY
-            GrpcConnection.this.close();
+            GrpcConnection.this.close(); // the client is unreachable, so no GOAWAY
         }
     }
 
@@ -555,7 +491,6 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         public void channelWritabilityChanged(ChannelHandlerContext ctx) throws Exception {
             if (ctx.channel().isWritable()) {
                 unsentRefusals = 0;
-                unblock();
             }
             super.channelWritabilityChanged(ctx);
         }
@@ -575,7 +510,6 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         public void channelInactive(ChannelHandlerContext ctx) throws Exception {
             loop.clock().onTurnEnd();
             idlePing.stop();
-            blocked.clear();
             answers.release();
             super.channelInactive(ctx);
         }

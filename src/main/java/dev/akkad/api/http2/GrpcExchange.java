@@ -11,6 +11,7 @@ import dev.akkad.api.call.Remote;
 import dev.akkad.api.call.Transport;
 import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.Response;
+import dev.akkad.net.http.RoomQueue;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
 import dev.akkad.wire.Origin;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>While paused, it buffers input and returns no window to the client, so it holds at most one window.
  */
-final class GrpcExchange implements Transport {
+final class GrpcExchange implements Transport, RoomQueue.Waiter {
     private static final AsciiString CONTENT_TYPE = AsciiString.cached("content-type");
     private static final AsciiString APPLICATION_GRPC = AsciiString.cached("application/grpc");
     private static final AsciiString GRPC_STATUS = AsciiString.cached("grpc-status");
@@ -203,12 +204,8 @@ final class GrpcExchange implements Transport {
         }
     }
 
-    /**
-     * Runs the waiting task if the stream is writable.
-     *
-     * @return false if the exchange must keep waiting
-     */
-    boolean onRoom() {
+    @Override
+    public boolean offerRoom() {
         Runnable waiting = onRoom;
         if (waiting == null) {
             return true;
@@ -266,13 +263,13 @@ final class GrpcExchange implements Transport {
     /** Whether both the stream's window and the socket have room. */
     @Override
     public boolean isWritable() {
-        return !isGone() && connection.isWritable(stream);
+        return !isGone() && connection.handler().isWritable(stream);
     }
 
     @Override
     public void onRoom(Runnable task) {
         if (onRoom == null) {
-            connection.awaitRoom(this);
+            connection.handler().awaitRoom(this);
         }
         onRoom = task;
     }
@@ -377,7 +374,7 @@ final class GrpcExchange implements Transport {
 
     /**
      * A real promise for each frame. Writes that wait for the window fail when the client cancels the call; a void
-     * promise would turn that into a channel exception, and Vert.x would close the whole connection.
+     * promise would turn that into a channel exception, which would close the whole connection.
      */
     private ChannelPromise promise() {
         return connection.context().newPromise();
@@ -392,10 +389,7 @@ final class GrpcExchange implements Transport {
         }
     }
 
-    /**
-     * Whether nothing more can be sent. The socket closes before its streams do; a write in between would be a
-     * connection error, which Vert.x cannot handle while streams that it did not create are open.
-     */
+    /** Whether nothing more can be sent. The socket closes before its streams do. */
     private boolean isGone() {
         return isClosed || !connection.context().channel().isActive();
     }

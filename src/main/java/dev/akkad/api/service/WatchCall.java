@@ -2,6 +2,7 @@ package dev.akkad.api.service;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.akkad.api.call.DelayedWatches;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.api.call.GrpcStream;
 import dev.akkad.api.limit.Demand;
@@ -35,6 +36,9 @@ public final class WatchCall implements GrpcStream, WatchListener {
     /** A refusal takes memory until it is sent, and there is none, so the stream reads no more while so many wait. */
     private static final int REFUSING_MAX = 256;
 
+    /** A watch that waits for a crowd is in no budget, so one with a longer range starts at once. */
+    private static final int DELAYED_KEY_BYTES_MAX = 1 << 10;
+
     private static final long LIMIT_RETRY_MILLIS = 10;
 
     /** After half a minute the stream fails, so that its other watchers learn that they hear nothing. */
@@ -52,7 +56,6 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private final GrpcCall call;
-    private final WatchStream session;
     private final OpenWatches watches;
     private final WatchSendMeter meter;
     private final WatchMemory.Share memory;
@@ -60,6 +63,13 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private final String client;
     private final boolean wantsBatches;
     private final WatchPace pace = new WatchPace();
+    private final long openedNanos;
+
+    /** In a crowd, it is opened only when the first request is processed. */
+    private @Nullable WatchStream session;
+
+    /** The stream's latest request, while that is a watch that waits for a crowd to pass. */
+    private DelayedWatches.@Nullable Delay delayed;
 
     /** Of the response that is being sent, if that is read in parts. */
     private @Nullable LargeRevisionSender large;
@@ -78,6 +88,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     public WatchCall(GrpcCall call) {
         this.call = call;
+        this.openedNanos = call.loop().nanos();
         String name = call.record().client();
         String remote = call.record().remote();
         this.client = remote.contains(name) ? remote : name + " at " + remote;
@@ -86,22 +97,59 @@ public final class WatchCall implements GrpcStream, WatchListener {
         this.watches = new OpenWatches(call, memory);
         this.wantsBatches = "true".equals(call.header("akkad-watch-batches"));
         this.meter = new WatchSendMeter(call.loop().member().meters().watches());
-        this.session = call.member().openWatch(this);
-        session.request(CREDIT);
+        if (!call.loop().delayedWatches().areDelayed()) {
+            var unused = session();
+        }
+    }
+
+    private WatchStream session() {
+        WatchStream open = session;
+        if (open == null) {
+            open = call.member().openWatch(this);
+            session = open;
+            open.request(CREDIT);
+        }
+        return open;
     }
 
     @Override
     public void onMessage(byte[] message) throws InvalidProtocolBufferException {
         WatchRequest request = WatchRequest.parseFrom(message);
+        startDelayed();
+        if (call.isEnded()) {
+            return;
+        }
         switch (request.getRequestUnionCase()) {
-            case CREATE_REQUEST -> open(create(request.getCreateRequest()));
+            case CREATE_REQUEST -> openOrDelay(create(request.getCreateRequest()));
             case CANCEL_REQUEST -> cancel(request.getCancelRequest().getWatchId());
             case PROGRESS_REQUEST -> progress();
             case REQUESTUNION_NOT_SET -> {}
         }
     }
 
+    /** A watch without a start revision never waits, because it begins at the revision of its arrival. */
+    private void openOrDelay(WatchStream.Create create) {
+        int keyBytes = create.range().key().length() + create.range().end().length();
+        if (create.startRevision() > 0 && keyBytes <= DELAYED_KEY_BYTES_MAX) {
+            delayed = call.loop()
+                    .delayedWatches()
+                    .delay(openedNanos, () -> open(create))
+                    .orElse(null);
+        }
+        if (delayed == null) {
+            open(create);
+        }
+    }
+
+    /** Requests are processed in order. */
+    private void startDelayed() {
+        if (delayed != null) {
+            delayed.startNow();
+        }
+    }
+
     private void open(WatchStream.Create create) {
+        delayed = null;
         call.record().trace().onWatch(create);
         boolean hasRoom = memory.hasRoomForWatcher();
         // Clients give up a watch that is refused, but try a stream again.
@@ -111,9 +159,9 @@ public final class WatchCall implements GrpcStream, WatchListener {
         }
         String refusal = watches.admit(create.range(), hasRoom);
         if (refusal == null) {
-            session.create(create);
+            session().create(create);
         } else {
-            session.refuse(create, refusal);
+            session().refuse(create, refusal);
         }
         if (!isInputPaused && watches.refusing() >= REFUSING_MAX) {
             isInputPaused = true;
@@ -124,12 +172,12 @@ public final class WatchCall implements GrpcStream, WatchListener {
     private void cancel(long watchId) {
         watches.onCancelAsked(watchId);
         memory.countRequest(1);
-        session.cancel(watchId);
+        session().cancel(watchId);
     }
 
     private void progress() {
         memory.countRequest(1);
-        session.progress();
+        session().progress();
     }
 
     /** An empty key means the first key there is. */
@@ -282,7 +330,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
         } else {
             int returned = heldCredit;
             heldCredit = 0;
-            session.request(returned);
+            session().request(returned);
         }
     }
 
@@ -307,6 +355,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
     /** A client that has half-closed its stream still receives events. */
     @Override
     public void onHalfClose() {
+        startDelayed();
         isHalfClosed = true;
         endIfDead();
     }
@@ -320,7 +369,12 @@ public final class WatchCall implements GrpcStream, WatchListener {
 
     @Override
     public void onEnd() {
-        session.close();
+        if (delayed != null) {
+            delayed.cancel();
+        }
+        if (session != null) {
+            session.close();
+        }
         watches.close();
         backlog.close();
         memory.close();

@@ -1,16 +1,12 @@
 package dev.akkad.cli.daemon;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import dev.akkad.cli.parser.Failure;
 import dev.akkad.input.FileText;
+import dev.akkad.net.http.SimpleServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,12 +14,11 @@ import java.util.regex.Pattern;
 /** Serves {@code /metrics} and {@code /health}. */
 public final class MetricsPort implements AutoCloseable {
     private static final Pattern URL = Pattern.compile("http://([^/@]+):(\\d{1,5})/?");
-    private static final int THREADS = 4;
     private static final int OK = 200;
+    private static final int NOT_FOUND = 404;
     private static final int UNAVAILABLE = 503;
 
-    private final HttpServer server;
-    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    private final SimpleServer server;
 
     public MetricsPort(String url, Supplier<String> metrics) throws Failure {
         this(url, metrics, Optional::empty);
@@ -35,33 +30,33 @@ public final class MetricsPort implements AutoCloseable {
         if (!parts.matches()) {
             throw Failure.arguments("--listen-metrics-url must be http://HOST:PORT");
         }
-        System.setProperty("sun.net.httpserver.maxReqTime", "10"); // seconds; or a silent client would keep a thread
         try {
-            server = HttpServer.create(new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2))), 0);
+            InetSocketAddress address = new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2)));
+            server = new SimpleServer("akkad-metrics", address, request -> serve(request, metrics, trouble));
         } catch (IOException | IllegalArgumentException e) {
             throw new Failure(Failure.ERROR, "cannot listen on " + url + ": " + FileText.of(e));
         }
-        server.createContext("/metrics", exchange -> respond(exchange, OK, metrics.get()));
-        server.createContext("/health", exchange -> {
-            Optional<String> reason = trouble.get();
-            respond(exchange, reason.isEmpty() ? OK : UNAVAILABLE, reason.orElse("ok") + "\n");
-        });
-        server.setExecutor(threads);
-        server.start();
     }
 
-    private static void respond(HttpExchange exchange, int status, String text) throws IOException {
-        try (exchange) {
-            byte[] page = text.getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
-            exchange.sendResponseHeaders(status, page.length);
-            exchange.getResponseBody().write(page);
+    private static void serve(
+            SimpleServer.Request request, Supplier<String> metrics, Supplier<Optional<String>> trouble) {
+        String path = request.head().path();
+        if (path.startsWith("/metrics")) {
+            respond(request, OK, metrics.get());
+        } else if (path.startsWith("/health")) {
+            Optional<String> reason = trouble.get();
+            respond(request, reason.isEmpty() ? OK : UNAVAILABLE, reason.orElse("ok") + "\n");
+        } else {
+            respond(request, NOT_FOUND, "404 page not found\n");
         }
+    }
+
+    private static void respond(SimpleServer.Request request, int status, String text) {
+        var unused = request.respond(status, "text/plain; version=0.0.4; charset=utf-8", text);
     }
 
     @Override
     public void close() {
-        server.stop(0);
-        threads.shutdownNow();
+        server.close();
     }
 }

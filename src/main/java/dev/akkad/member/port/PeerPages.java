@@ -7,6 +7,9 @@ import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.join.JoinHandler;
 import dev.akkad.member.join.JoinRequest;
 import dev.akkad.member.remote.PeerUrls;
+import dev.akkad.net.http.HeadObserver;
+import dev.akkad.net.http.HttpLimits;
+import dev.akkad.net.http.RequestDecoder;
 import dev.akkad.tls.Origins;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -19,8 +22,8 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslHandler;
@@ -38,6 +41,9 @@ final class PeerPages {
     static final String UPTIME = "X-Akkad-Uptime-Nanos";
     /** The {@code Server} header, without which a member could try to join a cluster of etcd. */
     static final String SERVER = "akkad";
+
+    /** An unidentified connection may hold little. */
+    private static final HttpLimits LIMITS = HttpLimits.OF_PAGES.withLineBytes(4 << 10);
 
     private final PortContext port;
     private final long openedNanos;
@@ -66,7 +72,9 @@ final class PeerPages {
 
     /** For one connection, which stays within the limits of an unidentified one. */
     ChannelHandler[] handlers() {
-        return new ChannelHandler[] {new HttpServerCodec(), new Exchange()};
+        return new ChannelHandler[] {
+            new RequestDecoder(LIMITS, HeadObserver.NONE), new HttpResponseEncoder(), new Exchange()
+        };
     }
 
     private FullHttpResponse answer(HttpRequest request) {
@@ -144,7 +152,12 @@ final class PeerPages {
                         () -> JoinJson.request(request.headers().get(JoinJson.HEADER, "")),
                         join -> respond(channel, join));
             } else {
-                send(channel, () -> answer(request));
+                send(channel, () -> {
+                    FullHttpResponse response = answer(request);
+                    return request.method().equals(HttpMethod.HEAD)
+                            ? response.replace(Unpooled.EMPTY_BUFFER)
+                            : response;
+                });
             }
         }
 

@@ -20,6 +20,7 @@ import dev.akkad.member.remote.RemoteConfig;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.member.system.SpareThreads;
 import dev.akkad.member.system.SystemClock;
+import dev.akkad.net.TcpKeepAlive;
 import dev.akkad.tls.TlsContext;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -140,12 +141,13 @@ public final class PeerPort implements AutoCloseable {
         TlsContext tls =
                 PeerUrls.isTls(url) ? Objects.requireNonNull(context.settings().tls(), url) : null;
         SocketAddress address = Sockets.lookUp(url).get(0);
-        ChannelFuture bound = Sockets.server(context.loop(), address)
+        ChannelFuture bound = Sockets.server(context.loop(), context.loop(), address)
                 .option(ChannelOption.AUTO_READ, false)
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        context.channels().add(channel);
+                        // An acceptor never writes first, and would not notice that the dialler's machine is gone.
+                        context.channels().add(TcpKeepAlive.enable(channel));
                         channel.pipeline()
                                 .addLast(new FirstBytes(context, tls, pages, transport, limits, PeerPort.this::artery));
                         limits.accepted(channel);

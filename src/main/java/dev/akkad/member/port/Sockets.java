@@ -1,10 +1,14 @@
 package dev.akkad.member.port;
 
 import dev.akkad.member.remote.PeerUrls;
+import dev.akkad.net.TcpKeepAlive;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
@@ -13,34 +17,52 @@ import io.netty.channel.epoll.EpollServerDomainSocketChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.channel.unix.UnixChannelOption;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.StandardSocketOptions;
 import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 
-/** Netty's channels for a peer URL: native where the client port's are, so that both warm up the same code. */
+/** Netty's channels for the client port and the peer port: native where the library loads, and otherwise NIO. */
 public final class Sockets {
-    private static final boolean IS_NATIVE = Epoll.isAvailable();
+    private static final boolean IS_NATIVE = isEpollAvailable();
 
     private Sockets() {}
 
-    static IoHandlerFactory handlers() {
+    private static boolean isEpollAvailable() {
+        try {
+            return Epoll.isAvailable();
+        } catch (NoClassDefFoundError absent) {
+            return false; // akkad-embed brings no native code
+        }
+    }
+
+    public static IoHandlerFactory handlers() {
         return IS_NATIVE ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+    }
+
+    public static SocketAddress unix(String path) {
+        return IS_NATIVE ? new DomainSocketAddress(path) : UnixDomainSocketAddress.of(path);
+    }
+
+    public static ChannelOption<Boolean> reusePort() {
+        return IS_NATIVE ? UnixChannelOption.SO_REUSEPORT : NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT);
     }
 
     /** Blocks while a name is looked up. */
     public static List<SocketAddress> lookUp(String url) throws UnknownHostException {
         if (PeerUrls.isUnix(url)) {
-            String path = PeerUrls.path(url);
-            return List.of(IS_NATIVE ? new DomainSocketAddress(path) : UnixDomainSocketAddress.of(path));
+            return List.of(unix(PeerUrls.path(url)));
         }
         String address = PeerUrls.path(url);
         int colon = address.lastIndexOf(':');
@@ -53,22 +75,22 @@ public final class Sockets {
     public static Bootstrap client(EventLoop loop, SocketAddress target) {
         Bootstrap bootstrap = new Bootstrap().group(loop).disableResolver();
         if (target instanceof InetSocketAddress) {
+            ChannelFactory<Channel> sockets = IS_NATIVE ? EpollSocketChannel::new : NioSocketChannel::new;
             return bootstrap
-                    .channelFactory(IS_NATIVE ? EpollSocketChannel::new : NioSocketChannel::new)
+                    .channelFactory((ChannelFactory<Channel>) () -> TcpKeepAlive.enable(sockets.newChannel()))
                     .option(ChannelOption.TCP_NODELAY, true);
         }
         return bootstrap.channelFactory(IS_NATIVE ? EpollDomainSocketChannel::new : NioDomainSocketChannel::new);
     }
 
-    static ServerBootstrap server(EventLoop loop, SocketAddress address) {
-        ServerBootstrap bootstrap = new ServerBootstrap().group(loop, loop);
+    /** The caller enables {@link TcpKeepAlive} for each connection. */
+    public static ServerBootstrap server(EventLoopGroup acceptor, EventLoopGroup loops, SocketAddress address) {
+        ServerBootstrap bootstrap = new ServerBootstrap().group(acceptor, loops);
         if (address instanceof InetSocketAddress) {
             return bootstrap
                     .channelFactory(IS_NATIVE ? EpollServerSocketChannel::new : NioServerSocketChannel::new)
                     .option(ChannelOption.SO_REUSEADDR, true)
-                    .childOption(ChannelOption.TCP_NODELAY, true)
-                    // An acceptor never writes first, and would not notice that the dialler's machine is gone.
-                    .childOption(ChannelOption.SO_KEEPALIVE, true);
+                    .childOption(ChannelOption.TCP_NODELAY, true);
         }
         return bootstrap.channelFactory(
                 IS_NATIVE ? EpollServerDomainSocketChannel::new : NioServerDomainSocketChannel::new);

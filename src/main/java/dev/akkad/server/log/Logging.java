@@ -25,7 +25,7 @@ import org.slf4j.event.KeyValuePair;
 /** Configures Logback in code, because parsing an XML file would slow startup. */
 public final class Logging {
     /** Libraries that are too talkative at info. */
-    private static final List<String> QUIET = List.of("akka", "io.netty", "io.vertx", "org.iq80");
+    private static final List<String> QUIET = List.of("akka", "io.netty", "org.iq80");
 
     /** Warns on every attempt to reach an unreachable peer; the member already logs that once. */
     private static final String PER_CONNECTION = "akka.stream.Materializer";

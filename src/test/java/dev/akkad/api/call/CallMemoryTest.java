@@ -234,7 +234,7 @@ final class CallMemoryTest {
     }
 
     /** A client that reads only errors. */
-    private static final class TestTransport implements Transport {
+    static final class TestTransport implements Transport {
         private final EmbeddedChannel channel;
         private @Nullable Receiver receiver;
         private @Nullable GrpcError error;

@@ -9,7 +9,6 @@ import dev.akkad.api.RawHttp2;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Reply;
-import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -18,6 +17,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -75,7 +75,7 @@ final class GracefulCloseTest {
             put(client, 1);
             Reply<Outcome> first = asked();
 
-            Future<Void> drained = fixture.port.drain(ENOUGH_MILLIS);
+            CompletableFuture<Void> drained = fixture.port.drain(ENOUGH_MILLIS);
 
             // The first GOAWAY names no call; calls that cross it are still served.
             assertThat(next(client, RawHttp2.GO_AWAY).number(0)).isEqualTo(Integer.MAX_VALUE);
@@ -84,7 +84,7 @@ final class GracefulCloseTest {
             Reply<Outcome> second = asked();
             client.send(RawHttp2.PING, RawHttp2.ACK, 0, ping.payload().toByteArray());
             assertThat(next(client, RawHttp2.GO_AWAY).number(0)).isEqualTo(3);
-            assertThat(drained.isComplete()).isFalse();
+            assertThat(drained.isDone()).isFalse();
 
             answer(first);
             awaitAnswer(client, 1);
@@ -121,7 +121,7 @@ final class GracefulCloseTest {
             client.call(1, WATCH);
             assertThat(fixture.member.watches.poll(20, TimeUnit.SECONDS)).isNotNull();
 
-            Future<Void> drained = fixture.port.drain(ENOUGH_MILLIS);
+            CompletableFuture<Void> drained = fixture.port.drain(ENOUGH_MILLIS);
 
             RawHttp2.Frame ping = next(client, RawHttp2.PING);
             client.send(RawHttp2.PING, RawHttp2.ACK, 0, ping.payload().toByteArray());

@@ -2,10 +2,9 @@ package dev.akkad.api.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.api.ClientPort;
 import dev.akkad.api.PortFixture;
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
+import dev.akkad.api.port.PortLoop;
+import dev.akkad.api.port.PortThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -15,20 +14,20 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 final class InboxTest {
-    private final Vertx vertx = ClientPort.vertx(1);
-    private final Context context = vertx.getOrCreateContext();
-    private final Inbox inbox = new Inbox(new VertxLoop(context));
+    private final PortThreads threads = new PortThreads("test", 1);
+    private final PortLoop loop = threads.firstLoop();
+    private final Inbox inbox = new Inbox(loop);
     private final CountDownLatch ran = new CountDownLatch(1);
 
     @AfterEach
     void close() {
-        PortFixture.await(vertx.close());
+        PortFixture.await(threads.close());
     }
 
     @Test
     void aTaskThatFailsDoesNotHoldUpThoseBehindIt() throws InterruptedException {
         CountDownLatch ready = new CountDownLatch(1);
-        context.runOnContext(nothing -> await(ready)); // so that both tasks are drained together
+        loop.execute(() -> await(ready)); // so that both tasks are drained together
         inbox.execute(() -> {
             throw new IllegalStateException("on purpose");
         });

@@ -2,13 +2,10 @@ package dev.akkad.api.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.api.ClientPort;
 import dev.akkad.api.PortFixture;
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
-import io.vertx.core.internal.ContextInternal;
+import dev.akkad.api.port.PortLoop;
+import dev.akkad.api.port.PortThreads;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,18 +15,18 @@ import org.junit.jupiter.api.Timeout;
 final class PieceQueueTest {
     private static final long PIECE_NANOS = PieceQueue.SHARE_NANOS_MAX / 4;
 
-    private final Vertx vertx = ClientPort.vertx(1);
-    private final Context context = vertx.getOrCreateContext();
-    private final Inbox inbox = new Inbox(new VertxLoop(context));
+    private final PortThreads threads = new PortThreads("test", 1);
+    private final PortLoop loop = threads.firstLoop();
+    private final Inbox inbox = new Inbox(loop);
     private final StringBuilder trace = new StringBuilder();
     private final CompletableFuture<String> done = new CompletableFuture<>();
     private long nanos;
     private int piecesLeft;
-    private final PieceQueue queue = new PieceQueue(new VertxLoop(context), inbox, () -> nanos);
+    private final PieceQueue queue = new PieceQueue(loop, inbox, () -> nanos);
 
     @AfterEach
     void close() {
-        PortFixture.await(vertx.close());
+        PortFixture.await(threads.close());
     }
 
     @Test
@@ -81,9 +78,7 @@ final class PieceQueueTest {
         trace.append('.');
         nanos += passNanos;
         if (!done.isDone()) {
-            var unused = ((ContextInternal) context)
-                    .nettyEventLoop()
-                    .schedule(() -> pass(passNanos), 0, TimeUnit.NANOSECONDS);
+            loop.afterReading(() -> pass(passNanos));
         }
     }
 }

@@ -1,14 +1,13 @@
 package dev.akkad.it.cluster;
 
 import akka.actor.typed.ActorSystem;
+import dev.akkad.api.port.PortThreads;
 import dev.akkad.member.node.DiskPorts;
 import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.node.Remoting;
 import dev.akkad.member.port.PeerPort;
 import dev.akkad.server.ActorMember;
 import io.netty.channel.group.ChannelGroup;
-import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -28,21 +27,16 @@ final class ServerParts {
     private static final long STEP_SECONDS_MAX = 60;
 
     private final ActorMember member;
-    private final Vertx vertx;
-    private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    private final PortThreads threads;
 
     ServerParts(ActorMember member) {
         this.member = member;
-        this.vertx = field(member, Vertx.class);
-        var unused = ((VertxInternal) vertx)
-                .eventLoopGroup()
-                .terminationFuture()
-                .addListener(ended -> released.complete(true));
+        this.threads = field(member, PortThreads.class);
     }
 
     /** Completes after the last step of an orderly stop, also for a member that has reported its own end before. */
     CompletableFuture<Boolean> released() {
-        return released;
+        return threads.closed().thenApply(closed -> true);
     }
 
     /** Breaks all connections first, so nothing more is said. Nothing is handed over, written or flushed. */
@@ -50,9 +44,7 @@ final class ServerParts {
         PeerPort peerPort = field(member.system(), PeerPort.class);
         Object context = field(peerPort, Class.forName(PeerPort.class.getPackageName() + ".PortContext"));
         boolean unused = field(context, ChannelGroup.class).close().await(STEP_SECONDS_MAX, TimeUnit.SECONDS);
-        for (String deployment : vertx.deploymentIDs()) {
-            await(vertx.undeploy(deployment).otherwiseEmpty().toCompletionStage());
-        }
+        await(threads.close());
         field(member.system(), HostedMember.class).stopServing();
 
         List<Path> partial = partialSnapshots(dataDirectory);
@@ -71,7 +63,6 @@ final class ServerParts {
         }
 
         field(member, Runnable.class).run();
-        await(vertx.close().toCompletionStage());
     }
 
     /** Their receiver deletes them when it stops, which a killed process cannot. */

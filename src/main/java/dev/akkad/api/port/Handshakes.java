@@ -1,0 +1,149 @@
+package dev.akkad.api.port;
+
+import dev.akkad.api.call.EventLoop;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Decides when the TLS handshakes of one event loop begin. If a crowd's handshakes all began at once, they would
+ * advance together and time out together.
+ *
+ * <p>The loop begins a few, and then reads its sockets again. So the handshakes that have begun, and the calls of the
+ * clients that are connected, always come before further ones. A handshake that waits for its client holds no place, so
+ * slow clients delay nobody. The newest hello is first, because its client will wait longest for the result. That also
+ * lets a health check in.
+ */
+final class Handshakes {
+    /** gRPC gives a connection up after 20 s, so the cryptography for an older hello would probably be wasted. */
+    static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(18);
+
+    /** New handshakes get as much time as the loop's other work has just taken, up to this. */
+    static final long SHARE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** No handshake begins while so many wait for a thread that does their cryptography. */
+    static final int TASKS_MAX = 8;
+
+    /** The loop counts as crowded while so many hellos wait, and the oldest has waited so long. */
+    static final int CROWD_HELLOS = 32;
+
+    static final long CROWD_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** It still does for so long afterwards, because the last clients have yet to log in, and others to dial again. */
+    static final long CROWD_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A connection whose whole hello has arrived. */
+    interface Hello {
+        /** @param cryptography runs the long steps of the handshake */
+        void begin(Executor cryptography);
+
+        void close();
+    }
+
+    private record Arrival(long number, long nanos) {}
+
+    private final EventLoop loop;
+    private final int waitingMax;
+    private final Executor pool;
+    private final AtomicInteger tasks = new AtomicInteger();
+    private final Map<Hello, Arrival> arrivals = new LinkedHashMap<>();
+    private final NavigableMap<Long, Hello> byNumber = new TreeMap<>();
+    private long numbers;
+    private boolean isTurnDue;
+    private long pausedNanos;
+    private long crowdedUntilNanos;
+
+    Handshakes(EventLoop loop, int waitingMax, Executor pool) {
+        this.loop = loop;
+        this.waitingMax = waitingMax;
+        this.pool = pool;
+        this.crowdedUntilNanos = loop.nanos();
+    }
+
+    void add(Hello hello) {
+        if (arrivals.size() >= waitingMax) {
+            closeOldest();
+        }
+        arrivals.put(hello, new Arrival(++numbers, loop.nanos()));
+        byNumber.put(numbers, hello);
+        if (!isTurnDue) {
+            isTurnDue = true;
+            awaitTurn();
+        }
+    }
+
+    /** Its client has gone. */
+    void remove(Hello hello) {
+        Arrival arrival = arrivals.remove(hello);
+        if (arrival != null) {
+            byNumber.remove(arrival.number());
+        }
+    }
+
+    boolean isCrowded() {
+        return loop.nanos() - crowdedUntilNanos < 0;
+    }
+
+    private void awaitTurn() {
+        pausedNanos = loop.nanos();
+        if (tasks.get() < TASKS_MAX) {
+            loop.afterReading(this::takeTurn);
+        } else {
+            loop.after(1, this::takeTurn);
+        }
+    }
+
+    private void takeTurn() {
+        long now = loop.nanos();
+        try {
+            while (!arrivals.isEmpty() && now - oldest().nanos() >= STALE_NANOS) {
+                closeOldest();
+            }
+            if (arrivals.size() >= CROWD_HELLOS && now - oldest().nanos() >= CROWD_WAIT_NANOS) {
+                crowdedUntilNanos = now + CROWD_NANOS;
+            }
+            beginUntil(now + Math.min(now - pausedNanos, SHARE_NANOS_MAX));
+        } finally {
+            isTurnDue = !arrivals.isEmpty();
+            if (isTurnDue) {
+                awaitTurn();
+            }
+        }
+    }
+
+    private void beginUntil(long endNanos) {
+        while (!arrivals.isEmpty() && tasks.get() < TASKS_MAX) {
+            Hello newest = byNumber.lastEntry().getValue();
+            remove(newest);
+            newest.begin(this::offload);
+            if (loop.nanos() - endNanos >= 0) {
+                return;
+            }
+        }
+    }
+
+    private Arrival oldest() {
+        return arrivals.values().iterator().next();
+    }
+
+    private void closeOldest() {
+        Hello oldest = byNumber.firstEntry().getValue();
+        remove(oldest);
+        oldest.close();
+    }
+
+    private void offload(Runnable task) {
+        tasks.incrementAndGet();
+        pool.execute(() -> {
+            try {
+                task.run();
+            } finally {
+                tasks.decrementAndGet();
+            }
+        });
+    }
+}

@@ -1,0 +1,12 @@
+package dev.akkad.net.http;
+
+/** Learns when a connection waits for the rest of a request head, so that it can limit that wait. */
+public interface HeadObserver {
+    HeadObserver NONE = new HeadObserver() {};
+
+    /** A read has ended inside a head. */
+    default void onHeadIncomplete() {}
+
+    /** A head has arrived whole. Over HTTP/2, only the client's preface counts as one. */
+    default void onHead() {}
+}

@@ -1,0 +1,148 @@
+package dev.akkad.net.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2EventAdapter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.util.AsciiString;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Makes an exchange of each stream of an HTTP/2 connection, and passes it the stream's frames. */
+final class Http2Requests extends Http2EventAdapter {
+    /** A client that sends so many requests without reading their refusals is cut off. */
+    private static final int UNREAD_REFUSALS_MAX = 32;
+
+    private final Http2Codec codec;
+    private final HeadObserver observer;
+    private final Consumer<HttpExchange> handler;
+    private final Http2Connection.PropertyKey exchangeKey;
+    private int unreadRefusals;
+
+    Http2Requests(Http2Codec codec, HeadObserver observer, Consumer<HttpExchange> handler) {
+        this.codec = codec;
+        this.observer = observer;
+        this.handler = handler;
+        this.exchangeKey = codec.connection().newKey();
+        codec.connection().addListener(this);
+    }
+
+    @Override
+    public void onSettingsRead(ChannelHandlerContext context, Http2Settings settings) {
+        observer.onHead();
+    }
+
+    @Override
+    public void onHeadersRead(
+            ChannelHandlerContext context,
+            int streamId,
+            Http2Headers headers,
+            int dependency,
+            short weight,
+            boolean isExclusive,
+            int padding,
+            boolean isLast) {
+        onHeadersRead(context, streamId, headers, padding, isLast);
+    }
+
+    @Override
+    public void onHeadersRead(
+            ChannelHandlerContext context, int streamId, Http2Headers headers, int padding, boolean isLast) {
+        Http2Stream stream = codec.connection().stream(streamId);
+        if (stream == null) {
+            return;
+        }
+        Http2Exchange exchange = stream.getProperty(exchangeKey);
+        if (exchange == null && isMalformed(headers)) {
+            refuse(stream, Http2Error.PROTOCOL_ERROR);
+            return;
+        }
+        if (exchange == null) {
+            exchange = new Http2Exchange(this, codec, stream, head(headers));
+            stream.setProperty(exchangeKey, exchange);
+            exchange.continueIfExpected();
+            exchange.serve(handler);
+        }
+        if (isLast) {
+            exchange.receiveEnd();
+        }
+    }
+
+    /** See RFC 9113, 8.3.1. */
+    private static boolean isMalformed(Http2Headers headers) {
+        CharSequence host = headers.get(HttpHeaderNames.HOST);
+        CharSequence authority = headers.authority();
+        if (headers.method() == null || (host != null && authority != null && !isSame(host, authority))) {
+            return true;
+        }
+        boolean hasTarget = headers.scheme() != null
+                && headers.path() != null
+                && headers.path().length() > 0;
+        return !hasTarget && !isSame(headers.method(), HttpMethod.CONNECT.asciiName());
+    }
+
+    private static boolean isSame(CharSequence one, CharSequence other) {
+        return AsciiString.contentEqualsIgnoreCase(one, other);
+    }
+
+    private RequestHead head(Http2Headers sent) {
+        HttpHeaders headers =
+                DefaultHttpHeadersFactory.headersFactory().withValidation(false).newHeaders();
+        for (Map.Entry<CharSequence, CharSequence> header : sent) {
+            if (!Http2Headers.PseudoHeaderName.hasPseudoHeaderFormat(header.getKey())) {
+                headers.add(header.getKey(), header.getValue());
+            }
+        }
+        if (sent.authority() != null) {
+            headers.set(HttpHeaderNames.HOST, sent.authority());
+        }
+        return new RequestHead(
+                sent.method().toString(),
+                Objects.toString(sent.path(), ""),
+                headers,
+                codec.context().channel());
+    }
+
+    /** A refused stream stays open until the socket has taken its reset, and is in no budget meanwhile. */
+    void refuse(Http2Stream stream, Http2Error reason) {
+        unreadRefusals = codec.context().channel().isWritable() ? 0 : unreadRefusals + 1;
+        if (unreadRefusals > UNREAD_REFUSALS_MAX) {
+            Connections.closeAtOnce(codec.context().channel());
+        } else {
+            codec.reset(stream, reason);
+        }
+    }
+
+    /** Returns the bytes whose window the client gets back at once. An exchange returns the others as it reads. */
+    @Override
+    public int onDataRead(ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean isLast) {
+        Http2Stream stream = codec.connection().stream(streamId);
+        Http2Exchange exchange = stream == null ? null : stream.getProperty(exchangeKey);
+        if (exchange == null) {
+            return data.readableBytes() + padding;
+        }
+        exchange.receive(data);
+        if (isLast) {
+            exchange.receiveEnd();
+        }
+        return padding;
+    }
+
+    @Override
+    public void onStreamClosed(Http2Stream stream) {
+        @Nullable Http2Exchange exchange = stream.removeProperty(exchangeKey);
+        if (exchange != null) {
+            exchange.onStreamClosed();
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package dev.akkad.net.http;
+
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.ssl.SslHandler;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request without its body.
+ *
+ * @param target as the client has sent it, with its query and escapes
+ * @param headers with {@code Host} over HTTP/2 as well
+ */
+public record RequestHead(String method, String target, HttpHeaders headers, Channel channel) {
+    private static final Pattern AUTHORITY = Pattern.compile("(\\[[^]]*]|[^:\\[\\]]*)(:\\d*)?");
+    private static final String BEFORE_HOST = "://";
+
+    public boolean is(String wantedMethod) {
+        return method.equals(wantedMethod);
+    }
+
+    /** With its escapes. A proxy's client sends the scheme and the host too, which are left out. */
+    public String path() {
+        int query = target.indexOf('?');
+        String path = query < 0 ? target : target.substring(0, query);
+        int scheme = path.startsWith("/") ? -1 : path.indexOf(BEFORE_HOST);
+        if (scheme < 0) {
+            return path;
+        }
+        int slash = path.indexOf('/', scheme + BEFORE_HOST.length());
+        return slash < 0 ? "/" : path.substring(slash);
+    }
+
+    /** With its question mark, or empty. */
+    public String query() {
+        int query = target.indexOf('?');
+        return query < 0 ? "" : target.substring(query);
+    }
+
+    /** @throws IllegalArgumentException if the query has a malformed escape */
+    public List<String> parameters(String name) {
+        return new QueryStringDecoder(target)
+                .parameters().entrySet().stream()
+                        .filter(parameter -> parameter.getKey().equalsIgnoreCase(name))
+                        .flatMap(parameter -> parameter.getValue().stream())
+                        .toList();
+    }
+
+    /** The first of the {@link #parameters}. */
+    public String parameter(String name, String ifAbsent) {
+        return parameters(name).stream().findFirst().orElse(ifAbsent);
+    }
+
+    /** The first value. */
+    public @Nullable String header(String name) {
+        return headers.get(name);
+    }
+
+    /** Without the port, and an IPv6 address in brackets. It is empty if the client has named no valid host. */
+    public String host() {
+        Matcher authority = AUTHORITY.matcher(headers.get(HttpHeaderNames.HOST, ""));
+        return authority.matches() ? authority.group(1) : "";
+    }
+
+    /** Null without TLS. */
+    public @Nullable SSLSession tls() {
+        SslHandler handler = channel.pipeline().get(SslHandler.class);
+        return handler == null ? null : handler.engine().getSession();
+    }
+
+    /** The length of the target and the headers. */
+    public int length() {
+        int length = target.length();
+        for (Iterator<Map.Entry<CharSequence, CharSequence>> all = headers.iteratorCharSequence(); all.hasNext(); ) {
+            Map.Entry<CharSequence, CharSequence> header = all.next();
+            length += header.getKey().length() + header.getValue().length();
+        }
+        return length;
+    }
+}
