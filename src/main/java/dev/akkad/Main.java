@@ -16,7 +16,6 @@ import dev.akkad.server.HeapSizing;
 import dev.akkad.server.Launcher;
 import dev.akkad.server.Stopper;
 import dev.akkad.server.log.LogProvider;
-import dev.akkad.startup.member.Preload;
 import dev.akkad.startup.member.TrainingRun;
 import dev.akkad.tls.TlsContext;
 import java.io.PrintWriter;
@@ -49,7 +48,6 @@ public final class Main {
             System.exit(HelpProgram.run(List.of("help", "local")));
         }
         Stopper stopper = Stopper.install();
-        Preload.start();
         Hangup hangup = new Hangup();
         if (!program.equals("local")) { // which ends with its terminal
             hangup.install();

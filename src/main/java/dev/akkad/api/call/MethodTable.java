@@ -60,9 +60,6 @@ public final class MethodTable {
         check(remaining.isEmpty(), "handlers without a method: %s", remaining.keySet());
     }
 
-    /** Builds protobuf's descriptors, unless that is done. */
-    public static void load() {}
-
     private void add(Metrics metrics, MethodDescriptor method, @Nullable Declared declared) {
         GrpcMethod.Handler handler = declared == null ? null : declared.handler();
         String service = method.getService().getFullName();

@@ -27,9 +27,6 @@ public final class SystemConfig {
         return OVERRIDES.withFallback(ConfigFactory.systemProperties()).withFallback(defaults.load());
     }
 
-    /** Loads the files of {@link #local}, unless that is done. */
-    public static void load() {}
-
     /** For a system with remoting. */
     public static Config with(Map<String, ?> overrides) {
         return ConfigFactory.parseMap(overrides).withFallback(Remote.CONFIG);

@@ -22,8 +22,8 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Applies {@link PlainLambdas}, {@link PlainRecords}, {@link BareScala} and {@link BareConfig} to jars, in place, and
- * adds the parsed {@link ConfigFiles} to akkad's own. The same jars give the same bytes.
+ * Applies {@link PlainLambdas} and {@link BareScala} to jars, in place, and adds the parsed {@link ConfigFiles}
+ * to akkad's own. The same jars give the same bytes.
  */
 public final class JarRewriter {
     /**
@@ -31,7 +31,7 @@ public final class JarRewriter {
      * change whenever the rewriting of a library does.
      */
     static final String NOTICE =
-            "Modified for akkad: lambdas are not serializable, metadata and comments are removed. See akkad's NOTICE.";
+            "Modified for akkad: lambdas are not serializable, and metadata is removed. See akkad's NOTICE.";
 
     private JarRewriter() {}
 
@@ -94,9 +94,7 @@ public final class JarRewriter {
         try (InputStream content = in.getInputStream(entry)) {
             byte[] bytes = content.readAllBytes();
             if (entry.getName().endsWith(".class")) {
-                bytes = BareScala.rewrite(PlainRecords.rewrite(PlainLambdas.rewrite(bytes)));
-            } else if (entry.getName().endsWith(".conf")) {
-                bytes = BareConfig.rewrite(bytes);
+                bytes = BareScala.rewrite(PlainLambdas.rewrite(bytes));
             } else if (entry.getName().equals(JarFile.MANIFEST_NAME)) {
                 bytes = withoutEmptySections(bytes);
             }

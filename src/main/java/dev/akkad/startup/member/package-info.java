@@ -1,7 +1,6 @@
 /**
  * Shortens a member's start. {@link dev.akkad.startup.member.TrainingRun} exercises a cluster while the JVM records its
- * class-data archive, and {@link dev.akkad.startup.member.Preload} initializes slow classes on a second thread.
- * docs/internals/jvm-tuning.md describes all such mechanisms.
+ * class-data archive. docs/internals/jvm-tuning.md describes all such mechanisms.
  */
 @NullMarked
 package dev.akkad.startup.member;
