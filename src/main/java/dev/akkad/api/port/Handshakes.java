@@ -15,12 +15,17 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>The loop begins a few, and then reads its sockets again. So the handshakes that have begun, and the calls of the
  * clients that are connected, always come before further ones. A handshake that waits for its client holds no place, so
- * slow clients delay nobody. The newest hello is first, because its client will wait longest for the result. That also
- * lets a health check in.
+ * slow clients delay nobody.
+ *
+ * <p>The oldest hello is first. So one goes stale only while there is work for many seconds, and its client is back
+ * before that is done. With the newest first, the last to go stale would still be backing off when their leases end.
+ * But every fourth handshake is the newest, which lets a health check in.
  */
 final class Handshakes {
     /** gRPC gives a connection up after 20 s, so the cryptography for an older hello would probably be wasted. */
-    static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(18);
+    static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    static final int NEWEST_EVERY = 4;
 
     /** New handshakes get as much time as the loop's other work has just taken, up to this. */
     static final long SHARE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
@@ -53,6 +58,7 @@ final class Handshakes {
     private final Map<Hello, Arrival> arrivals = new LinkedHashMap<>();
     private final NavigableMap<Long, Hello> byNumber = new TreeMap<>();
     private long numbers;
+    private long begun;
     private boolean isTurnDue;
     private long pausedNanos;
     private long crowdedUntilNanos;
@@ -117,9 +123,9 @@ final class Handshakes {
 
     private void beginUntil(long endNanos) {
         while (!arrivals.isEmpty() && tasks.get() < TASKS_MAX) {
-            Hello newest = byNumber.lastEntry().getValue();
-            remove(newest);
-            newest.begin(this::offload);
+            Hello next = (++begun % NEWEST_EVERY == 0 ? byNumber.lastEntry() : byNumber.firstEntry()).getValue();
+            remove(next);
+            next.begin(this::offload);
             if (loop.nanos() - endNanos >= 0) {
                 return;
             }

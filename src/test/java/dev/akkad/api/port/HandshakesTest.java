@@ -55,15 +55,15 @@ final class HandshakesTest {
     }
 
     @Test
-    void theLoopReadsItsSocketsBetweenHandshakesAndTheNewestHelloIsFirst() {
-        arrive(1, 3);
+    void theLoopReadsItsSocketsBetweenHandshakesAndTheOldestHelloIsMostlyFirst() {
+        arrive(1, 5);
         loop.turn();
-        assertThat(begun).containsExactly(3);
+        assertThat(begun).containsExactly(1);
 
-        arrive(4, 4);
-        turns(3);
+        arrive(6, 6);
+        turns(5);
 
-        assertThat(begun).containsExactly(3, 4, 2, 1);
+        assertThat(begun).containsExactly(1, 2, 3, 6, 4, 5);
         assertThat(loop.isIdle()).isTrue();
     }
 
