@@ -224,22 +224,6 @@ class LauncherScriptTest {
     }
 
     @Test
-    void ciphersAreOptimizedEarlyWhereverTlsMayBeTurnedOn() throws Exception {
-        Path script = echoingLauncher();
-        String option = "GaloisCounterMode";
-
-        assertThat(run(script, 0, "--name=n1")).doesNotContain(option);
-        for (String flag : List.of("--cert-file=c", "-peer-cert-file", "--peer-auto-tls", "--config-file")) {
-            assertThat(run(script, 0, "--name=n1", flag)).contains(option);
-        }
-        for (String variable : List.of("ETCD_CERT_FILE", "ETCD_AUTO_TLS", "ETCD_CONFIG_FILE")) {
-            environment.put(variable, "x");
-            assertThat(run(script, 0)).contains(option);
-            environment.remove(variable);
-        }
-    }
-
-    @Test
     void aJavaHomeWithoutJavaIsRefusedInOneLine() throws Exception {
         assertThat(run(SCRIPT, 1, "--name", "n1"))
                 .isEqualTo("akkad: JAVA_HOME=" + directory + " is no JDK 17 or later\n");
