@@ -61,16 +61,19 @@ final class HeldEventsTest {
     }
 
     @Test
-    void aShortEventIsEncodedOnce() {
+    void aShortEventsEncodingIsKeptOnceASecondWatcherHasNeededIt() {
         byte[] value = {1};
         WatchEvent event = event(value);
         byte[] first = new byte[event.encodedSize()];
         byte[] second = new byte[event.encodedSize()];
+        byte[] third = new byte[event.encodedSize()];
         event.encode(first, 0);
 
         value[0] = 2;
         event.encode(second, 0);
+        value[0] = 3;
+        event.encode(third, 0);
 
-        assertThat(second).isEqualTo(first);
+        assertThat(third).isEqualTo(second).isNotEqualTo(first);
     }
 }

@@ -131,10 +131,12 @@ final class FairnessIT {
         }
     }
 
+    /** bcrypt reads 72 bytes, so each login is valid and yet has a password that the member does not remember. */
     @Test
     void loginsAreChargedToTheirUser() {
-        enableAuth("cron");
-        IntStream.range(0, 20).forEach(i -> subject.akkadctl("--user=cron:pw", "get", "k"));
+        String password = "p".repeat(72);
+        enableAuth("cron", password);
+        IntStream.range(0, 20).forEach(i -> subject.akkadctl("--user=cron:" + password + i, "get", "k"));
 
         assertThat(subject.akkadctl("--user=root:pw", "top", "--clients")
                         .lines()
@@ -205,8 +207,12 @@ final class FairnessIT {
     }
 
     private void enableAuth(String user) {
-        for (String command :
-                List.of("user add root:pw", "user grant-role root root", "user add " + user + ":pw", "auth enable")) {
+        enableAuth(user, "pw");
+    }
+
+    private void enableAuth(String user, String password) {
+        String add = "user add " + user + ":" + password;
+        for (String command : List.of("user add root:pw", "user grant-role root root", add, "auth enable")) {
             subject.akkadctl((Object[]) command.split(" ", -1)).ok();
         }
     }
