@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 /**
  * The port clients connect to: gRPC over HTTP/2 and plain HTTP on each listen address, with TLS or without.
  *
- * <p>Connections go to the event loops in turn, and each loop has its {@link LoopShare}. {@link #start} fails as a whole
- * if one address cannot be bound.
+ * <p>Connections go to the event loops in turn, and each loop has its {@link LoopShare}. {@link #start} fails as a
+ * whole if one address cannot be bound.
  */
 public final class ClientPort {
     private static final long DESCRIPTORS_MILLIS = 600_000;

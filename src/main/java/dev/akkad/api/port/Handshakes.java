@@ -39,7 +39,7 @@ final class Handshakes {
     static final long CROWD_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** It still does for so long afterwards, because the last clients have yet to log in, and others to dial again. */
-    static final long CROWD_NANOS = TimeUnit.SECONDS.toNanos(5);
+    static final long CROWD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** A connection whose whole hello has arrived. */
     interface Hello {

@@ -76,7 +76,7 @@ public final class Http1Exchange extends HttpExchange {
         return keepsAlive;
     }
 
-    /** Unless this holds, a half-close cancels the request, as in Go's server. A response that is complete is still sent. */
+    /** Unless this holds, a half-close cancels the request, as in Go's server. */
     boolean needsNoInput() {
         return hasRequestEnded && (outlastsHalfClose || hasEnded());
     }

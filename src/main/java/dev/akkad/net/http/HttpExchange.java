@@ -89,7 +89,7 @@ public abstract sealed class HttpExchange extends Duplex permits Http1Exchange, 
         respond(status, body.getBytes(UTF_8));
     }
 
-    /** Sends a complete response, or the last piece of one that has begun. The caller must not change the array afterwards. */
+    /** Sends a complete response, or the last piece of one that has begun. The array must not change. */
     public void respond(int status, byte[] body) {
         if (!hasBegun && status != HttpResponseStatus.NOT_MODIFIED.code()) {
             responseHeaders.setInt(HttpHeaderNames.CONTENT_LENGTH, body.length);
