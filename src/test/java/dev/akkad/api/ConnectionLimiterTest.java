@@ -122,6 +122,14 @@ final class ConnectionLimiterTest {
         assertThat(rest(connect(begin))).doesNotContain("200 OK");
     }
 
+    @Test
+    void anHttp2ClientThatFallsSilentAfterItsPrefaceIsClosed() throws IOException {
+        listen(SHORT, null);
+
+        assertThat(rest(connect("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0")))
+                .doesNotContain("200 OK");
+    }
+
     /** Before the first record is complete, TLS has no time-out of its own that could close the connection. */
     @ParameterizedTest
     @ValueSource(strings = {"", "\26\3\1", "\26\3\1\1\0\1", "GET / HTTP/1.1\r\n"})

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The first handler of a connection. It counts the connection as pending while its client owes a TLS hello, the rest of
- * a handshake, the preface of HTTP/2, or the rest of any request head over HTTP/1. The number and the age of pending
+ * a handshake, its first answer over HTTP/2, or the rest of any head over HTTP/1. The number and the age of pending
  * connections are limited, so slow clients cannot exhaust the port.
  *
  * <p>Above the limit the oldest is closed, so a prompt client always gets in. Handshakes have a higher limit. When a

@@ -7,6 +7,6 @@ public interface HeadObserver {
     /** A read has ended inside a head. */
     default void onHeadIncomplete() {}
 
-    /** A head has arrived whole. Over HTTP/2, only the client's preface counts as one. */
+    /** A head has arrived whole. Over HTTP/2, an acknowledgement of the server's settings counts too. */
     default void onHead() {}
 }

@@ -10,7 +10,6 @@ import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2EventAdapter;
 import io.netty.handler.codec.http2.Http2Headers;
-import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.AsciiString;
 import java.util.Map;
@@ -37,8 +36,14 @@ final class Http2Requests extends Http2EventAdapter {
         codec.connection().addListener(this);
     }
 
+    /** A client that has only sent its preface may be a mere socket, which must not keep its descriptor. */
     @Override
-    public void onSettingsRead(ChannelHandlerContext context, Http2Settings settings) {
+    public void onSettingsAckRead(ChannelHandlerContext context) {
+        observer.onHead();
+    }
+
+    @Override
+    public void onStreamActive(Http2Stream stream) {
         observer.onHead();
     }
 
