@@ -1,5 +1,13 @@
 package dev.akkad.wire;
 
+import static dev.akkad.wire.pb.etcdserverpb.InternalRaftRequest.AUTHENTICATE_FIELD_NUMBER;
+import static dev.akkad.wire.pb.etcdserverpb.InternalRaftRequest.DELETE_RANGE_FIELD_NUMBER;
+import static dev.akkad.wire.pb.etcdserverpb.InternalRaftRequest.HEADER_FIELD_NUMBER;
+import static dev.akkad.wire.pb.etcdserverpb.InternalRaftRequest.LEASE_GRANT_FIELD_NUMBER;
+import static dev.akkad.wire.pb.etcdserverpb.InternalRaftRequest.LEASE_REVOKE_FIELD_NUMBER;
+import static dev.akkad.wire.pb.etcdserverpb.InternalRaftRequest.PUT_FIELD_NUMBER;
+
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -28,9 +36,28 @@ final class KnownParts {
         if (entry.hasTxn()) { // frequent, so avoid the slow reflective check
             requireFields(entry.getHeader());
             require(entry.getTxn());
-        } else {
+        } else if (!isFlatAndKnown(entry)) {
             requireAll(entry);
         }
+    }
+
+    /** The other frequent requests have no nested message and no enum, so they need no reflection either. */
+    private static boolean isFlatAndKnown(InternalRaftRequest entry) {
+        return entry.hasPut() && hasOnly(entry, PUT_FIELD_NUMBER, entry.getPut())
+                || entry.hasDeleteRange() && hasOnly(entry, DELETE_RANGE_FIELD_NUMBER, entry.getDeleteRange())
+                || entry.hasLeaseGrant() && hasOnly(entry, LEASE_GRANT_FIELD_NUMBER, entry.getLeaseGrant())
+                || entry.hasLeaseRevoke() && hasOnly(entry, LEASE_REVOKE_FIELD_NUMBER, entry.getLeaseRevoke())
+                || entry.hasAuthenticate() && hasOnly(entry, AUTHENTICATE_FIELD_NUMBER, entry.getAuthenticate());
+    }
+
+    /** Whether the entry consists of the known fields of its header and of this request. */
+    private static boolean hasOnly(InternalRaftRequest entry, int field, Message request) {
+        int bytes = CodedOutputStream.computeMessageSize(HEADER_FIELD_NUMBER, entry.getHeader())
+                + CodedOutputStream.computeMessageSize(field, request);
+        return entry.hasHeader()
+                && entry.getSerializedSize() == bytes
+                && entry.getHeader().getUnknownFields().isEmpty()
+                && request.getUnknownFields().isEmpty();
     }
 
     static void require(StandbyChange change) {

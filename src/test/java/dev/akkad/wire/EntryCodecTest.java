@@ -238,6 +238,9 @@ final class EntryCodecTest {
                         "a AlarmRequest with a value 7",
                         entry().setAlarm(AlarmRequest.newBuilder().setActionValue(7))),
                 Arguments.of(
+                        "a AlarmRequest with a value 7",
+                        put.toBuilder().setAlarm(AlarmRequest.newBuilder().setActionValue(7))),
+                Arguments.of(
                         "a UserAddOptions with a field 77",
                         entry().setAuthUserAdd(AuthUserAddRequest.newBuilder()
                                 .setOptions(UserAddOptions.newBuilder().setUnknownFields(more)))),
