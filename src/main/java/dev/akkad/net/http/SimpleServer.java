@@ -19,6 +19,7 @@ import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,9 @@ public final class SimpleServer implements AutoCloseable {
     private static final int WORKERS = 4;
     private static final int CONNECTIONS_MAX = 2_048;
 
+    /** Of requests that wait for a worker or run. They stay when their connections close. */
+    static final int REQUESTS_MAX = 256;
+
     /** Of connections that owe a request. Beyond it the oldest is closed, so a probe always gets in. */
     static final int IDLE_MAX = 1_024;
 
@@ -40,6 +44,7 @@ public final class SimpleServer implements AutoCloseable {
     private static final int SWEEP_SECONDS = 5;
     private static final int CONTENT_TOO_LARGE = 413;
     private static final int INTERNAL_ERROR = 500;
+    private static final int UNAVAILABLE = 503;
 
     public interface Pages {
         void serve(Request request);
@@ -79,6 +84,7 @@ public final class SimpleServer implements AutoCloseable {
 
     private final EventLoopGroup loop;
     private final ExecutorService workers;
+    private final Semaphore requests = new Semaphore(REQUESTS_MAX);
     private final Pages pages;
     private final Channel listener;
 
@@ -149,12 +155,17 @@ public final class SimpleServer implements AutoCloseable {
             idle.remove(exchange.channel());
             exchange.onClosed(() -> onIdle(exchange.channel()));
             if (body.length > BODY_BYTES_MAX) {
-                exchange.setHeader("Content-Type", "text/plain; charset=utf-8")
-                        .respond(CONTENT_TOO_LARGE, "at most " + BODY_BYTES_MAX + " bytes\n");
-            } else {
+                refuse(exchange, CONTENT_TOO_LARGE, "at most " + BODY_BYTES_MAX + " bytes");
+            } else if (requests.tryAcquire()) {
                 workers.execute(() -> serve(new Request(exchange, body)));
+            } else {
+                refuse(exchange, UNAVAILABLE, "too many requests");
             }
         });
+    }
+
+    private static void refuse(HttpExchange exchange, int status, String reason) {
+        exchange.setHeader("Content-Type", "text/plain; charset=utf-8").respond(status, reason + "\n");
     }
 
     private void serve(Request request) {
@@ -165,6 +176,8 @@ public final class SimpleServer implements AutoCloseable {
                 LOG.warn("cannot answer an HTTP request", e);
                 var unused = request.respond(INTERNAL_ERROR, "", "");
             }
+        } finally {
+            requests.release();
         }
     }
 

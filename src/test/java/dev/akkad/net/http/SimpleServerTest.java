@@ -12,19 +12,25 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 final class SimpleServerTest {
-    private final SimpleServer server = new SimpleServer(
-            "test", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), SimpleServerTest::echo);
+    private final SimpleServer server =
+            new SimpleServer("test", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), this::echo);
+    private final CompletableFuture<Void> unblocked = new CompletableFuture<>();
     private final List<Socket> silent = new ArrayList<>();
 
     SimpleServerTest() throws IOException {}
 
-    private static void echo(SimpleServer.Request request) {
+    private void echo(SimpleServer.Request request) {
+        if (request.head().path().equals("/blocked")) {
+            unblocked.join();
+        }
         if (request.head().path().equals("/bug")) {
             throw new IllegalStateException("on purpose");
         }
@@ -33,6 +39,7 @@ final class SimpleServerTest {
 
     @AfterEach
     void close() throws IOException {
+        unblocked.complete(null);
         for (Socket socket : silent) {
             socket.close();
         }
@@ -71,8 +78,24 @@ final class SimpleServerTest {
     }
 
     @Test
+    void requestsBeyondTheLimitAreRefusedUntilTheWorkersCatchUp() throws Exception {
+        List<CompletableFuture<String>> answers = Stream.generate(() ->
+                        CompletableFuture.supplyAsync(() -> post("/blocked", ""), task -> new Thread(task).start()))
+                .limit(SimpleServer.REQUESTS_MAX + 1)
+                .toList();
+
+        assertThat(CompletableFuture.anyOf(answers.toArray(CompletableFuture<?>[]::new))
+                        .get())
+                .isEqualTo("503 too many requests\n");
+
+        unblocked.complete(null);
+        assertThat(answers).filteredOn(answer -> answer.join().equals("200 ")).hasSize(SimpleServer.REQUESTS_MAX);
+        assertThat(post("/", "ok")).isEqualTo("200 ok");
+    }
+
+    @Test
     void aPortInUseIsRefused() {
-        assertThatThrownBy(() -> new SimpleServer("other", server.address(), SimpleServerTest::echo))
+        assertThatThrownBy(() -> new SimpleServer("other", server.address(), this::echo))
                 .isInstanceOf(BindException.class);
     }
 }
