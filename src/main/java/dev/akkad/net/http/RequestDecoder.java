@@ -22,6 +22,9 @@ import java.util.List;
 public final class RequestDecoder extends HttpRequestDecoder {
     private static final int DELETE = 0x7f;
 
+    /** Some clients send an empty line after a body. More than this begins a head, so that its time-out applies. */
+    private static final int STRAY_BYTES_MAX = 4;
+
     private enum Position {
         BETWEEN_REQUESTS,
         IN_HEAD,
@@ -30,6 +33,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
 
     private final HeadObserver observer;
     private Position position = Position.BETWEEN_REQUESTS;
+    private long strayBytes;
     private boolean isPaused;
     private boolean hasWaitingInput;
 
@@ -52,6 +56,9 @@ public final class RequestDecoder extends HttpRequestDecoder {
         int first = position == Position.BETWEEN_REQUESTS ? in.forEachByte(ByteProcessor.FIND_NON_CRLF) : -1;
         if (first >= 0) {
             position = Position.IN_HEAD;
+            strayBytes = 0;
+        } else if (position == Position.BETWEEN_REQUESTS) {
+            strayBytes += in.readableBytes();
         }
         if (first >= 0 && isControlOrSpace(in.getUnsignedByte(first))) {
             refuse(in, out);
@@ -59,7 +66,7 @@ public final class RequestDecoder extends HttpRequestDecoder {
             super.decode(context, in, out);
         }
         out.forEach(this::follow);
-        if (out.isEmpty() && position != Position.IN_BODY) {
+        if (out.isEmpty() && (position == Position.IN_HEAD || strayBytes > STRAY_BYTES_MAX)) {
             observer.onHeadIncomplete();
         }
     }
