@@ -9,6 +9,7 @@ import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.meter.MemberMeters;
+import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 
 /**
@@ -128,6 +129,11 @@ public interface Member {
      * roles as applied here.
      */
     default boolean permits(Request request) {
+        return true;
+    }
+
+    /** Likewise for a new watch, which also needs a token that is still valid. */
+    default boolean permitsWatch(KeyRange range) {
         return true;
     }
 

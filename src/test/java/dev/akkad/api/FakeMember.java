@@ -24,6 +24,7 @@ import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.meter.MemberMeters;
+import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
@@ -70,6 +71,7 @@ public final class FakeMember implements Member, AutoCloseable {
     public final AtomicInteger keepAlives = new AtomicInteger();
     public final Queue<Credentials> callers = new ConcurrentLinkedQueue<>();
     public volatile boolean authEnabled;
+    public volatile boolean permitsWatches = true;
 
     /** While set, callers get this member instead. */
     public volatile @Nullable Member forCallers;
@@ -220,6 +222,11 @@ public final class FakeMember implements Member, AutoCloseable {
         callers.add(caller);
         Member other = forCallers;
         return other == null ? this : other;
+    }
+
+    @Override
+    public boolean permitsWatch(KeyRange range) {
+        return permitsWatches;
     }
 
     @Override

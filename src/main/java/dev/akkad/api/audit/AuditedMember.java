@@ -21,6 +21,7 @@ import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.meter.MemberMeters;
+import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -189,6 +190,11 @@ public final class AuditedMember implements Member {
     @Override
     public WatchStream openWatch(WatchListener listener) {
         return member.openWatch(listener);
+    }
+
+    @Override
+    public boolean permitsWatch(KeyRange range) {
+        return member.permitsWatch(range);
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
+import dev.akkad.mvcc.KeyRange;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
@@ -127,17 +128,31 @@ public final class WatchCall implements GrpcStream, WatchListener {
         }
     }
 
-    /** A watch without a start revision never waits, because it begins at the revision of its arrival. */
     private void openOrDelay(WatchStream.Create create) {
-        int keyBytes = create.range().key().length() + create.range().end().length();
-        if (create.startRevision() > 0 && keyBytes <= DELAYED_KEY_BYTES_MAX) {
-            delayed = call.loop()
-                    .delayedWatches()
-                    .delay(openedNanos, () -> open(create))
-                    .orElse(null);
+        DelayedWatches queue = call.loop().delayedWatches();
+        if (queue.areDelayed() && canWait(create)) {
+            delayed = queue.delay(openedNanos, () -> openAfterDelay(create)).orElse(null);
         }
         if (delayed == null) {
             open(create);
+        }
+    }
+
+    /** A watch without a start revision never waits, because it begins at the revision of its arrival. */
+    private boolean canWait(WatchStream.Create create) {
+        KeyRange range = create.range();
+        return create.startRevision() > 0
+                && range.key().length() + range.end().length() <= DELAYED_KEY_BYTES_MAX
+                && call.member().permitsWatch(range);
+    }
+
+    /** The token may have expired meanwhile. Clients give up a refused watch, but log in again for a new stream. */
+    private void openAfterDelay(WatchStream.Create create) {
+        delayed = null;
+        if (call.member().permitsWatch(create.range())) {
+            open(create);
+        } else {
+            call.interrupt(EtcdError.WATCH_INTERRUPTED);
         }
     }
 
@@ -149,7 +164,6 @@ public final class WatchCall implements GrpcStream, WatchListener {
     }
 
     private void open(WatchStream.Create create) {
-        delayed = null;
         call.record().trace().onWatch(create);
         boolean hasRoom = memory.hasRoomForWatcher();
         // Clients give up a watch that is refused, but try a stream again.

@@ -1,8 +1,10 @@
 package dev.akkad.member.auth;
 
 import dev.akkad.auth.Accounts;
+import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Principal;
+import dev.akkad.mvcc.KeyRange;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,21 +15,27 @@ public final class Identities {
         private static final Identity NOBODY = new Identity(Principal.NOBODY, null);
         private static final Identity SELF = new Identity(Principal.SELF, null);
         private static final Identity UNKNOWN = new Identity(Principal.NOBODY, EtcdError.INVALID_TOKEN);
+
+        public @Nullable EtcdError watchRefusal(Machine machine, KeyRange range) {
+            return error != null ? error : machine.watchRefusal(principal, range);
+        }
     }
 
     private static final long NO_INDEX = -1;
 
     private final AuthSettings settings;
     private final SimpleTokens tokens;
+    private final VerifiedPasswords passwords;
     private final LongSupplier wallSeconds;
 
     /**
-     * @param monotonicMillis the clock for simple tokens
+     * @param monotonicMillis the clock for simple tokens and verified passwords
      * @param wallSeconds Unix time, for the expiry of JSON web tokens
      */
     public Identities(AuthSettings settings, LongSupplier monotonicMillis, LongSupplier wallSeconds) {
         this.settings = settings;
         this.tokens = new SimpleTokens(settings.tokenTtlSeconds(), monotonicMillis);
+        this.passwords = new VerifiedPasswords(Passwords::match, monotonicMillis);
         this.wallSeconds = wallSeconds;
     }
 
@@ -37,6 +45,10 @@ public final class Identities {
 
     public SimpleTokens tokens() {
         return tokens;
+    }
+
+    public VerifiedPasswords passwords() {
+        return passwords;
     }
 
     public long wallSeconds() {

@@ -16,8 +16,7 @@ import java.util.function.LongSupplier;
  * clients log in with the same few passwords, and their keep-alives wait for that.
  *
  * <p>It keeps a digest of the password, salted with the stored hash. A changed password has another hash, so nothing
- * remembered applies to it. A wrong guess always costs a whole bcrypt. Each login drops the digests that
- * have expired. Thread-safe.
+ * remembered applies to it. A wrong guess always costs a whole bcrypt. Thread-safe.
  */
 public final class VerifiedPasswords {
     static final long KEPT_MILLIS = 60_000;
@@ -49,12 +48,17 @@ public final class VerifiedPasswords {
         return matches;
     }
 
-    private synchronized boolean isRemembered(Bytes hash, Bytes digest) {
+    /** Call this regularly: whoever reads a dump of the heap can guess against a digest far faster than bcrypt. */
+    public synchronized void forgetExpired() {
         long now = millis.getAsLong();
         for (Iterator<Verified> all = verified.values().iterator();
                 all.hasNext() && now - all.next().atMillis() >= KEPT_MILLIS; ) {
             all.remove();
         }
+    }
+
+    private synchronized boolean isRemembered(Bytes hash, Bytes digest) {
+        forgetExpired();
         Verified known = verified.get(hash);
         return known != null && MessageDigest.isEqual(known.digest().unsafeArray(), digest.unsafeArray());
     }

@@ -66,7 +66,7 @@ final class Authenticator {
         MemberEnvironment env = node.context().env();
         this.waiting =
                 new PasswordQueue((int) Math.min(WAITING_MAX, env.heap().plan().waitingLogins()), hashing, env.clock());
-        this.verified = new VerifiedPasswords(Passwords::match, env.clock()::monotonicMillis);
+        this.verified = identities.passwords();
         node.reports.loginWait(waiting::waitMillis);
         this.dummyHash = Passwords.unmatched(identities.settings().bcryptCost());
     }

@@ -22,6 +22,7 @@ import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.protocol.SnapshotStreamHandle;
+import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -245,5 +246,12 @@ final class AuthorizedMember implements Member {
                                         .principal(),
                                 request)
                         != EtcdError.PERMISSION_DENIED;
+    }
+
+    @Override
+    public boolean permitsWatch(KeyRange range) {
+        Machine machine = node.machine();
+        return machine == null
+                || node.context().identities().of(caller, machine.accounts()).watchRefusal(machine, range) == null;
     }
 }

@@ -125,8 +125,7 @@ final class GuardedWatch implements WatchStream {
         }
         Accounts accounts = machine.accounts();
         Identities.Identity identity = identities.of(caller, accounts);
-        EtcdError refusal =
-                identity.error() != null ? identity.error() : machine.watchRefusal(identity.principal(), range);
+        EtcdError refusal = identity.watchRefusal(machine, range);
         if (refusal != null) {
             String reason = reason(refusal);
             return () -> reason;
@@ -172,8 +171,7 @@ final class GuardedWatch implements WatchStream {
         private @Nullable EtcdError refusal(Machine machine, Accounts now) {
             if (creator.user().isEmpty()) {
                 // Created anonymously while authentication was off, so the caller must be identified now.
-                Identities.Identity identity = identities.of(caller, now);
-                return identity.error() != null ? identity.error() : machine.watchRefusal(identity.principal(), range);
+                return identities.of(caller, now).watchRefusal(machine, range);
             }
             return machine.watchRefusal(creator.at(now.revision()), range);
         }

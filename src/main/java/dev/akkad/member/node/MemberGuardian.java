@@ -293,7 +293,11 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         }
         supervision.spawn(
                 context, "publisher", Publisher.create(env, raftState, machineState, peerState, node), DEFAULT);
-        supervision.spawn(context, "timeouts", Timeouts.create(env, raftState, inFlight), DEFAULT);
+        supervision.spawn(
+                context,
+                "timeouts",
+                Timeouts.create(env, raftState, inFlight, member.identities().passwords()),
+                DEFAULT);
         if (!ports.upkeep().equals(MemberPorts.Upkeep.NONE)) {
             supervision.spawn(context, "scrubber", Scrubber.create(env, ports.upkeep()), UPKEEP);
             supervision.spawn(

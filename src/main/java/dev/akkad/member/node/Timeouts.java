@@ -3,6 +3,7 @@ package dev.akkad.member.node;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.member.auth.VerifiedPasswords;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PendingRequests;
@@ -13,8 +14,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Fails requests that have timed out and frees what they hold. A separate actor, because time-outs matter most when the
- * other actors are waiting for a disk.
+ * Fails requests that have timed out, frees what they hold, and forgets expired passwords. A separate actor, because
+ * time-outs matter most when the other actors are waiting for a disk.
  */
 final class Timeouts {
     private static final Duration INTERVAL = Duration.ofMillis(250);
@@ -28,11 +29,13 @@ final class Timeouts {
 
     private Timeouts() {}
 
-    static Behavior<Check> create(MemberEnvironment env, RaftState raftState, InFlight inFlight) {
+    static Behavior<Check> create(
+            MemberEnvironment env, RaftState raftState, InFlight inFlight, VerifiedPasswords passwords) {
         return Behaviors.withTimers(timers -> {
             timers.startSingleTimer(Check.INSTANCE, Duration.ZERO);
             return Behaviors.receiveMessage(check -> {
                 refuseOverdue(env, raftState, inFlight);
+                passwords.forgetExpired();
                 timers.startSingleTimer(Check.INSTANCE, inFlight.pending.size() == 0 ? IDLE_INTERVAL : INTERVAL);
                 return Behaviors.same();
             });

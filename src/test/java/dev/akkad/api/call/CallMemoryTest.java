@@ -246,6 +246,11 @@ final class CallMemoryTest {
             this.channel = channel;
         }
 
+        @Nullable
+        GrpcError error() {
+            return error;
+        }
+
         @Override
         public @Nullable ClientConnection connection() {
             return ClientConnection.of(channel);

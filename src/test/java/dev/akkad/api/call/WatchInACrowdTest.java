@@ -7,7 +7,9 @@ import dev.akkad.api.FakeMember;
 import dev.akkad.api.ManualLoop;
 import dev.akkad.api.Services;
 import dev.akkad.api.metrics.Metrics;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.member.WatchStream;
+import dev.akkad.wire.GrpcErrors;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchRequest;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -21,6 +23,7 @@ final class WatchInACrowdTest {
     private final FakeMember member = new FakeMember();
     private final ManualLoop thread = new ManualLoop();
     private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final CallMemoryTest.TestTransport transport = new CallMemoryTest.TestTransport(channel);
     private final GrpcCall call;
 
     WatchInACrowdTest() {
@@ -29,7 +32,7 @@ final class WatchInACrowdTest {
         Loop loop = new Loop(thread, member, settings, metrics, AnswerLoss.NONE, Oversight.topOnly());
         GrpcMethod watch = Objects.requireNonNull(Services.table(metrics).find("/etcdserverpb.Watch/Watch"));
         thread.isCrowded = true;
-        call = new GrpcCall(loop, watch, new CallMemoryTest.TestTransport(channel));
+        call = new GrpcCall(loop, watch, transport);
         call.start();
     }
 
@@ -103,5 +106,26 @@ final class WatchInACrowdTest {
         passTheLongestDelay();
 
         assertThat(member.watches).isEmpty();
+    }
+
+    @Test
+    void aTokenThatExpiresMeanwhileEndsTheStreamSoThatItsClientLogsInAgain() {
+        create("k", 7);
+        member.permitsWatches = false;
+
+        passTheLongestDelay();
+
+        assertThat(started()).isEmpty();
+        assertThat(transport.error()).isEqualTo(GrpcErrors.of(EtcdError.WATCH_INTERRUPTED));
+    }
+
+    @Test
+    void aWatchThatWillBeRefusedDoesNotWait() {
+        member.permitsWatches = false;
+
+        create("k", 7);
+
+        assertThat(started()).containsExactly(7L);
+        assertThat(call.isEnded()).isFalse();
     }
 }

@@ -66,4 +66,16 @@ final class VerifiedPasswordsTest {
         logIn("secret 0");
         assertThat(bcrypts).isOne();
     }
+
+    @Test
+    void aDigestIsForgottenWithoutAFurtherLogin() {
+        logIn("secret");
+        millis = VerifiedPasswords.KEPT_MILLIS;
+
+        passwords.forgetExpired();
+
+        millis = 0; // when a digest that was kept would still count
+        logIn("secret");
+        assertThat(bcrypts).isEqualTo(2);
+    }
 }

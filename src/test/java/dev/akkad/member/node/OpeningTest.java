@@ -75,6 +75,18 @@ final class OpeningTest {
     }
 
     @Test
+    void aWatchCountsAsPermittedUntilTheAuthStateSaysOtherwise() {
+        Member expired = node.as(Credentials.of("forgotten.1", "root"));
+        assertThat(expired.permitsWatch(KEY)).isTrue();
+
+        open(true);
+
+        assertThat(expired.permitsWatch(KEY)).isFalse();
+        assertThat(node.as(Credentials.of(null, "stranger")).permitsWatch(KEY)).isFalse();
+        assertThat(node.as(Credentials.of(null, "root")).permitsWatch(KEY)).isTrue();
+    }
+
+    @Test
     void requestsMadeWhileOpeningAreExecuted() {
         node.submit(GET, answers::add);
         node.as(Credentials.of(null, "somebody")).submit(GET, answers::add);
