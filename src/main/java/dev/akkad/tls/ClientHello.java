@@ -2,13 +2,14 @@ package dev.akkad.tls;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What a client offers in its first TLS record (RFC 8446, 4.1.2). It only selects the implementation, which parses the
- * same bytes again.
+ * What a client offers in its first TLS record (RFC 8446, 4.1.2). It only selects the handshake's turn and its
+ * implementation, which parses the same bytes again.
  */
 public final class ClientHello {
     private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
@@ -98,6 +99,13 @@ public final class ClientHello {
                 && holdsAny(suites, 0, SUITES_13)
                 && holdsAny(extension(GROUPS), Short.BYTES, GROUP_CODES)
                 && verifies(signatureScheme);
+    }
+
+    /** gRPC needs HTTP/2. Other clients also offer HTTP/1.1, or name no protocol. */
+    public boolean isFromGrpc() {
+        ByteBuffer protocols = extension(PROTOCOLS).duplicate();
+        String names = StandardCharsets.ISO_8859_1.decode(protocols).toString();
+        return names.contains("h2") && !names.contains("http/1.1");
     }
 
     /**

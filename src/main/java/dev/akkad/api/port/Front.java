@@ -6,6 +6,7 @@ import dev.akkad.machine.request.StandbyState.Mode;
 import dev.akkad.member.port.Relay;
 import dev.akkad.member.port.Sockets;
 import dev.akkad.net.TcpKeepAlive;
+import dev.akkad.net.http.Connections;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -158,29 +159,25 @@ public final class Front extends ChannelInboundHandlerAdapter {
                 client.pipeline().addLast(relayTo(attempt.channel()));
                 client.config().setAutoRead(true);
             } else {
-                close(attempt.channel());
+                Connections.close(attempt.channel());
             }
         });
     }
 
     private static Relay relayTo(Channel other) {
-        return new Relay((channel, failure) -> close(channel), other);
+        return new Relay((channel, failure) -> Connections.close(channel), other);
     }
 
     private void refuse(Channel client, String reason) {
         if (warnings.admits(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
             LOG.warn("the front cannot relay a client to {}: {}", address.upstream(), reason);
         }
-        close(client);
+        Connections.close(client);
     }
 
     /** Closes below HTTP/2, which would wait for open watches. */
     private static void cut(ChannelHandlerContext guard) {
         var unused = guard.close();
-    }
-
-    private static void close(Channel channel) {
-        var unused = channel.close();
     }
 
     /**

@@ -1,10 +1,10 @@
 package dev.akkad.api.port;
 
 import dev.akkad.api.call.EventLoop;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,13 +19,21 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>The oldest hello is first. So one goes stale only while there is work for many seconds, and its client is back
  * before that is done. With the newest first, the last to go stale would still be backing off when their leases end.
- * But every fourth handshake is the newest, which lets a health check in.
+ * But health checks must get in. So of four handshakes, one is for the oldest hello that is not gRPC's, such as a
+ * probe's, and one for the newest hello.
  */
 final class Handshakes {
     /** gRPC gives a connection up after 20 s, so the cryptography for an older hello would probably be wasted. */
     static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    static final int NEWEST_EVERY = 4;
+    private enum Choice {
+        OLDEST,
+        OLDEST_HTTP,
+        NEWEST
+    }
+
+    private static final List<Choice> CHOICES =
+            List.of(Choice.OLDEST, Choice.OLDEST_HTTP, Choice.OLDEST, Choice.NEWEST);
 
     /** New handshakes get as much time as the loop's other work has just taken, up to this. */
     static final long SHARE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
@@ -43,20 +51,26 @@ final class Handshakes {
 
     /** A connection whose whole hello has arrived. */
     interface Hello {
+        boolean isFromGrpc();
+
         /** @param cryptography runs the long steps of the handshake */
         void begin(Executor cryptography);
 
         void close();
     }
 
-    private record Arrival(long number, long nanos) {}
+    /** A hello that waits. */
+    record Arrival(Hello hello, long number, long nanos) {}
 
     private final EventLoop loop;
     private final int waitingMax;
     private final Executor pool;
     private final AtomicInteger tasks = new AtomicInteger();
-    private final Map<Hello, Arrival> arrivals = new LinkedHashMap<>();
-    private final NavigableMap<Long, Hello> byNumber = new TreeMap<>();
+    private final NavigableSet<Arrival> arrivals = new TreeSet<>(Comparator.comparingLong(Arrival::number));
+
+    /** Those of the arrivals that are not gRPC's. */
+    private final NavigableSet<Arrival> httpArrivals = new TreeSet<>(arrivals.comparator());
+
     private long numbers;
     private long begun;
     private boolean isTurnDue;
@@ -70,24 +84,26 @@ final class Handshakes {
         this.crowdedUntilNanos = loop.nanos();
     }
 
-    void add(Hello hello) {
+    Arrival add(Hello hello) {
         if (arrivals.size() >= waitingMax) {
             closeOldest();
         }
-        arrivals.put(hello, new Arrival(++numbers, loop.nanos()));
-        byNumber.put(numbers, hello);
+        Arrival arrival = new Arrival(hello, ++numbers, loop.nanos());
+        arrivals.add(arrival);
+        if (!hello.isFromGrpc()) {
+            httpArrivals.add(arrival);
+        }
         if (!isTurnDue) {
             isTurnDue = true;
             awaitTurn();
         }
+        return arrival;
     }
 
     /** Its client has gone. */
-    void remove(Hello hello) {
-        Arrival arrival = arrivals.remove(hello);
-        if (arrival != null) {
-            byNumber.remove(arrival.number());
-        }
+    void remove(Arrival arrival) {
+        arrivals.remove(arrival);
+        httpArrivals.remove(arrival);
     }
 
     boolean isCrowded() {
@@ -106,10 +122,10 @@ final class Handshakes {
     private void takeTurn() {
         long now = loop.nanos();
         try {
-            while (!arrivals.isEmpty() && now - oldest().nanos() >= STALE_NANOS) {
+            while (!arrivals.isEmpty() && now - arrivals.first().nanos() >= STALE_NANOS) {
                 closeOldest();
             }
-            if (arrivals.size() >= CROWD_HELLOS && now - oldest().nanos() >= CROWD_WAIT_NANOS) {
+            if (arrivals.size() >= CROWD_HELLOS && now - arrivals.first().nanos() >= CROWD_WAIT_NANOS) {
                 crowdedUntilNanos = now + CROWD_NANOS;
             }
             beginUntil(now + Math.min(now - pausedNanos, SHARE_NANOS_MAX));
@@ -123,23 +139,27 @@ final class Handshakes {
 
     private void beginUntil(long endNanos) {
         while (!arrivals.isEmpty() && tasks.get() < TASKS_MAX) {
-            Hello next = (++begun % NEWEST_EVERY == 0 ? byNumber.lastEntry() : byNumber.firstEntry()).getValue();
+            Arrival next = chosenBy(CHOICES.get(Math.floorMod(begun++, CHOICES.size())));
             remove(next);
-            next.begin(this::offload);
+            next.hello().begin(this::offload);
             if (loop.nanos() - endNanos >= 0) {
                 return;
             }
         }
     }
 
-    private Arrival oldest() {
-        return arrivals.values().iterator().next();
+    private Arrival chosenBy(Choice choice) {
+        return switch (choice) {
+            case OLDEST -> arrivals.first();
+            case OLDEST_HTTP -> httpArrivals.isEmpty() ? arrivals.first() : httpArrivals.first();
+            case NEWEST -> arrivals.last();
+        };
     }
 
     private void closeOldest() {
-        Hello oldest = byNumber.firstEntry().getValue();
+        Arrival oldest = arrivals.first();
         remove(oldest);
-        oldest.close();
+        oldest.hello().close();
     }
 
     private void offload(Runnable task) {

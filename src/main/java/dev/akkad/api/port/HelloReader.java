@@ -35,9 +35,8 @@ final class HelloReader extends ByteToMessageDecoder {
         } else if (!isComplete && !ClientHello.isIncomplete(in.nioBuffer())) {
             isComplete = true;
             limiter.onHello();
-            Waiting waiting = new Waiting(context);
-            context.channel().closeFuture().addListener(closed -> handshakes.remove(waiting));
-            handshakes.add(waiting);
+            Handshakes.Arrival arrival = handshakes.add(new Waiting(context));
+            context.channel().closeFuture().addListener(closed -> handshakes.remove(arrival));
         }
     }
 
@@ -54,12 +53,22 @@ final class HelloReader extends ByteToMessageDecoder {
             this.context = context;
         }
 
+        /** Parsed anew, so that a waiting hello is not held twice. */
+        private ClientHello hello() {
+            return ClientHello.of(ByteBufUtil.getBytes(internalBuffer()));
+        }
+
+        @Override
+        public boolean isFromGrpc() {
+            return hello().isFromGrpc();
+        }
+
         @Override
         public void begin(Executor cryptography) {
             limiter.onHandshakeBegun();
             try {
-                ClientHello hello = ClientHello.of(ByteBufUtil.getBytes(internalBuffer()));
-                context.pipeline().replace(HelloReader.this, null, tls.handler(hello, context.channel(), cryptography));
+                context.pipeline()
+                        .replace(HelloReader.this, null, tls.handler(hello(), context.channel(), cryptography));
             } catch (RuntimeException e) {
                 context.fireExceptionCaught(e);
             }

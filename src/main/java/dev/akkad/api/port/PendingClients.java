@@ -2,6 +2,7 @@ package dev.akkad.api.port;
 
 import dev.akkad.api.call.EventLoop;
 import dev.akkad.base.PendingConnections;
+import dev.akkad.net.http.Connections;
 import io.netty.channel.Channel;
 import java.util.concurrent.TimeUnit;
 
@@ -25,7 +26,7 @@ final class PendingClients {
     }
 
     void add(Channel channel) {
-        waiting.add(channel, System.nanoTime()).ifPresent(PendingClients::close);
+        waiting.add(channel, System.nanoTime()).ifPresent(Connections::close);
         sweepLater();
     }
 
@@ -48,13 +49,9 @@ final class PendingClients {
             patientUntilNanos = now + CROWD_PATIENCE * patienceNanos;
         }
         long patience = now - patientUntilNanos < 0 ? CROWD_PATIENCE * patienceNanos : patienceNanos;
-        waiting.removeLate(patience, now).forEach(PendingClients::close);
+        waiting.removeLate(patience, now).forEach(Connections::close);
         if (!waiting.isEmpty()) {
             sweepLater();
         }
-    }
-
-    private static void close(Channel channel) {
-        var unused = channel.close();
     }
 }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 final class HandshakesTest {
     private static final long MILLISECOND = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int WAITING_MAX = 100;
+    private static final int PROBE = -1;
 
     private final ManualLoop loop = new ManualLoop();
     private final Queue<Runnable> pool = new ArrayDeque<>();
@@ -29,6 +30,11 @@ final class HandshakesTest {
 
         Client(int number) {
             this.number = number;
+        }
+
+        @Override
+        public boolean isFromGrpc() {
+            return number != PROBE;
         }
 
         @Override
@@ -65,6 +71,20 @@ final class HandshakesTest {
 
         assertThat(begun).containsExactly(1, 2, 3, 6, 4, 5);
         assertThat(loop.isIdle()).isTrue();
+    }
+
+    @Test
+    void aProbeInTheMiddleOfACrowdWaitsForThreeHandshakesAtMost() {
+        arrive(1, 40);
+        turns(2);
+        arrive(PROBE, PROBE);
+        arrive(41, 80);
+
+        turns(4);
+        assertThat(begun).contains(PROBE);
+
+        turns(WAITING_MAX);
+        assertThat(begun).hasSize(81).doesNotHaveDuplicates();
     }
 
     @Test
@@ -105,12 +125,11 @@ final class HandshakesTest {
 
     @Test
     void aStaleHelloOrOneWhoseClientHasGoneCostsNoCryptography() {
-        Client gone = new Client(0);
+        Client gone = new Client(PROBE);
         arrive(1, 2);
         loop.pass(Handshakes.STALE_NANOS);
         arrive(3, 3);
-        handshakes.add(gone);
-        handshakes.remove(gone);
+        handshakes.remove(handshakes.add(gone));
 
         turns(5);
 
