@@ -26,6 +26,8 @@
 
     <!-- Not beyond 2.8.5: it is the newest 2.8 release whose licence has turned into Apache 2.0 (see NOTICE). -->
     <akka.version>2.8.5</akka.version>
+    <!-- Replaces the copy within Akka; see AkkaProtobuf. Later releases reject Akka's generated code, or warn of it. -->
+    <akka-protobuf.version>3.25.5</akka-protobuf.version>
     <scala.binary.version>2.13</scala.binary.version>
     <scala.version>2.13.18</scala.version>
     <!-- Only jetcd uses it, in the tests. It is not shipped. -->
@@ -43,7 +45,6 @@
     <bcrypt.version>0.10.2</bcrypt.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <snakeyaml.version>2.7</snakeyaml.version>
-    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jagged.version>1.0.0</jagged.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <conscrypt.version>2.9.0</conscrypt.version>
@@ -169,6 +170,12 @@
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>2.15.0</version>
+      </dependency>
+      <!-- Scanners report the version that OkHttp asks for. -->
+      <dependency>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-stdlib</artifactId>
+        <version>2.4.21</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -303,13 +310,6 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-
-    <!-- benchmark -->
-    <dependency>
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
-      <version>${hdrhistogram.version}</version>
     </dependency>
 
     <!-- wire -->
@@ -804,6 +804,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>akka-protobuf</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>com.google.protobuf:protobuf-java:${akka-protobuf.version}</artifact>
+              <outputDirectory>${project.build.directory}/akka-protobuf</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
             <id>s3</id>
             <phase>package</phase>
             <goals>
@@ -922,6 +933,12 @@
             </goals>
             <configuration>
               <target>
+                <java classname="dev.akkad.startup.jars.AkkaProtobuf" classpathref="maven.compile.classpath" fork="true"
+                    failonerror="true">
+                  <jvmarg value="-XX:TieredStopAtLevel=1" />
+                  <arg file="${project.build.directory}/akka-protobuf/protobuf-java-${akka-protobuf.version}.jar" />
+                  <arg file="${project.build.directory}/lib/akka-protobuf-v3_${scala.binary.version}-${akka.version}.jar" />
+                </java>
                 <apply executable="${java.home}/bin/java" parallel="true" failonerror="true">
                   <arg line="-XX:TieredStopAtLevel=1 -cp" />
                   <arg pathref="maven.compile.classpath" />

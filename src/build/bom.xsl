@@ -9,6 +9,7 @@
   <xsl:param name="type" />
   <xsl:param name="version" />
   <xsl:param name="group" />
+  <xsl:param name="akka-protobuf" />
 
   <xsl:template match="@*|node()">
     <xsl:copy>
@@ -57,9 +58,9 @@
     <components>
       <component type="library">
         <name>protobuf-java</name>
-        <version>3.16.1</version>
+        <version><xsl:value-of select="$akka-protobuf" /></version>
         <licenses><license><id>BSD-3-Clause</id></license></licenses>
-        <purl>pkg:maven/com.google.protobuf/protobuf-java@3.16.1</purl>
+        <purl>pkg:maven/com.google.protobuf/protobuf-java@<xsl:value-of select="$akka-protobuf" /></purl>
       </component>
     </components>
   </xsl:template>

@@ -20,6 +20,7 @@
       <param name="packed" expression=" ${jars}" />
       <param name="group" expression="${project.groupId}" />
       <param name="name" expression="akkad" />
+      <param name="akka-protobuf" expression="${akka-protobuf.version}" />
       <param name="type" expression="application" />
       <param name="version" expression="${version}" />
     </xslt>

@@ -68,7 +68,6 @@
         <exclude name="netty*epoll*" />
         <exclude name="netty-tcnative*" />
         <!-- Only the server and its tools use these. -->
-        <exclude name="HdrHistogram*" />
         <exclude name="htm-*" />
         <exclude name="logback*" />
         <exclude name="snakeyaml*" />
@@ -94,6 +93,7 @@
     <xslt in="${project.build.directory}/bom.xml" out="${inside}/bom.cdx.xml" style="src/build/bom.xsl">
       <param name="packed" expression="${index}" />
       <param name="name" expression="akkad-embed" />
+      <param name="akka-protobuf" expression="${akka-protobuf.version}" />
       <param name="type" expression="library" />
       <param name="version" expression="${project.version}" />
       <param name="group" expression="${akkad.embed.group}" />

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,10 +16,7 @@ import org.jspecify.annotations.Nullable;
  * throughout, warm-up included.
  */
 public final class Lane {
-    private static final long LATENCY_NANOS_MAX = 600_000_000_000L;
-    private static final int SIGNIFICANT_DIGITS = 3;
-
-    private final Histogram latencies = new Histogram(LATENCY_NANOS_MAX, SIGNIFICANT_DIGITS);
+    private final Latencies latencies = new Latencies();
     private final Map<Integer, ErrorCount> errors = new TreeMap<>();
     private final CompletableFuture<Void> idle = new CompletableFuture<>();
     final SplittableRandom random;
@@ -49,7 +45,7 @@ public final class Lane {
      * @param unsent requests of an even stream for which no client was free
      */
     record Tally(
-            Histogram latencies,
+            Latencies latencies,
             Map<Integer, ErrorCount> errors,
             int active,
             long lastNanos,
@@ -131,7 +127,7 @@ public final class Lane {
                 ? startNanos - fromNanos >= 0
                 : nowNanos - fromNanos >= 0 && nowNanos - toNanos < 0;
         if (counts) {
-            latencies.recordValue(Math.min(nowNanos - startNanos, LATENCY_NANOS_MAX));
+            latencies.add(nowNanos - startNanos);
             lastNanos = nowNanos;
         }
     }

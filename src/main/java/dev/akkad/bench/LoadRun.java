@@ -13,7 +13,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.HdrHistogram.Histogram;
 
 /** Connections on event loops, over which workloads run one after the other. */
 public final class LoadRun implements AutoCloseable {
@@ -150,10 +149,10 @@ public final class LoadRun implements AutoCloseable {
     }
 
     private Report report(Workload workload, List<Lane.Tally> tallies, long windowNanos, long processorNanos) {
-        Histogram latencies = tallies.get(0).latencies();
+        Latencies latencies = tallies.get(0).latencies();
         Map<Integer, ErrorCount> errors = new HashMap<>(tallies.get(0).errors());
         for (Lane.Tally tally : tallies.subList(1, tallies.size())) {
-            latencies.add(tally.latencies());
+            latencies.addAll(tally.latencies());
             tally.errors().forEach((status, error) -> errors.merge(status, error, ErrorCount::and));
         }
         return new Report(
@@ -161,7 +160,7 @@ public final class LoadRun implements AutoCloseable {
                 workload.unit(),
                 settings.clients(),
                 settings.connections(),
-                latencies.getTotalCount(),
+                latencies.count(),
                 windowNanos / NANOS_PER_SECOND,
                 Report.Latency.of(latencies),
                 errors,

@@ -2,7 +2,6 @@ package dev.akkad.bench;
 
 import java.util.Map;
 import java.util.TreeMap;
-import org.HdrHistogram.Histogram;
 
 /**
  * What a run has measured.
@@ -32,13 +31,13 @@ public record Report(
     public record Latency(double mean, double p50, double p99, double p999, double max) {
         private static final double NANOS_PER_MILLI = 1e6;
 
-        static Latency of(Histogram nanos) {
+        static Latency of(Latencies nanos) {
             return new Latency(
-                    nanos.getTotalCount() == 0 ? 0 : nanos.getMean() / NANOS_PER_MILLI,
-                    nanos.getValueAtPercentile(50) / NANOS_PER_MILLI,
-                    nanos.getValueAtPercentile(99) / NANOS_PER_MILLI,
-                    nanos.getValueAtPercentile(99.9) / NANOS_PER_MILLI,
-                    nanos.getMaxValue() / NANOS_PER_MILLI);
+                    nanos.mean() / NANOS_PER_MILLI,
+                    nanos.atPerMille(500) / NANOS_PER_MILLI,
+                    nanos.atPerMille(990) / NANOS_PER_MILLI,
+                    nanos.atPerMille(999) / NANOS_PER_MILLI,
+                    nanos.max() / NANOS_PER_MILLI);
         }
     }
 

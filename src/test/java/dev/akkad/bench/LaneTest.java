@@ -41,8 +41,8 @@ class LaneTest {
         }
 
         assertThat(sent).containsExactly(0L, 100L, 200L);
-        assertThat(lane.tally().latencies().getTotalCount()).isEqualTo(3);
-        assertThat(lane.tally().latencies().getMean()).isEqualTo(900);
+        assertThat(lane.tally().latencies().count()).isEqualTo(3);
+        assertThat(lane.tally().latencies().mean()).isEqualTo(900);
         assertThat(lane.tally().unsent()).isZero();
         assertThat(lane.idle()).isDone();
     }
@@ -83,9 +83,9 @@ class LaneTest {
         lane.succeeded(150, 200);
 
         Lane.Tally tally = lane.tally();
-        assertThat(tally.latencies().getTotalCount()).isEqualTo(2);
-        assertThat(tally.latencies().getMinValue()).isEqualTo(49);
-        assertThat(tally.latencies().getMaxValue()).isEqualTo(50);
+        assertThat(tally.latencies().count()).isEqualTo(2);
+        assertThat(tally.latencies().atPerMille(1)).isEqualTo(49);
+        assertThat(tally.latencies().max()).isEqualTo(50);
         assertThat(tally.ended()).isEqualTo(4);
         assertThat(lane.mayBegin(199)).isTrue();
         assertThat(lane.mayBegin(200)).isFalse();
@@ -103,7 +103,7 @@ class LaneTest {
         lane.succeeded(170, 200);
 
         assertThat(lane.mayBegin(200)).isFalse();
-        assertThat(lane.tally().latencies().getTotalCount()).isEqualTo(2);
+        assertThat(lane.tally().latencies().count()).isEqualTo(2);
         assertThat(lane.tally().lastNanos()).isEqualTo(200);
     }
 
@@ -118,7 +118,7 @@ class LaneTest {
         assertThat(lane.tally().errors())
                 .containsEntry(GrpcCode.UNAVAILABLE.number(), new ErrorCount(2, "no leader"))
                 .containsEntry(GrpcCode.NOT_FOUND.number(), new ErrorCount(1, "gone"));
-        assertThat(lane.tally().latencies().getTotalCount()).isZero();
+        assertThat(lane.tally().latencies().count()).isZero();
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.wire.GrpcCode;
 import java.util.Map;
-import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 
 class ReportTextTest {
@@ -51,9 +50,9 @@ class ReportTextTest {
 
     @Test
     void percentilesAreComputedFromTheHistogram() {
-        Histogram nanos = new Histogram(1_000_000_000L, 3);
+        Latencies nanos = new Latencies();
         for (int i = 1; i <= 1_000; i++) {
-            nanos.recordValue(i * 1_000_000L);
+            nanos.add(i * 1_000_000L);
         }
 
         Report.Latency latency = Report.Latency.of(nanos);
@@ -67,8 +66,7 @@ class ReportTextTest {
 
     @Test
     void anEmptyReportShowsZerosWithoutDividingByZero() {
-        Report nothing =
-                new Report("put", "requests", 1, 1, 0, 0, Report.Latency.of(new Histogram(1_000L, 3)), Map.of(), 0, 0);
+        Report nothing = new Report("put", "requests", 1, 1, 0, 0, Report.Latency.of(new Latencies()), Map.of(), 0, 0);
 
         assertThat(ReportText.plain(nothing)).contains("throughput  0.0 requests/s", "mean        0.000 ms");
     }

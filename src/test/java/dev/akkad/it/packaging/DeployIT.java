@@ -2,6 +2,7 @@ package dev.akkad.it.packaging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
 import dev.akkad.Group;
@@ -25,6 +26,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -222,8 +225,26 @@ final class DeployIT {
                 .hasSize(jars.size() + 1);
         assertThat(share.resolve("doc/akkad/bom.cdx.xml"))
                 .content()
-                .contains("protobuf-java@3.16.1")
+                .contains("protobuf-java@3.25.5")
                 .doesNotContain("BUSL");
+    }
+
+    /** CVE-2024-7254: the copy that Akka publishes overflows the stack. */
+    @Test
+    void theProtobufWithinAkkaLimitsTheNestingOfGroups() throws Exception {
+        Path jar = Path.of("target/stage/usr/share/akkad/lib/akka-protobuf-v3_2.13-2.8.5.jar");
+        byte startOfGroup = 0x0b;
+        byte[] nested = new byte[1 << 20];
+        Arrays.fill(nested, startOfGroup);
+
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()}, null)) {
+            Class<?> type = loader.loadClass("akka.protobufv3.internal.CodedInputStream");
+            Object input = type.getMethod("newInstance", byte[].class).invoke(null, nested);
+
+            assertThatThrownBy(() -> type.getMethod("skipMessage").invoke(input))
+                    .cause()
+                    .hasMessageContaining("too many levels of nesting");
+        }
     }
 
     /** The one with a runtime runs in {@link ImageIT}. */
