@@ -229,7 +229,7 @@ final class DeployIT {
                 .doesNotContain("BUSL");
     }
 
-    /** CVE-2024-7254: the copy that Akka publishes overflows the stack. */
+    /** The copy that Akka publishes overflows the stack. */
     @Test
     void theProtobufWithinAkkaLimitsTheNestingOfGroups() throws Exception {
         Path jar = Path.of("target/stage/usr/share/akkad/lib/akka-protobuf-v3_2.13-2.8.5.jar");
