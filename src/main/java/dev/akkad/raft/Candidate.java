@@ -31,7 +31,7 @@ final class Candidate extends Electing {
         voteSequence = core.durability.nextSequence();
         long last = core.log.lastIndex();
         long lastTerm = core.log.lastTerm();
-        for (long to : electorate()) {
+        for (long to : core.electorate()) {
             core.out.sendAfterWrite(new VoteRequest(core.term(), core.id(), to, last, lastTerm, transfer));
         }
     }

@@ -3,6 +3,7 @@ package dev.akkad.raft;
 import static dev.akkad.base.Checks.check;
 import static dev.akkad.base.Checks.violation;
 
+import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -15,6 +16,7 @@ final class Core {
     final Durability durability;
     private final ApplyBarrier barrier;
     final RunAhead ahead;
+    final Suspicion suspicion;
     final StepBuilder out = new StepBuilder();
 
     /** As of the last {@link Input.Overflowed}. */
@@ -44,6 +46,7 @@ final class Core {
         this.barrier = new ApplyBarrier(log, commit);
         this.journaled = released;
         this.ahead = new RunAhead(this);
+        this.suspicion = new Suspicion(this, random);
         this.role = new Follower(this, NOBODY);
     }
 
@@ -121,10 +124,16 @@ final class Core {
         return log.membershipInForce(commit);
     }
 
+    /** All voters except this member. */
+    List<Long> electorate() {
+        return membership().voters().stream().filter(voter -> voter != id()).toList();
+    }
+
     void tick() {
         ticks++;
         durability.tick();
         role.onTick();
+        suspicion.onTick();
     }
 
     /** Applies an event and adds it to the step. This is the only way durable state changes. */
@@ -153,6 +162,7 @@ final class Core {
     void become(Role next) {
         role.onExit();
         role = next;
+        suspicion.onNewRole(next);
         role.onEnter();
     }
 
@@ -184,6 +194,7 @@ final class Core {
 
     /** @param transfer the leader requested this election, so the pre-vote is skipped */
     void campaign(boolean transfer) {
+        suspicion.end();
         become(settings.preVote() && !transfer ? new PreCandidate(this) : new Candidate(this, transfer));
     }
 

@@ -5,7 +5,6 @@ import static dev.akkad.raft.Core.NOBODY;
 import dev.akkad.raft.Message.AppendRequest;
 import dev.akkad.raft.Message.Heartbeat;
 import dev.akkad.raft.Message.InstallSnapshot;
-import java.util.List;
 
 /** Shared by pre-candidate and candidate: the tally, the election timer, and conceding to another leader. */
 abstract sealed class Electing extends Role permits PreCandidate, Candidate {
@@ -21,7 +20,7 @@ abstract sealed class Electing extends Role permits PreCandidate, Candidate {
         super(core);
         tally = new Tally(core.membership());
         term = core.term() + 1;
-        waitTicks = core.drawElectionWaitTicks();
+        waitTicks = core.suspicion.limitWait(core.drawElectionWaitTicks());
     }
 
     @Override
@@ -89,11 +88,6 @@ abstract sealed class Electing extends Role permits PreCandidate, Candidate {
 
     final void reportLoss(ElectionLoss reason) {
         core.out.signal(tally.lost(name() == RoleName.PRE_CANDIDATE, term, reason));
-    }
-
-    /** All voters except this member. */
-    final List<Long> electorate() {
-        return core.membership().voters().stream().filter(id -> id != core.id()).toList();
     }
 
     final void count(long from, boolean granted) {

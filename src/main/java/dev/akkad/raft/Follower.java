@@ -38,7 +38,8 @@ final class Follower extends Role {
         this.leader = leader;
         this.replica = new LogReceiver(core);
         this.reads = new ForwardedReads(READ_ELECTIONS * core.settings.electionTicks());
-        this.waitTicks = core.drawElectionWaitTicks();
+        int drawnTicks = core.drawElectionWaitTicks();
+        this.waitTicks = leader == NOBODY ? core.suspicion.limitWait(drawnTicks) : drawnTicks;
     }
 
     @Override
@@ -53,7 +54,7 @@ final class Follower extends Role {
 
     @Override
     boolean knowsLiveLeader() {
-        return leader != NOBODY && elapsedTicks < core.settings.electionTicks();
+        return leader != NOBODY && elapsedTicks < core.settings.electionTicks() && !core.suspicion.isConfirmed();
     }
 
     @Override
@@ -69,6 +70,11 @@ final class Follower extends Role {
         } else if (leader != NOBODY) {
             forgetLeader();
         }
+    }
+
+    /** Ticks since the leader was last heard, if one is known. */
+    int silentTicks() {
+        return elapsedTicks;
     }
 
     private long ticksUntilCampaign() {

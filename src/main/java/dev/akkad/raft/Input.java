@@ -54,6 +54,9 @@ public sealed interface Input {
     /** A message to {@code to} is known to be lost: stop pipelining to it until it answers again. */
     record Unreachable(long to) implements Input {}
 
+    /** Whether the process of {@code member} seems to have exited; see {@link Suspicion}. */
+    record Suspect(long member, boolean isSuspected) implements Input {}
+
     /** Whether this member's disk is slower than the majority's; see {@link RunAhead}. */
     record SlowDisk(boolean isSlow) implements Input {}
 

@@ -15,7 +15,17 @@ public sealed interface Message {
     /** Asks whether the receiver would grant a vote in {@code term}, without changing its state (thesis 9.6). */
     record PreVoteRequest(long term, long from, long to, long lastIndex, long lastTerm) implements Message {}
 
-    record PreVoteResponse(long term, long from, long to, boolean granted) implements Message {}
+    /** @param suspects the sender suspects its leader too, so the grant counts in an early pre-vote */
+    record PreVoteResponse(
+            long term,
+            long from,
+            long to,
+            boolean granted,
+            @LaterField boolean suspects) implements Message {
+        public PreVoteResponse(long term, long from, long to, boolean granted) {
+            this(term, from, to, granted, false);
+        }
+    }
 
     /** @param transfer the leader asked for this election, so a live leader is no reason to refuse (thesis 3.10) */
     record VoteRequest(long term, long from, long to, long lastIndex, long lastTerm, boolean transfer)

@@ -48,6 +48,7 @@ final class MessageHandler {
         if (message.to() != core.id()) {
             return;
         }
+        core.suspicion.onAlive(message.from());
         if (isIgnoredVoteRequest(message)) {
             voting.reportRefusal(message, new VoteRefusal.LeaderKnown(role().leader()));
             return;
@@ -56,6 +57,7 @@ final class MessageHandler {
             // A granted pre-vote carries the requested term, which has not started yet.
             if (response.term() == core.term() + 1) {
                 deliver(message);
+                core.suspicion.onGrant(response);
             }
             return;
         }

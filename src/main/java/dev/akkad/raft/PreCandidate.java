@@ -21,7 +21,7 @@ final class PreCandidate extends Electing {
     void onEnter() {
         long last = core.log.lastIndex();
         long lastTerm = core.log.lastTerm();
-        for (long to : electorate()) {
+        for (long to : core.electorate()) {
             core.out.send(new PreVoteRequest(core.term() + 1, core.id(), to, last, lastTerm));
         }
         count(core.id(), true);

@@ -38,6 +38,7 @@ public final class Raft {
             .on(Input.Overflowed.class, run((r, i) -> r.core.overflowAfter = i.after()))
             .on(Input.OverflowRead.class, run((r, i) -> r.currentRole().onOverflowRead(i)))
             .on(Input.Unreachable.class, run((r, i) -> r.currentRole().onUnreachable(i.to())))
+            .on(Input.Suspect.class, run((r, i) -> r.core.suspicion.onReport(i)))
             .on(Input.WriteBarrier.class, run((r, i) -> r.core.writeBarrier()))
             .on(Input.SlowDisk.class, run((r, i) -> r.core.ahead.want(i.isSlow())))
             .on(Input.Recovered.class, run((r, i) -> r.core.ahead.recovered(i.index())))
@@ -73,7 +74,8 @@ public final class Raft {
      * due. The ticks that have passed must precede any other input.
      */
     public int ticksUntilDue() {
-        return Math.max(1, Math.min(currentRole().ticksUntilDue(), core.settings.sleepTicksMax()));
+        int due = Math.min(currentRole().ticksUntilDue(), core.suspicion.ticksUntilDue());
+        return Math.max(1, Math.min(due, core.settings.sleepTicksMax()));
     }
 
     public long id() {

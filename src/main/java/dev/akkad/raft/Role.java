@@ -31,6 +31,7 @@ import java.util.List;
  *                             it is loading, and until then it knows no leader
  * Follower      Candidate     TimeoutNow, if it is a voter and not loading         Follower.onTimeoutNow
  * non-leader    PreCandidate  Input.Campaign, if it may campaign (2)               Raft.campaign
+ * non-leader    Candidate     a quorum suspects the leader and granted a pre-vote  Suspicion.count
  * PreCandidate  Candidate     a quorum granted the pre-vote                        PreCandidate.onWon
  * PreCandidate  Follower      it granted its vote to another candidate             PreCandidate.onVoteGranted
  * Candidate     Leader        a quorum granted the vote                            Candidate.onWon

@@ -72,6 +72,9 @@ public record Step(
     /** A signal that only explains an election: the caller logs it and need not act on it. */
     public sealed interface ElectionNotice extends Signal {}
 
+    /** The process of the leader of {@code term} seems to have exited. */
+    public record LeaderSuspected(long leader, long term) implements ElectionNotice {}
+
     /** This member refused, or ignored, the request of {@code candidate} for a vote or pre-vote in {@code term}. */
     public record VoteRefused(boolean preVote, long candidate, long term, VoteRefusal reason)
             implements ElectionNotice {}

@@ -32,7 +32,7 @@ final class Voting {
         core.role().onVoteGranted(request.from());
     }
 
-    /** Answers as a vote would be answered, but changes no state (thesis 9.6). A grant carries the requested term. */
+    /** Answers as a vote would be answered, but writes nothing (thesis 9.6). A grant carries the requested term. */
     void onPreVoteRequest(PreVoteRequest request) {
         VoteRefusal refusal = refusal(request, request.lastIndex(), request.lastTerm());
         if (refusal != null) {
@@ -40,7 +40,9 @@ final class Voting {
             return;
         }
         // Waits for pending writes, because a member whose disk hangs could not cast the vote that this promises.
-        core.out.sendAfterWrite(new PreVoteResponse(request.term(), core.id(), request.from(), true));
+        core.out.sendAfterWrite(
+                new PreVoteResponse(request.term(), core.id(), request.from(), true, core.suspicion.isConfirmed()));
+        core.suspicion.onGrantedTo(request.from());
     }
 
     /** Rejects a vote or pre-vote request. A rejection promises nothing, so it does not wait for the disk. */

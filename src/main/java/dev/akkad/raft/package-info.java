@@ -41,7 +41,7 @@
  *   <li>Terms: {@code MessageHandler.receive}. Votes: {@code Voting.refusal}. Log matching:
  *       {@code LogReceiver.onAppendRequest}.
  *   <li>Commit: {@code Leader.commitNext}. ReadIndex: {@code Leader.advanceReads}. Stepping down:
- *       {@code Leader.onTick}.
+ *       {@code Leader.onTick}. Early elections: {@code Suspicion}.
  *   <li>Membership: one change at a time, in force once committed ({@code Leader.commitChange}), then confirmed by a
  *       further entry ({@code Leader.confirmChange}).
  * </ul>

@@ -163,6 +163,8 @@ final class RandomRun {
             cluster.step(member.id, new Input.Loading(random.nextBoolean()));
         } else if (dice < 185) {
             cluster.step(member.id, Input.WriteBarrier.INSTANCE);
+        } else if (dice < 200) {
+            cluster.step(member.id, new Input.Suspect(anyMember().id, true));
         } else if (dice < 350) {
             tick(member);
         } else if (dice < 500 && slowDisks) {

@@ -30,7 +30,7 @@ final class DirectRaftMessages {
         } else if (message instanceof Message.PreVoteRequest m) {
             begin(out, "preVote", m).number(m.lastIndex()).number(m.lastTerm());
         } else if (message instanceof Message.PreVoteResponse m) {
-            begin(out, "preVoted", m).bool(m.granted());
+            begin(out, "preVoted", m).bool(m.granted()).bool(m.suspects());
         } else if (message instanceof Message.VoteRequest m) {
             begin(out, "vote", m).number(m.lastIndex()).number(m.lastTerm()).bool(m.transfer());
         } else if (message instanceof Message.VoteResponse m) {
@@ -69,7 +69,7 @@ final class DirectRaftMessages {
             case "readIndex" -> new Message.ReadIndexRequest(term, from, to, in.number());
             case "readIndexed" -> new Message.ReadIndexResponse(term, from, to, in.number(), in.number());
             case "preVote" -> new Message.PreVoteRequest(term, from, to, in.number(), in.number());
-            case "preVoted" -> new Message.PreVoteResponse(term, from, to, in.bool());
+            case "preVoted" -> new Message.PreVoteResponse(term, from, to, in.bool(), in.hasField() && in.bool());
             case "vote" -> new Message.VoteRequest(term, from, to, in.number(), in.number(), in.bool());
             case "voted" -> new Message.VoteResponse(term, from, to, in.bool());
             case "install" ->

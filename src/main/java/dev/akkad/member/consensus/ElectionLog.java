@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs why this member refused a vote or lost an election.
+ * Logs why this member suspected its leader, refused a vote or lost an election.
  *
  * <p>A partitioned member campaigns once per election timeout for as long as the partition lasts. So an identical
  * notice is logged once per {@link #PERIOD}, and at most {@value #LINES_MAX} different ones are. The next line that is
@@ -65,6 +65,11 @@ final class ElectionLog {
                     hex(vote.candidate()),
                     vote.term(),
                     REFUSALS.apply(vote, vote.reason()));
+        } else if (notice instanceof Step.LeaderSuspected suspected) {
+            line.log(
+                    "suspecting leader {} of term {}: its connections have closed, and a new one is refused",
+                    hex(suspected.leader()),
+                    suspected.term());
         } else if (notice instanceof Step.ElectionLost lost) {
             line.log(
                     "lost {} for term {}: {} (quorum {}, granted {}, refused {}, no answer {})",

@@ -39,7 +39,9 @@ class PeerCodecTest {
 
     static {
         raft(new Message.PreVoteRequest(2, 1, 3, 100, 1), "9f64726166749f819f67707265566f74659f020103186401ffffffff");
-        raft(new Message.PreVoteResponse(2, 3, 1, true), "9f64726166749f819f68707265566f7465649f020301f5ffffffff");
+        raft(
+                new Message.PreVoteResponse(2, 3, 1, true, true),
+                "9f64726166749f819f68707265566f7465649f020301f5f5ffffffff");
         raft(new Message.VoteRequest(2, 1, 3, 100, 1, true), "9f64726166749f819f64766f74659f020103186401f5ffffffff");
         raft(new Message.VoteResponse(2, 3, 1, false), "9f64726166749f819f65766f7465649f020301f4ffffffff");
         raft(
@@ -264,6 +266,8 @@ class PeerCodecTest {
 
     @Test
     void fieldsThatAnOlderVersionDoesNotSendAreReadAsNothing() throws Exception {
+        assertThat(PeerCodec.decode(bytes("9f64726166749f819f68707265566f7465649f020301f5ffffffff")))
+                .isEqualTo(new PeerMessage.RaftBatch(List.of(new Message.PreVoteResponse(2, 3, 1, true, false)), 0));
         assertThat(PeerCodec.decode(bytes("9f64726166749f819f6662656174656e9f02030105ffffffff")))
                 .isEqualTo(new PeerMessage.RaftBatch(List.of(new Message.HeartbeatResponse(2, 3, 1, 5, false)), 0));
         assertThat(PeerCodec.decode(bytes("9f656368756e6b9f18500100f5204200ff80ffff")))
