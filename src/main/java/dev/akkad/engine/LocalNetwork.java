@@ -87,8 +87,12 @@ final class LocalNetwork {
                 return;
             }
             queuedBytes.addAndGet(payload.length());
+            enqueue(() -> deliver(from, payload));
+        }
+
+        private void enqueue(Runnable delivery) {
             try {
-                inbox.execute(() -> deliver(from, payload));
+                inbox.execute(delivery);
             } catch (RejectedExecutionException killed) {
                 // Lost, like a packet to a dead process.
             }
@@ -124,8 +128,20 @@ final class LocalNetwork {
 
         /** From now on it neither sends nor receives. */
         void close() {
-            links.remove(self, this);
             inbox.shutdownNow();
+            if (links.remove(self, this)) {
+                links.values().stream()
+                        .filter(other -> connects(self, other.self))
+                        .forEach(other -> other.onExit(self));
+            }
+        }
+
+        /** Behind the peer's last payloads, as the end of a connection is. */
+        private void onExit(long peer) {
+            Receiver current = receiver;
+            if (current != null) {
+                enqueue(() -> current.suspect(peer, true));
+            }
         }
     }
 }

@@ -77,6 +77,12 @@ final class LabTransport implements PeerTransport {
             public void disconnected(long peer) {
                 receiver.disconnected(peer);
             }
+
+            @Override
+            public void suspect(long peer, boolean isSuspected) {
+                line(incoming, peer)
+                        .pass(links.of(Links.Direction.IN, peer), () -> receiver.suspect(peer, isSuspected));
+            }
         });
     }
 

@@ -67,6 +67,7 @@ public record MemberSettings(
      * @param slowApply requests that take longer to apply are logged
      * @param preVote whether a pre-vote precedes each election
      * @param tickAdvance whether the first election after a start comes sooner
+     * @param fastFailover whether a leader whose process has exited is replaced before the election time-out
      * @param peerSilence a silent peer connection is kept at least this long
      */
     public record Timing(
@@ -77,11 +78,26 @@ public record MemberSettings(
             Duration slowApply,
             boolean preVote,
             boolean tickAdvance,
+            boolean fastFailover,
             boolean mayRunAhead,
             Duration peerSilence) {
         public Timing(
                 Duration tick, int heartbeatTicks, int electionTicks, Duration watchProgress, Duration slowApply) {
-            this(tick, heartbeatTicks, electionTicks, watchProgress, slowApply, true, true, true, Duration.ZERO);
+            this(tick, heartbeatTicks, electionTicks, watchProgress, slowApply, true, true, true, true, Duration.ZERO);
+        }
+
+        public Timing withFastFailover(boolean isOn) {
+            return new Timing(
+                    tick,
+                    heartbeatTicks,
+                    electionTicks,
+                    watchProgress,
+                    slowApply,
+                    preVote,
+                    tickAdvance,
+                    isOn,
+                    mayRunAhead,
+                    peerSilence);
         }
 
         public Duration electionTimeout() {

@@ -129,6 +129,7 @@ public final class MemberWiring {
                 timing.slowApply(),
                 timing.preVote(),
                 timing.tickAdvance(),
+                timing.fastFailover(),
                 timing.mayRunAhead(),
                 timing.peerSilence());
     }

@@ -255,6 +255,24 @@ public enum Scenario {
     DEAD_HEIR(Script.DEAD_HEIR.setting() + " members=5 election-ticks=50", EnumSet.of(Defect.HEIR_UNHEARD)),
     /** Leaders die while their followers sync. */
     SLOW_SYNCS(Script.SLOW_SYNCS.setting() + " election-ticks=50", EnumSet.of(Defect.SLOW_SYNC_RESTARTS_WAIT)),
+    /** The leader's process dies, and the voters learn of it at once, late or never. */
+    KILLED_LEADER(
+            Script.KILLED_LEADER.setting() + " fast-failover=1 election-ticks=50 link-min-micros=5000",
+            EnumSet.of(Defect.EARLY_PRE_VOTE_ONCE, Defect.EARLY_PRE_VOTE_POSTPONES, Defect.EARLY_PRE_VOTES_CROSS)),
+    /** Proxies and firewalls make a live leader look dead. */
+    FALSE_ALARMS(
+            Script.FALSE_ALARMS.setting() + " fast-failover=1 tick-millis=100 election-ticks=50",
+            EnumSet.of(
+                    Defect.SUSPECTS_WITHOUT_REFUSAL,
+                    Defect.SUSPECTS_WHILE_CONNECTED,
+                    Defect.SUSPICION_OUTLIVES_MESSAGE,
+                    Defect.SUSPICION_UNCONFIRMED,
+                    Defect.EARLY_TERM_WITHOUT_PRE_VOTE,
+                    Defect.UNSUSPECTING_VOTER_COUNTS)),
+    /** Leaders are suspected, rightly and wrongly, while clients read and renew leases. */
+    EARLY_ELECTIONS(
+            "fast-failover=1 members=3|5 election-ticks=50 false-alarm=60 crash=20 leases=3 checkpoint-millis=0|500",
+            EnumSet.noneOf(Defect.class)),
     /** Leaders die and hand over while another member loads its store. */
     LOADING_MEMBER(
             Script.LOADING_MEMBER.setting() + " election-ticks=50",
@@ -454,7 +472,7 @@ public enum Scenario {
                     + " snapshot-entries=1000 catch-up-entries=50 progress-millis=1000 throughput=1 drift-permille=0"
                     + " kubernetes=0 minority=0 outages=1 answers=1 opening-millis=0 nested-permille=0"
                     + " kept-millis=0 compare-millis=0 greedy-permille=0 queues=0 quota-bytes=0 users=0"
-                    + " link-kilobits=0"
+                    + " link-kilobits=0 fast-failover=0"
                     + " forced-alone=0 checkpoint-millis=0 former-percent=0 freeze-percent=0 dead-urls=0";
 
     private final String overrides;

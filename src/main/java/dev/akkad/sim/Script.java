@@ -23,6 +23,7 @@ import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Coverage;
 import dev.akkad.sim.script.CatchUps;
 import dev.akkad.sim.script.ElectionScripts;
+import dev.akkad.sim.script.FailoverScripts;
 import dev.akkad.sim.script.PriorityScripts;
 import dev.akkad.sim.script.SlowDiskScripts;
 import dev.akkad.sim.script.SpaceScripts;
@@ -96,7 +97,9 @@ enum Script {
     RESTORES(OperatorActs::restores),
     FORCINGS(OperatorActs::forcings),
     BOUNDED_LEAD(SlowDiskScripts::runAheadWithinBounds),
-    CRASH_AHEAD(SlowDiskScripts::crashAhead);
+    CRASH_AHEAD(SlowDiskScripts::crashAhead),
+    KILLED_LEADER(FailoverScripts::killLeaders),
+    FALSE_ALARMS(FailoverScripts::raiseFalseAlarms);
 
     private static final int CREDIT = 1 << 20;
     private static final Duration SECOND = Duration.ofSeconds(1);

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long writes stop when the leader crashes, by the simulated clock. {@code FaultsIT} kills real leaders. */
 @ExtendWith(Quiet.class)
@@ -41,9 +43,9 @@ final class FailoverTimeIT {
      * as much again; it is rare, so the seeds allow for one in ten.
      */
     @Test
-    void writesResumeWithinTwoElectionTimeoutsOfALeaderCrash() {
+    void withoutFastFailoverWritesResumeWithinTwoElectionTimeouts() {
         List<Duration> gaps = LongStream.rangeClosed(1, SEEDS)
-                .mapToObj(FailoverTimeIT::gapAfterACrash)
+                .mapToObj(seed -> gapAfterACrash(seed, 3, false))
                 .sorted()
                 .toList();
 
@@ -54,9 +56,23 @@ final class FailoverTimeIT {
         assertThat(gaps.get(SEEDS - 1)).as("%s", gaps).isLessThan(ELECTION_TIMEOUT.multipliedBy(6));
     }
 
-    private static Duration gapAfterACrash(long seed) {
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5, 7})
+    void writesResumeWithinAQuarterOfASecond(int members) {
+        List<Duration> gaps = LongStream.rangeClosed(1, 20)
+                .mapToObj(seed -> gapAfterACrash(seed, members, true))
+                .sorted()
+                .toList();
+
+        assertThat(gaps.get(gaps.size() / 2)).as("%s", gaps).isLessThan(ELECTION_TIMEOUT.dividedBy(4));
+        assertThat(gaps).allMatch(gap -> gap.compareTo(ELECTION_TIMEOUT) < 0);
+    }
+
+    private static Duration gapAfterACrash(long seed, int members, boolean isFast) {
         Options options = Scenario.GUARDS
                 .options(seed)
+                .with(Setting.MEMBERS, members)
+                .with(Setting.FAST_FAILOVER, isFast ? 1 : 0)
                 .with(Setting.TICK_MILLIS, TICK.toMillis())
                 .with(Setting.ELECTION_TICKS, ELECTION_TIMEOUT.dividedBy(TICK));
         List<Duration> gap = new ArrayList<>();

@@ -26,6 +26,9 @@ final class WorldOptions {
     private static final List<String> ON_REQUEST =
             List.of(Setting.QUOTA_BYTES.key(), Setting.QUEUES.key(), Fault.DISK_FULL.key(), Fault.SMALL_VOLUME.key());
 
+    /** Off unless asked for too, so that a seed which a test names keeps its faults and its elections. */
+    private static final List<String> ADDED_LATER = List.of(Setting.FAST_FAILOVER.key(), Fault.FALSE_ALARM.key());
+
     /** Most programs are through in seconds, and must meet faults in that time. */
     private static final long FAULTS_FACTOR = 2;
 
@@ -85,6 +88,7 @@ final class WorldOptions {
             all.put(fault.key(), drawn.perMinute(fault) * given.getOrDefault(FAULTS, FAULTS_FACTOR));
         }
         NEVER.forEach(setting -> all.put(setting.key(), 0L));
+        ADDED_LATER.forEach(key -> all.put(key, 0L));
         ON_REQUEST.forEach(key -> all.put(key, 0L));
         all.put(
                 Setting.CLIENT_LOSS_PERMILLE.key(),

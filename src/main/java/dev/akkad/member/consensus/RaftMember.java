@@ -246,6 +246,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessage(ProposeInTerm.class, proposal -> settleAfter(() -> proposer.proposeInTerm(proposal)))
                 .onMessage(AskChange.class, this::onAskChange)
                 .onMessage(MoveLeader.class, this::onMoveLeader)
+                .onMessage(RaftCommand.Suspect.class, this::onSuspect)
                 .onMessage(HandOver.class, this::onHandOver)
                 .onMessage(RaftCommand.Stop.class, stop -> {
                     barriers.stop(stop.done());
@@ -399,6 +400,12 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         tick(ticker.passed());
         LongSupplier heir = () -> raft.heir(priorities::rank);
         transfers.await(heir, leader -> raft.heir() == 0, () -> true, request.done()); // a non-leader has no heir
+        return settle();
+    }
+
+    private Behavior<RaftCommand> onSuspect(RaftCommand.Suspect report) {
+        tick(ticker.passed());
+        perform(raft.step(new Input.Suspect(report.peer(), report.isSuspected())));
         return settle();
     }
 

@@ -14,7 +14,8 @@ import java.util.SortedMap;
 
 /**
  * Forwards the keep-alives and TimeToLive calls of local clients to the leader, and completes them with its responses.
- * A call stays here until it is answered or has timed out; {@link LeaseManager} repeats it at every check.
+ * A call stays here until it is answered or has timed out; {@link LeaseManager} repeats it at every check,
+ * and when the leader changes.
  */
 final class LeaseForwarder {
     private final long self;

@@ -281,6 +281,9 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
             clock.demote();
             unfinished.takeLate().forEach(query -> notLeader(query.from(), query.keepAlive()));
         }
+        if (env.settings().timing().fastFailover()) { // the next check may take longer than the whole election
+            repeatForwardedCalls();
+        }
         return this;
     }
 
@@ -472,7 +475,7 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
     private Behavior<LeaseCommand> onCheck() {
         now();
         unfinished.asked.keySet().removeIf(id -> !inFlight.pending.isWaiting(id));
-        forwarder.takeWaiting().forEach(this::onOwnClient);
+        repeatForwardedCalls();
         // The timers are outdated from a transition until its Facts arrive.
         if (leads && raftState.leads() && standby.id() == machineState.standby().id()) {
             checkpoints.check();
@@ -489,6 +492,10 @@ public final class LeaseManager extends AbstractBehavior<LeaseCommand> {
         }
         sleepIfIdle();
         return this;
+    }
+
+    private void repeatForwardedCalls() {
+        forwarder.takeWaiting().forEach(this::onOwnClient);
     }
 
     private boolean isBeingRenewed(long leaseId) {

@@ -42,14 +42,21 @@ public final class PeerLinks {
      * @param dialMillis how long a dial may take until the greeting, and how long a payload waits for one
      * @param askAgainMillis the pause before a peer of a former release is dialled again
      * @param silenceMillis how long a ping may stay unanswered; at least an election time-out
+     * @param fastFailover whether an {@link ExitDetector} may suspect peers
      */
-    public record Timing(long electionMillis, long dialMillis, long askAgainMillis, long silenceMillis) {
+    public record Timing(
+            long electionMillis, long dialMillis, long askAgainMillis, long silenceMillis, boolean fastFailover) {
         public Timing(long electionMillis, long dialMillis, long askAgainMillis) {
-            this(electionMillis, dialMillis, askAgainMillis, electionMillis);
+            this(electionMillis, dialMillis, askAgainMillis, electionMillis, false);
         }
 
         public Timing withSilence(long millis) {
-            return new Timing(electionMillis, dialMillis, askAgainMillis, Math.max(electionMillis, millis));
+            return new Timing(
+                    electionMillis, dialMillis, askAgainMillis, Math.max(electionMillis, millis), fastFailover);
+        }
+
+        public Timing withFastFailover(boolean isOn) {
+            return new Timing(electionMillis, dialMillis, askAgainMillis, silenceMillis, isOn);
         }
 
         /** A young JVM on a busy machine needs seconds for its first TLS handshake. */
@@ -188,6 +195,12 @@ public final class PeerLinks {
     public boolean isRemoved(long memberId) {
         Peer peer = peers.get(memberId);
         return peer != null && peer.isRemoved;
+    }
+
+    /** The URLs of a member of the cluster; none for a stranger. */
+    public List<String> urlsOf(long memberId) {
+        Peer peer = peers.get(memberId);
+        return peer == null || peer.isStranger() ? List.of() : peer.urls;
     }
 
     /** Whether the right member has greeted on this connection, and it is still in use. */
@@ -368,9 +381,34 @@ public final class PeerLinks {
             link.pingMillis = NO_PING;
             if (link.lane == Lane.RAFT) {
                 wire.disconnected(peer.id);
+                redial(peer, link, nowMillis);
             }
         } else if (link.isDialling(connection)) {
             dialFailed(peer, link, connection, ending, nowMillis);
+        }
+    }
+
+    /** Dials before the peer's suspicion is confirmed. A connection that broke at once would make this a busy loop. */
+    private void redial(Peer peer, Link link, long nowMillis) {
+        boolean hasLasted = nowMillis - link.lastDialMillis >= timing.retryMillis(Connection.Ending.LOST);
+        if (timing.fastFailover() && hasLasted) {
+            dialIfClosed(peer, link, nowMillis);
+        }
+    }
+
+    /** Followers send each other no entries. Without this, a new leader's first would wait for a handshake. */
+    public void prepareForElection(long suspect, long nowMillis) {
+        for (Peer peer : peers.values()) {
+            if (peer.id != suspect && !peer.isAbsent && peer.link(Lane.RAFT).open != null) {
+                dialIfClosed(peer, peer.link(Lane.ENTRIES), nowMillis);
+            }
+        }
+    }
+
+    private void dialIfClosed(Peer peer, Link link, long nowMillis) {
+        if (link.open == null && link.dialling == null) {
+            link.dialling = dial(peer, link, nowMillis);
+            link.dialledMillis = nowMillis;
         }
     }
 

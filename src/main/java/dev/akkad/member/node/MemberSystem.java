@@ -101,7 +101,8 @@ public final class MemberSystem {
                 new Greeting(settings.clusterId(), settings.memberId()),
                 remote,
                 PeerLinks.Timing.of(settings.timing().electionTimeout().toMillis())
-                        .withSilence(settings.timing().peerSilence().toMillis()),
+                        .withSilence(settings.timing().peerSilence().toMillis())
+                        .withFastFailover(settings.timing().fastFailover()),
                 settings.limits().sizes(),
                 member.env().meters().peers().drops,
                 this::portFailed);

@@ -118,6 +118,13 @@ final class PeerRouter implements PeerTransport.Receiver {
         peerState.connections.broke(peer);
     }
 
+    @Override
+    public void suspect(long peer, boolean isSuspected) {
+        if (env.settings().timing().fastFailover()) {
+            raft.tell(new RaftCommand.Suspect(peer, isSuspected));
+        }
+    }
+
     /** Echoes on the transport's thread, so that the round trip measures the network and not an actor's mailbox. */
     private void onRoundTrip(long from, PeerMessage.RoundTrip trip) {
         if (!trip.echo()) {

@@ -3,6 +3,7 @@ package dev.akkad.member.port;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.CompositeBytes;
 import dev.akkad.member.link.Connection;
+import dev.akkad.member.link.ExitDetector;
 import dev.akkad.member.link.Introduction;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.link.Wire;
@@ -10,11 +11,13 @@ import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.remote.PeerTraffic;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.remote.PeerUrls;
+import io.netty.channel.Channel;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,6 +33,7 @@ final class DirectTransport implements PeerTransport {
     private final PeerTraffic traffic;
     private final Runnable whenReceiving;
     private final PeerLinks links;
+    private final ExitDetector exits;
     private final Lookups lookups;
     private final int connectMillis;
     private final Map<Connection, Outgoing> outgoing = new HashMap<>();
@@ -44,6 +48,7 @@ final class DirectTransport implements PeerTransport {
         this.lookups = new Lookups(port);
         this.whenReceiving = whenReceiving;
         this.links = new PeerLinks(port.self(), timing, port.sizes(), new NettyWire());
+        this.exits = new ExitDetector(timing, new NettyProber());
         this.connectMillis = Math.toIntExact(CONNECT_MILLIS + timing.electionMillis());
         var unused = port.loop()
                 .scheduleWithFixedDelay(
@@ -143,6 +148,12 @@ final class DirectTransport implements PeerTransport {
         return admission == PeerLinks.Admission.ADMITTED;
     }
 
+    /** Call for each admitted connection. */
+    void watch(long peer, Channel incoming) {
+        exits.onOpened(peer);
+        incoming.closeFuture().addListener(closed -> onLoop(() -> exits.onClosed(peer)));
+    }
+
     boolean isRemoved(long memberId) {
         return links.isRemoved(memberId);
     }
@@ -180,6 +191,26 @@ final class DirectTransport implements PeerTransport {
             work.run();
         } catch (RuntimeException | Error e) {
             port.broken().accept(e);
+        }
+    }
+
+    private final class NettyProber implements ExitDetector.Prober {
+        @Override
+        public void probe(long peer, long delayMillis, Consumer<Boolean> isRefused) {
+            RefusalProbe probe = new RefusalProbe(port, connectMillis, isRefused);
+            Runnable start = () -> probe.start(lookups, links.urlsOf(peer));
+            var unused = port.loop().schedule(() -> guarded(start), delayMillis, TimeUnit.MILLISECONDS);
+        }
+
+        @Override
+        public void suspect(long peer, boolean isSuspected) {
+            Receiver current = receiver;
+            if (current != null) {
+                current.suspect(peer, isSuspected);
+            }
+            if (isSuspected) {
+                links.prepareForElection(peer, now());
+            }
         }
     }
 

@@ -204,6 +204,7 @@ final class Incoming extends ChannelInboundHandlerAdapter {
         }
         stage = Stage.PAYLOADS;
         from = introduction.from().memberId();
+        transport.watch(from, channel);
         limits.admitted(channel);
     }
 

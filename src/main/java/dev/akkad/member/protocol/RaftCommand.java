@@ -30,6 +30,9 @@ public sealed interface RaftCommand {
     /** Messages of one peer, in order. */
     record FromPeer(List<Message> messages) implements RaftCommand {}
 
+    /** Whether the process of {@code peer} seems to have exited. */
+    record Suspect(long peer, boolean isSuspected) implements RaftCommand {}
+
     /** The state machine reports its applied index; feeding resumes after it. */
     record ApplyFrom(long applied, ActorRef<KeyspaceCommand> keyspace) implements RaftCommand {}
 

@@ -52,5 +52,8 @@ public interface PeerTransport {
 
         /** The connection for heartbeats to a peer has broken, as when its process ends. */
         default void disconnected(long peer) {}
+
+        /** Whether the peer's process seems to have exited. The same may be reported several times. */
+        default void suspect(long peer, boolean isSuspected) {}
     }
 }

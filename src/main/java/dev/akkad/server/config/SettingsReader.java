@@ -198,6 +198,8 @@ public final class SettingsReader {
                 (int) election,
                 values.bool("pre-vote"),
                 values.bool("initial-election-tick-advance"),
+                values.bool("fast-failover"),
+                values.bool("wait-for-leader"),
                 values.bool("apply-ahead-of-disk"),
                 values.duration("watch-progress-notify-interval"),
                 values.duration("warning-apply-duration"),

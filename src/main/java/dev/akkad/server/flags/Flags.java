@@ -118,6 +118,12 @@ public final class Flags {
                 ignored("max-wals", UINT, "5", "There are no log files to keep."),
                 ignored("memory-mlock", BOOL, "false", "Memory is not locked.").orExperimental(),
                 honoured("quota-backend-bytes", INT, "0", "Raise NOSPACE above this size; 0 = 2 GiB, < 0 = never."),
+                honoured("fast-failover", BOOL, "true", "Replace a leader at once when its process has exited."),
+                honoured(
+                        "wait-for-leader",
+                        BOOL,
+                        "false",
+                        "After a start, keep gRPC clients waiting until there is a leader."),
                 honoured("apply-ahead-of-disk", BOOL, "true", "Let a slow disk delay no entry that a majority has."),
                 honoured("enforce-heap-limit", BOOL, "true", "Refuse writes before the data fill a voter's heap."),
                 ignored("backend-bbolt-freelist-type", TEXT, "map", "There is no bbolt.")

@@ -4,6 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.base.CompositeBytes;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.member.link.Connection;
+import dev.akkad.member.link.ExitDetector;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.Introduction;
 import dev.akkad.member.link.PeerLinks;
@@ -18,14 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The connections of one process: the real {@link PeerLinks} over the simulated network. Dials, pings and their answers
  * arrive as over TCP, late but whole; payloads suffer everything that the network does to packets.
  */
-final class Links implements Wire {
+final class Links implements Wire, ExitDetector.Prober {
     private static final long CLUSTER = 1;
     private static final String DEAD_URL = "http://nowhere:2380";
 
@@ -39,8 +41,11 @@ final class Links implements Wire {
     private final Host host;
     private final PeerLinks.Timing timing;
     private final PeerLinks rules;
-    private final LongConsumer disconnected;
+    private final ExitDetector exits;
+    private final Network.Endpoint process;
     private final Map<Connection, Open> open = new LinkedHashMap<>();
+    /** The acceptors that count a connection as open. */
+    private final Map<Connection, Links> introduced = new LinkedHashMap<>();
 
     Links(
             Network network,
@@ -49,14 +54,15 @@ final class Links implements Wire {
             long self,
             Host host,
             PeerLinks.Timing timing,
-            LongConsumer disconnected) {
+            Network.Endpoint process) {
         this.network = network;
         this.loop = loop;
         this.tally = tally;
         this.self = self;
         this.host = host;
         this.timing = timing;
-        this.disconnected = disconnected;
+        this.process = process;
+        this.exits = new ExitDetector(timing, this);
         this.rules = new PeerLinks(new Greeting(CLUSTER, self), timing, SizeLimits.FORMER, this);
         rules.advertise(List.of("http://" + host.name() + ":2380"));
         tickLater();
@@ -83,6 +89,7 @@ final class Links implements Wire {
             Open known = open.get(connection);
             if (known != null && !known.target().host().isAlive()) {
                 open.remove(connection);
+                introduced.remove(connection);
                 rules.onEnded(connection, Connection.Ending.LOST, now());
             }
         }
@@ -113,7 +120,7 @@ final class Links implements Wire {
     @Override
     public void dial(Connection connection) {
         network.signal(link(connection), () -> {
-            Network.Endpoint target = network.listening(connection.peer());
+            Network.Endpoint target = network.accepting(link(connection));
             if (target == null || connection.url().equals(DEAD_URL)) {
                 answer(connection, () -> rules.onEnded(connection, Connection.Ending.LOST, now()));
             } else {
@@ -151,10 +158,12 @@ final class Links implements Wire {
     public void introduce(Connection connection, Introduction introduction) {
         Network.Endpoint target = opened(connection).target();
         Links acceptor = Objects.requireNonNull(target.links());
+        introduced.put(connection, acceptor);
         // At once, because it must precede the payloads.
         loop.submit(target.host(), () -> {
             acceptor.noticeDeaths();
             acceptor.rules.onIntroduction(introduction, now());
+            acceptor.exits.onOpened(self);
         });
     }
 
@@ -199,11 +208,52 @@ final class Links implements Wire {
         if (open.remove(connection) != null) {
             tally.count("connections given up");
         }
+        closeAtAcceptor(connection);
+    }
+
+    /** Breaks the chosen connections. Both ends notice, if their processes live. */
+    void reset(Predicate<Connection> isChosen) {
+        for (Connection connection :
+                introduced.keySet().stream().filter(isChosen).toList()) {
+            closeAtAcceptor(connection);
+            if (host.isAlive()) {
+                loop.submit(host, () -> {
+                    open.remove(connection);
+                    rules.onEnded(connection, Connection.Ending.LOST, now());
+                });
+            }
+        }
+    }
+
+    private void closeAtAcceptor(Connection connection) {
+        Links acceptor = introduced.remove(connection);
+        if (acceptor != null && timing.fastFailover()) {
+            network.signal(link(connection), () -> loop.submit(acceptor.host, () -> acceptor.exits.onClosed(self)));
+        }
     }
 
     @Override
     public void disconnected(long peer) {
-        disconnected.accept(peer);
+        process.report(receiver -> receiver.disconnected(peer));
+    }
+
+    @Override
+    public void probe(long peer, long delayMillis, Consumer<Boolean> result) {
+        Network.Link link = new Network.Link(self, peer);
+        Runnable arrival = () -> {
+            boolean isRefused = network.accepting(link) == null;
+            network.signal(link, () -> loop.submit(host, () -> result.accept(isRefused)));
+        };
+        loop.later(host, TimeUnit.MILLISECONDS.toNanos(delayMillis), () -> network.signal(link, arrival));
+    }
+
+    @Override
+    public void suspect(long peer, boolean isSuspected) {
+        if (isSuspected) {
+            tally.count(network.listening(peer) == null ? "exits detected" : "false alarms");
+            rules.prepareForElection(peer, now());
+        }
+        process.report(receiver -> receiver.suspect(peer, isSuspected));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.link.Connection;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.raft.Message;
@@ -24,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,12 +62,12 @@ public final class Network {
         private Endpoint(long self, Host host, boolean isFormer) {
             this.self = self;
             this.host = host;
-            this.links = isFormer ? null : new Links(Network.this, loop, tally, self, host, timing, this::disconnected);
+            this.links = isFormer ? null : new Links(Network.this, loop, tally, self, host, timing, this);
         }
 
-        private void disconnected(long peer) {
+        void report(Consumer<Receiver> news) {
             if (receiver != null) {
-                receiver.disconnected(peer);
+                news.accept(receiver);
             }
         }
 
@@ -150,6 +152,7 @@ public final class Network {
     private final Map<Link, Integer> freezes = new HashMap<>();
     private final Map<Link, Long> frozenUntil = new HashMap<>();
     private final Map<Link, List<Runnable>> clogged = new HashMap<>();
+    private final Set<Link> rejecting = new HashSet<>();
     private Consumer<Link> whenReplayed = link -> {};
     private Observer observer = new Observer() {};
     private long packets;
@@ -160,7 +163,8 @@ public final class Network {
         this.wire = wire;
         this.random = options.stream("network");
         this.chance = options.stream("connections");
-        this.timing = PeerLinks.Timing.of(electionMillis(options));
+        this.timing =
+                PeerLinks.Timing.of(electionMillis(options)).withFastFailover(options.of(Setting.FAST_FAILOVER) != 0);
         this.options = options;
         this.tally = tally;
     }
@@ -205,6 +209,35 @@ public final class Network {
     Endpoint listening(long id) {
         Endpoint endpoint = endpoints.get(id);
         return endpoint != null && endpoint.host.isAlive() && endpoint.receiver != null ? endpoint : null;
+    }
+
+    /** The process that accepts a connection on this link; null if it is refused. */
+    @Nullable
+    Endpoint accepting(Link link) {
+        return rejecting.contains(ofHosts(link)) ? null : listening(link.to());
+    }
+
+    /** The system closes the connections of a process that has died. */
+    public void exited(long id) {
+        reset(id, connection -> true);
+    }
+
+    /** Breaks the connections that one member has opened to another. */
+    public void reset(long from, long to, Set<PeerTransport.Lane> lanes) {
+        reset(from, connection -> connection.peer() == to && lanes.contains(connection.lane()));
+    }
+
+    private void reset(long from, Predicate<Connection> isChosen) {
+        Endpoint dialler = endpoints.get(from);
+        if (dialler != null && dialler.links != null) {
+            dialler.links.reset(isChosen);
+        }
+    }
+
+    /** Until the link is mended, a firewall breaks its connections and refuses new ones, as if a process had died. */
+    public void reject(long from, long to) {
+        rejecting.add(ofHosts(from, to));
+        reset(from, to, Set.of(PeerTransport.Lane.values()));
     }
 
     /**
@@ -382,6 +415,7 @@ public final class Network {
 
     public void mend(long from, long to) {
         Link link = ofHosts(from, to);
+        rejecting.remove(link);
         List<Runnable> held = cut.remove(link);
         if (held == null) {
             return;
@@ -393,12 +427,13 @@ public final class Network {
         held.forEach(Runnable::run);
     }
 
-    /** The links that are cut or clogged, or whose frozen connections may not have been noticed yet. */
+    /** The links that are cut, rejecting or clogged, or whose frozen connections may not have been noticed yet. */
     public Set<Link> broken() {
         Set<Link> broken = new HashSet<>(cut.keySet());
         frozenUntil.values().removeIf(until -> until < loop.nowNanos());
         broken.addAll(frozenUntil.keySet());
         broken.addAll(clogged.keySet());
+        broken.addAll(rejecting);
         return broken;
     }
 
@@ -435,6 +470,7 @@ public final class Network {
 
     /** Restores cut and clogged links. Random loss and delay continue. */
     public void mend() {
+        rejecting.clear();
         inOrder(cut.keySet()).forEach(link -> mend(link.from(), link.to()));
         inOrder(clogged.keySet()).forEach(link -> unclog(link.from(), link.to()));
     }

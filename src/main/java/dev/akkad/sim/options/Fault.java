@@ -88,7 +88,9 @@ public enum Fault {
     /** A client streams a snapshot. */
     EXPORT(8),
     /** A volume has little more room than its data need, so that the clients' writes fill it. */
-    SMALL_VOLUME(2);
+    SMALL_VOLUME(2),
+    /** A firewall breaks the leader's connections and refuses new ones, so that some members suspect it. */
+    FALSE_ALARM(6);
 
     public static final Set<Fault> OF_MEMBERSHIP = Set.of(ADD_VOTER, ADD_LEARNER, PROMOTE, REMOVE);
 
@@ -96,7 +98,7 @@ public enum Fault {
     static final Set<Fault> DRAWN_LAST = Set.of(STRIKE, REBUILD);
 
     /** Each is drawn from its own random stream, so adding a fault here changes no other draw. */
-    static final Set<Fault> DRAWN_APART = EnumSet.range(STRIKE_ERROR, SMALL_VOLUME);
+    static final Set<Fault> DRAWN_APART = EnumSet.range(STRIKE_ERROR, FALSE_ALARM);
 
     private final int perMinuteMax;
 

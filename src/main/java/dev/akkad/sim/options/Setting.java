@@ -87,6 +87,8 @@ public enum Setting {
     DEAD_URLS(random -> pick(random, 0, 0, 0, 1)),
     /** The bandwidth of each direction between two members, in kilobits per second; 0 = no limit. */
     LINK_KILOBITS(random -> pick(random, 0, 100_000, 1_000_000)),
+    /** Whether {@code --fast-failover} is on. */
+    FAST_FAILOVER(random -> pick(random, 0, 1, 1, 1)),
     /** So many learners are kept in the cluster; if any, each member that joins has {@code --replica}. */
     REPLICAS(random -> 0),
     /** Which {@link DataLoss} members with autopilot suffer, from 1; 0 = no autopilot. Set by scenarios. */

@@ -57,6 +57,8 @@ public final class Coverage {
             "requests lost",
             "respites",
             "snapshots installed",
+            "exits detected",
+            "false alarms",
             "snapshots received",
             "strangers refused",
             "users deleted",

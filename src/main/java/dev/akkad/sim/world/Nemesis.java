@@ -63,6 +63,7 @@ public final class Nemesis {
         actions.put(Fault.ISOLATE_LEADER, () -> isolate(leader(), true, true));
         actions.put(Fault.ISOLATE_ONE, () -> isolate(randomMember(), true, true));
         actions.put(Fault.ONE_WAY, this::oneWay);
+        actions.put(Fault.FALSE_ALARM, this::raiseFalseAlarm);
         actions.put(Fault.RING, this::ring);
         actions.put(Fault.CLOG, this::clog);
         actions.put(Fault.SWIZZLE, this::swizzle);
@@ -420,6 +421,15 @@ public final class Nemesis {
     private void oneWay() {
         boolean deaf = random.nextBoolean();
         isolate(leaderOrRandom(), deaf, !deaf);
+    }
+
+    private void raiseFalseAlarm() {
+        long nanos = spanNanos();
+        for (Network.Link link : around(leader().id(), true, true)) {
+            world.disturbances().disturbed(link);
+            world.network().reject(link.from(), link.to());
+            healAfter(random.nextBoolean() ? nanos : 0, () -> world.network().mend(link.from(), link.to()));
+        }
     }
 
     private void ring() {

@@ -500,6 +500,7 @@ public final class SimMember {
         lastTermLed = 0;
         disk.letGo();
         world.loop().crash(current.host());
+        world.network().exited(id);
         world.crashed(this);
     }
 

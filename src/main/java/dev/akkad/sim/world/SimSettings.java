@@ -48,11 +48,12 @@ public final class SimSettings {
                 founding,
                 List.of("http://" + member.name() + ":2379"),
                 new MemberSettings.Timing(
-                        Duration.ofMillis(options.of(Setting.TICK_MILLIS)),
-                        World.HEARTBEAT_TICKS,
-                        options.count(Setting.ELECTION_TICKS),
-                        Duration.ofMillis(options.of(Setting.PROGRESS_MILLIS)),
-                        Duration.ofMinutes(1)),
+                                Duration.ofMillis(options.of(Setting.TICK_MILLIS)),
+                                World.HEARTBEAT_TICKS,
+                                options.count(Setting.ELECTION_TICKS),
+                                Duration.ofMillis(options.of(Setting.PROGRESS_MILLIS)),
+                                Duration.ofMinutes(1))
+                        .withFastFailover(options.of(Setting.FAST_FAILOVER) != 0),
                 world.bounds().limits(),
                 new MemberSettings.AutoCompaction(
                         MemberSettings.AutoCompaction.Mode.PERIODIC, options.of(Setting.KEPT_MILLIS)),

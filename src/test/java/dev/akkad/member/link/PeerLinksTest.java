@@ -66,6 +66,22 @@ final class PeerLinksTest {
     }
 
     @Test
+    void aBrokenConnectionForHeartbeatsIsDialledAgainAtOnceButNotInALoop() {
+        links = new PeerLinks(
+                new Greeting(CLUSTER, SELF), TIMING.withFastFailover(true), SizeLimits.FORMER, new Recorder());
+        meet();
+        Connection first = connect(RAFT);
+        pass(100);
+
+        links.onEnded(first, Connection.Ending.LOST, now);
+        assertThat(dialled).hasSize(2);
+
+        links.onGreeting(last(), new Greeting(CLUSTER, PEER), now);
+        links.onEnded(last(), Connection.Ending.LOST, now);
+        assertThat(dialled).hasSize(2);
+    }
+
+    @Test
     void nothingGoesBeforeTheGreeting() {
         send(RAFT, "a");
         send(RAFT, "b");

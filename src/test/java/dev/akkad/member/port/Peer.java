@@ -24,6 +24,7 @@ final class Peer implements AutoCloseable {
     final BlockingQueue<Bytes> leftToArtery = new LinkedBlockingQueue<>();
     final BlockingQueue<Long> turnedAway = new LinkedBlockingQueue<>();
     final BlockingQueue<Long> disconnected = new LinkedBlockingQueue<>();
+    final BlockingQueue<Long> suspected = new LinkedBlockingQueue<>();
     final BlockingQueue<Throwable> failures = new LinkedBlockingQueue<>();
     final PeerPort port;
     final PeerTransport transport;
@@ -32,7 +33,7 @@ final class Peer implements AutoCloseable {
         port = PeerPort.open(
                 new Greeting(clusterId, id),
                 settings,
-                new PeerLinks.Timing(200, 60_000, 500),
+                new PeerLinks.Timing(200, 60_000, 500).withFastFailover(true),
                 SIZES,
                 new Drops(),
                 failures::add);
@@ -52,6 +53,13 @@ final class Peer implements AutoCloseable {
             @Override
             public void disconnected(long peer) {
                 disconnected.add(peer);
+            }
+
+            @Override
+            public void suspect(long peer, boolean isSuspected) {
+                if (isSuspected) {
+                    suspected.add(peer);
+                }
             }
         });
     }

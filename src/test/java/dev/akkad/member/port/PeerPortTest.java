@@ -187,6 +187,19 @@ final class PeerPortTest {
     }
 
     @Test
+    void aPeerWhosePortHasClosedIsSuspected() throws Exception {
+        Peer one = dialler();
+        try (Peer two = peer(2)) {
+            one.transport.send(2, RAFT, HELLO);
+            assertThat(next(two.received)).isEqualTo(HELLO);
+            two.transport.send(1, RAFT, HELLO);
+            assertThat(next(one.received)).isEqualTo(HELLO);
+            assertThat(one.suspected).isEmpty();
+        }
+        assertThat(next(one.suspected)).isEqualTo(2);
+    }
+
+    @Test
     void aLaneThatIsNotReadDelaysNoOther() throws Exception {
         ServerSocket listener = keep(new ServerSocket(ports.get(2), 5, InetAddress.getLoopbackAddress()));
         Peer one = dialler();

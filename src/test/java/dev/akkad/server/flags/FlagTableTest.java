@@ -40,6 +40,8 @@ class FlagTableTest {
             "autopilot-secret-file",
             "compaction-hold-timeout",
             "enforce-heap-limit",
+            "fast-failover",
+            "wait-for-leader",
             "apply-ahead-of-disk",
             "paths-relative-to-file",
             "initial-auth",
