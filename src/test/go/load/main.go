@@ -6,6 +6,7 @@
 //
 // `load slow-disk COMMAND...` instead runs a server with delayed syncs; see runOnSlowDisk.
 // `load remote ...` makes the calls that it reads from standard input; see serveRemote.
+// `load incident ENDPOINTS` reports what clients notice while members fail; see observeIncident.
 package main
 
 import (
@@ -53,6 +54,13 @@ func main() {
 	debug.SetGCPercent(200)
 	if len(os.Args) == 6 && os.Args[1] == "remote" {
 		serveRemote(os.Args[2], os.Args[3], os.Args[4], os.Args[5])
+		return
+	}
+	if len(os.Args) == 3 && os.Args[1] == "incident" {
+		if err := observeIncident(os.Args[2]); err != nil {
+			fmt.Fprintln(os.Stderr, "load:", err)
+			os.Exit(1)
+		}
 		return
 	}
 	os.Exit(execute(os.Args[1:], os.Stdout, os.Stderr))

@@ -219,6 +219,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Kubernetes {}
 
+    @Tag("incidents")
+    @Tag("judges")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Incidents {}
+
     @Tag("bench")
     @Tag("judges")
     @Target({ElementType.TYPE, ElementType.METHOD})

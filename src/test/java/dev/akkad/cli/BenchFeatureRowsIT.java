@@ -122,6 +122,15 @@ final class BenchFeatureRowsIT {
     }
 
     @Test
+    void incidentsPauseTheWrites() {
+        String out = succeeds("--rows=killed-leader,incidents --servers=akkad --rounds=1 --warmup-seconds=0.1");
+
+        assertThat(out)
+                .containsPattern("the leader is killed: pause of the writes, ms \\| " + POSITIVE)
+                .containsPattern("a follower is frozen: pause of the writes, ms \\| " + POSITIVE);
+    }
+
+    @Test
     void slowDisksDelayBothServers() {
         String out = succeeds("--rows=slow-disks --rounds=1 --seconds=0.5 --warmup-seconds=1");
 

@@ -14,6 +14,7 @@ import dev.akkad.bench.compare.rows.ClientRows;
 import dev.akkad.bench.compare.rows.CrowdRows;
 import dev.akkad.bench.compare.rows.FloodRow;
 import dev.akkad.bench.compare.rows.FollowRows;
+import dev.akkad.bench.compare.rows.IncidentRows;
 import dev.akkad.bench.compare.rows.KubernetesRows;
 import dev.akkad.bench.compare.rows.LargeRows;
 import dev.akkad.bench.compare.rows.NumberedRows;
@@ -56,6 +57,8 @@ record Rows(List<Row> list) {
                     feature("flood", FloodRow::run, "servers rounds seconds warmup-seconds rate keys"),
                     feature("crowd", CrowdRows::crowd, "servers rounds"),
                     feature("sessions", CrowdRows::sessions, "servers rounds"),
+                    feature("killed-leader", IncidentRows::killedLeader, "servers rounds warmup-seconds"),
+                    feature("incidents", IncidentRows::others, "servers rounds warmup-seconds"),
                     feature("slow-disks", SlowDiskRow::run, "servers rounds seconds warmup-seconds rate keys"))
             .flatMap(List::stream)
             .toList());

@@ -52,6 +52,7 @@ public class PeerProxy implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Set<Cable> cables = ConcurrentHashMap.newKeySet();
     private final Set<Way> held = new HashSet<>(); // guarded by itself
+    private final Set<Integer> throttled = ConcurrentHashMap.newKeySet();
     private volatile long delayNanos;
     private volatile boolean closed;
 
@@ -92,9 +93,15 @@ public class PeerProxy implements AutoCloseable {
         delayNanos = delay.toNanos();
     }
 
+    /** Each connection carries at most a megabyte a second to this member. */
+    void throttle(int member) {
+        throttled.add(member);
+    }
+
     /** Delivers what was held. */
     public void heal() {
         delayNanos = 0;
+        throttled.clear();
         synchronized (held) {
             held.clear();
             held.notifyAll();
@@ -143,6 +150,9 @@ public class PeerProxy implements AutoCloseable {
             for (int read = in.read(chunk); read >= 0 && awaitFree(way); read = in.read(chunk)) {
                 if (delayNanos > 0) {
                     Eventually.pass(Duration.ofNanos(delayNanos));
+                }
+                if (throttled.contains(way.to())) {
+                    Eventually.pass(Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(read)));
                 }
                 out.write(chunk, 0, read);
             }

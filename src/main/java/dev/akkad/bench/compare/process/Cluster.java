@@ -341,8 +341,40 @@ public final class Cluster {
 
     /** Kills one member and starts it again, without waiting for it. */
     public void killAndLaunch(int member) throws IOException, InterruptedException {
-        processes.get(member).destroyForcibly().waitFor();
+        kill(member);
         processes.set(member, launch(member, command(member)));
+    }
+
+    public void kill(int member) throws InterruptedException {
+        processes.get(member).destroyForcibly().waitFor();
+    }
+
+    /** Suspends one member's process for that long. */
+    public void freeze(int member, long seconds) throws IOException, InterruptedException {
+        signal(member, "STOP");
+        try {
+            TimeUnit.SECONDS.sleep(seconds);
+        } finally {
+            signal(member, "CONT");
+        }
+    }
+
+    private void signal(int member, String name) throws IOException, InterruptedException {
+        String command = "kill -" + name + " " + processes.get(member).pid();
+        if (new ProcessBuilder("sh", "-c", command).start().waitFor() != 0) {
+            throw new BenchException(command + " has failed");
+        }
+    }
+
+    /** Starts one member again if its process has ended, and waits until it serves. */
+    public void revive(int member) throws IOException, InterruptedException {
+        startNanos = System.nanoTime();
+        if (!processes.get(member).isAlive()) {
+            processes.set(member, launch(member, command(member)));
+        }
+        try (Loops loops = new Loops(1)) {
+            awaitReady(loops, member);
+        }
     }
 
     /** The places of the members in {@link #endpoints}, beginning with the leader's. */
@@ -357,11 +389,20 @@ public final class Cluster {
     void stop() throws InterruptedException {
         processes.forEach(Process::destroy);
         for (Process process : processes) {
-            if (!process.waitFor(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
-                process.destroyForcibly().waitFor();
-            }
+            awaitStop(process);
         }
         processes.clear();
+    }
+
+    public void stop(int member) throws InterruptedException {
+        processes.get(member).destroy();
+        awaitStop(processes.get(member));
+    }
+
+    private static void awaitStop(Process process) throws InterruptedException {
+        if (!process.waitFor(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
+            process.destroyForcibly().waitFor();
+        }
     }
 
     /** @param endClients ends processes that use this cluster and its directory */

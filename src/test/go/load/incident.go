@@ -1,0 +1,199 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"sync"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.etcd.io/etcd/client/v3/concurrency"
+	"go.uber.org/zap"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+)
+
+const (
+	incidentDeadline = 10 * time.Second
+	incidentTTL      = 15
+	// Each picks a member by chance, so it takes several to have one at the member that fails.
+	incidentHolders = 6
+)
+
+// An impact is what the clients noticed of an incident.
+type impact struct {
+	Calls         int     `json:"calls"`
+	InFlight      int     `json:"inFlight"` // calls that broke with their connection
+	Failed        int     `json:"failed"`   // the other calls that failed
+	FirstError    string  `json:"firstError"`
+	PauseMillis   float64 `json:"pauseMillis"` // the longest time without an acknowledged put
+	EndedWatches  int     `json:"endedWatches"`
+	EndedSessions int     `json:"endedSessions"`
+	LostLocks     int     `json:"lostLocks"`
+}
+
+// A holder keeps a watch, a session and a lock throughout the incident.
+type holder struct {
+	watch   clientv3.WatchChan
+	session *concurrency.Session
+	lock    *concurrency.Mutex
+}
+
+type incident struct {
+	conn    *clientv3.Client
+	prefix  string
+	calls   sync.WaitGroup
+	guard   sync.Mutex
+	impact  impact
+	lastPut time.Time
+}
+
+// observeIncident makes calls at fixed rates while its caller makes members fail. It prints "ready", and goes on until
+// its input has ended and a later put has succeeded. Then it prints the impact as JSON.
+func observeIncident(endpoints string) error {
+	config := clientv3.Config{Endpoints: strings.Split(endpoints, ","), Logger: zap.NewNop()}
+	conn, err := clientv3.New(config)
+	if err != nil {
+		return err
+	}
+	i := &incident{conn: conn, prefix: fmt.Sprintf("incident/%d/", time.Now().UnixNano())}
+	holders := make([]holder, incidentHolders)
+	for n := range holders {
+		if holders[n], err = i.hold(config, n); err != nil {
+			return err
+		}
+	}
+	inputEnded, endInput := context.WithCancel(context.Background())
+	running, stop := context.WithCancel(context.Background())
+	i.lastPut = time.Now()
+	i.repeat(running, 10*time.Millisecond, func(ctx context.Context) error {
+		isLast := inputEnded.Err() != nil
+		err := i.put(ctx)
+		if err == nil && isLast {
+			stop()
+		}
+		return err
+	})
+	i.repeat(running, 20*time.Millisecond, i.get)
+	i.repeat(running, 100*time.Millisecond, i.openWatch)
+	fmt.Println("ready")
+	_, err = io.Copy(io.Discard, os.Stdin)
+	endInput()
+	time.AfterFunc(3*incidentDeadline, stop)
+	i.calls.Wait()
+	if err = errors.Join(err, i.check(holders)); err != nil {
+		return err
+	}
+	return json.NewEncoder(os.Stdout).Encode(i.impact)
+}
+
+func (i *incident) hold(config clientv3.Config, number int) (h holder, err error) {
+	conn, err := clientv3.New(config)
+	if err != nil {
+		return h, err
+	}
+	if h.session, err = concurrency.NewSession(conn, concurrency.WithTTL(incidentTTL)); err != nil {
+		return h, err
+	}
+	h.watch = conn.Watch(context.Background(), i.prefix+"end")
+	h.lock = concurrency.NewMutex(h.session, fmt.Sprint(i.prefix, "lock", number))
+	return h, h.lock.Lock(context.Background())
+}
+
+func (i *incident) repeat(running context.Context, interval time.Duration, call func(context.Context) error) {
+	i.calls.Go(func() {
+		for range time.Tick(interval) {
+			if running.Err() != nil {
+				return
+			}
+			i.calls.Go(func() {
+				ctx, cancel := context.WithTimeout(context.Background(), incidentDeadline)
+				defer cancel()
+				i.count(call(ctx))
+			})
+		}
+	})
+}
+
+func (i *incident) count(err error) {
+	i.guard.Lock()
+	defer i.guard.Unlock()
+	i.impact.Calls++
+	switch {
+	case err == nil:
+	case status.Code(err) == codes.Unavailable && !strings.Contains(err.Error(), "etcdserver:"):
+		i.impact.InFlight++
+	default:
+		if i.impact.Failed++; i.impact.Failed == 1 {
+			i.impact.FirstError = err.Error()
+		}
+	}
+}
+
+func (i *incident) put(ctx context.Context) error {
+	if _, err := i.conn.Put(ctx, i.prefix+"key", "value"); err != nil {
+		return err
+	}
+	i.guard.Lock()
+	defer i.guard.Unlock()
+	i.impact.PauseMillis = max(i.impact.PauseMillis, time.Since(i.lastPut).Seconds()*1000)
+	i.lastPut = time.Now()
+	return nil
+}
+
+func (i *incident) get(ctx context.Context) error {
+	_, err := i.conn.Get(ctx, i.prefix+"key")
+	return err
+}
+
+// openWatch waits on a new stream for the event of a put, which a member that is behind does not have yet.
+func (i *incident) openWatch(ctx context.Context) error {
+	written, err := i.conn.Put(ctx, i.prefix+"watched", "value")
+	if err != nil {
+		return err
+	}
+	watcher := clientv3.NewWatcher(i.conn)
+	defer watcher.Close()
+	if response := <-watcher.Watch(ctx, i.prefix+"watched", clientv3.WithRev(written.Header.Revision)); len(response.Events) == 0 {
+		return errors.Join(errors.New("a new watch got no event"), response.Err())
+	}
+	return nil
+}
+
+func (i *incident) check(holders []holder) error {
+	ctx, cancel := context.WithTimeout(context.Background(), 3*incidentDeadline)
+	defer cancel()
+	for _, h := range holders {
+		owned, err := i.conn.Get(ctx, h.lock.Key())
+		if err != nil {
+			return err
+		}
+		if owned.Count == 0 {
+			i.impact.LostLocks++
+		}
+		select {
+		case <-h.session.Done():
+			i.impact.EndedSessions++
+		default:
+		}
+	}
+	if _, err := i.conn.Put(ctx, i.prefix+"end", "value"); err != nil {
+		return err
+	}
+	for _, h := range holders {
+		var response clientv3.WatchResponse
+		select {
+		case response = <-h.watch:
+		case <-ctx.Done():
+		}
+		if len(response.Events) == 0 {
+			i.impact.EndedWatches++
+		}
+	}
+	return nil
+}
