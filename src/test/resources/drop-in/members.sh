@@ -58,8 +58,10 @@ listing=$!
 says 'no leader' as_root 0 cluster/member/promote '{"ID":1}'
 wait $listing
 term() { as_root 0 maintenance/status | sed 's/.*"raftTerm": *"//;s/".*//'; }
+current_term() { web "$(url 0)/debug/vars" | grep -o '"term":[0-9]*' | cut -d: -f2; }
 before=$(term)
-# Without a pre-vote it campaigns in vain. etcd's status does not show that.
-! is_akkad || eventually eval '(($(term) > before))'
+# Without a pre-vote it campaigns in vain. The status has the applied term, and does not show that.
+eventually eval '(($(current_term) > before))'
+[ "$(term)" = "$before" ]
 
 start 1 "${meet[@]}" # the service is not asked again

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One event loop's share of the client port: its connections, and the {@link Loop} of their calls. */
@@ -45,6 +46,7 @@ final class LoopShare {
     private final HttpPages clientPages;
     private final HttpPages metricsPages;
     private final GrpcRouter router;
+    private final HeldConnections held;
 
     /** Without those of the metrics addresses, which answer until the threads stop. */
     private final Set<Channel> clients = new LinkedHashSet<>();
@@ -68,6 +70,7 @@ final class LoopShare {
         this.clientPages = HttpPages.forClients(loop, methods);
         this.metricsPages = HttpPages.forMetrics(loop);
         this.router = new GrpcRouter(loop, methods);
+        this.held = new HeldConnections(loop);
         thread.repeat(loop.settings().electionTimeout().toMillis(), loop.leaderGuard()::check);
     }
 
@@ -77,9 +80,11 @@ final class LoopShare {
     }
 
     void serveClientHttp2(ListenAddress listen, Channel connection, HeadObserver observer) {
-        Http2Codec codec = Http2Codec.install(connection, limits, observer, pagesOf(listen));
-        if (!listen.has(Option.NO_GRPC)) {
-            GrpcConnection.install(loop, router, codec, listen);
+        Supplier<Http2Codec> installation = () -> Http2Codec.install(connection, limits, observer, pagesOf(listen));
+        if (listen.has(Option.NO_GRPC)) {
+            var unused = installation.get();
+        } else {
+            GrpcConnection.install(loop, router, held.install(connection, observer, installation), listen);
         }
         add(connection);
     }

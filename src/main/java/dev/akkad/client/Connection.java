@@ -2,6 +2,7 @@ package dev.akkad.client;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.akkad.net.http.HeldPreface;
 import dev.akkad.wire.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -66,6 +67,7 @@ public final class Connection implements ChannelInboundHandler {
     private long streamsMax = Long.MAX_VALUE;
     private int ungranted;
     private boolean pingUnanswered;
+    private boolean insists;
 
     Connection(String scheme, String authority) {
         requestHeaders = new RequestHeaders(scheme, authority);
@@ -335,7 +337,21 @@ public final class Connection implements ChannelInboundHandler {
         out.writeShort(Frame.SETTING_ENABLE_PUSH).writeInt(0);
         out.writeShort(Frame.SETTING_INITIAL_WINDOW_SIZE).writeInt(STREAM_WINDOW_BYTES);
         grant(0, CONNECTION_WINDOW_BYTES - Frame.DEFAULT_WINDOW_BYTES);
+        if (insists) {
+            insist();
+        }
         flush();
+    }
+
+    /** Asks a member that cannot serve yet for its SETTINGS all the same. */
+    void insist() {
+        insists = true;
+        if (context != null && !ready.isDone()) {
+            ByteBuf out = output();
+            frame(out, 6, Frame.SETTINGS, 0, 0);
+            out.writeShort(HeldPreface.SETTING_INSIST).writeInt(1);
+            flush();
+        }
     }
 
     @Override

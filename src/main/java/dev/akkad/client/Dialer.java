@@ -1,5 +1,6 @@
 package dev.akkad.client;
 
+import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,7 +26,18 @@ final class Dialer {
     /** What gRPC for Go uses when the dial or keep-alive timeout is 0. */
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
-    private record Attempt(int index, CompletableFuture<Connection> connection) {}
+    /** How long the members that can serve get before one that is still starting will do. */
+    private static final long PREFERENCE_MILLIS = 500;
+
+    private record Attempt(int index, Connection dialled, EventLoop loop) {
+        CompletableFuture<Connection> connection() {
+            return dialled.ready();
+        }
+
+        void insistAfter(long millis) {
+            var unused = loop.schedule(dialled::insist, millis, TimeUnit.MILLISECONDS);
+        }
+    }
 
     private final ClientSettings settings;
     private final Loops loops;
@@ -50,6 +62,7 @@ final class Dialer {
             return race(pending, deadline);
         } finally {
             for (Attempt loser : pending) {
+                loser.insistAfter(0); // or a member that holds its clients would keep the connection
                 var unused = loser.connection().thenAccept(Connection::close);
             }
         }
@@ -66,6 +79,10 @@ final class Dialer {
                 var unused = attempt.connection().whenComplete((fresh, failure) -> finished.add(attempt));
                 pending.add(attempt);
                 end = begun + 1 < count ? deadline : deadline.within(orDefault(settings.dialTimeout()));
+            }
+            if (begun + 1 >= count) {
+                long delay = pending.size() == 1 ? 0 : Math.min(PREFERENCE_MILLIS, millis / 2);
+                pending.forEach(attempt -> attempt.insistAfter(delay));
             }
             Attempt done = finished.poll(
                     end.atMost(begun + 1 < count ? HEAD_START.toMillis() : millis), TimeUnit.MILLISECONDS);
@@ -87,14 +104,16 @@ final class Dialer {
 
     private Attempt dial(int index, long millis) {
         Address address = settings.addresses().get(index);
+        EventLoop loop = loops.next();
         return new Attempt(
                 index,
-                loops.connect(
+                loops.dial(
                         address.socketAddress(),
                         address.authority(),
                         engine(address),
                         (int) Math.min(millis, Integer.MAX_VALUE),
-                        loops.next()));
+                        loop),
+                loop);
     }
 
     private boolean adopt(Attempt done) throws InterruptedException {

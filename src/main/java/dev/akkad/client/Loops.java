@@ -61,6 +61,13 @@ public final class Loops implements AutoCloseable {
     /** Connects to any address, over TLS if {@code tls} is given. */
     public CompletableFuture<Connection> connect(
             SocketAddress address, String authority, @Nullable SSLEngine tls, int millisMax, EventLoop loop) {
+        Connection connection = dial(address, authority, tls, millisMax, loop);
+        loop.execute(connection::insist);
+        return connection.ready();
+    }
+
+    /** A member that cannot serve yet leaves the connection waiting, unless it insists. */
+    Connection dial(SocketAddress address, String authority, @Nullable SSLEngine tls, int millisMax, EventLoop loop) {
         Connection connection = new Connection(tls == null ? "http" : "https", authority);
         boolean isFile = address instanceof UnixDomainSocketAddress;
         Bootstrap bootstrap = new Bootstrap()
@@ -78,7 +85,7 @@ public final class Loops implements AutoCloseable {
                 connection.ready().completeExceptionally(done.cause());
             }
         });
-        return connection.ready();
+        return connection;
     }
 
     /** Puts TLS in front of the connection. */

@@ -79,13 +79,14 @@ final class Incarnation {
      */
     int start(ServerSettings settings, AnswerLoss answerLoss, BiConsumer<ExitReason, String> fatal) {
         ApiSettings api = MemberWiring.api(
-                        settings, Certificates.open(settings.security()).client(), List.of())
+                        settings, Certificates.open(settings.security()).client())
                 .withEventLoops(1);
         Metrics metrics = MemberWiring.metrics(settings);
         closeMetrics = metrics::close;
         PortThreads loops = new PortThreads(threads.name() + "-client", 1);
         portThreads = loops;
         ClientPort.Parts parts = new ClientPort.Parts(metrics, answerLoss, Oversight.topOnly(), List.of());
+        node().clientHold().begin(settings.timing().waitsForLeader(), loops.firstLoop()::schedule);
         // Beside the actors: in a young JVM each half loads a thousand classes or two.
         CompletableFuture<ClientPort> port = threads.begin(() -> await(ClientPort.start(loops, api, node(), parts)));
         ActorSystem<GuardianCommand> actors = LocalSystems.create(threads.name());

@@ -56,7 +56,11 @@ final class Readiness {
                 return true; // removed, or killed by another thread of the test
             }
             List<Awake> side = sideOf(member);
-            if (running.node().whenReady().isDone() || !isMajority(side, running)) {
+            if (!isMajority(side, running)) {
+                running.node().clientHold().expectNoLeader();
+                return servesOrNeedsMajority(running.node().startup());
+            }
+            if (running.node().whenReady().isDone() && !running.node().holdsClients()) {
                 return servesOrNeedsMajority(running.node().startup());
             }
             if (System.nanoTime() - campaignNanos[0] > CAMPAIGN_NANOS) {

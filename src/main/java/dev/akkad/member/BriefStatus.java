@@ -6,4 +6,4 @@ package dev.akkad.member;
  * @param leaderId 0 = none known
  * @param restricted whether it is a learner without {@code --replica}, which refuses most calls
  */
-public record BriefStatus(long clusterId, long memberId, long term, long leaderId, boolean restricted) {}
+public record BriefStatus(long clusterId, long memberId, long appliedTerm, long leaderId, boolean restricted) {}

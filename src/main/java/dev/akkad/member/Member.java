@@ -113,6 +113,16 @@ public interface Member {
     /** The progress of its start. Until its state is whole, calls wait and {@link #status} is not for clients. */
     Startup startup();
 
+    /** Whether it has yet to catch up after its start, so that clients should prefer other members. */
+    default boolean holdsClients() {
+        return false;
+    }
+
+    /** The term for the header of a response from the state whose current revision was {@code revision}. */
+    default long termAt(long revision) {
+        return briefStatus().appliedTerm();
+    }
+
     /** The member's recent status; cheap, never blocks. */
     MemberStatus status();
 

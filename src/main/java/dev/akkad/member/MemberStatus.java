@@ -26,7 +26,7 @@ public record MemberStatus(
         StandbyState.Mode mode,
         Replica replica) {
     public BriefStatus brief() {
-        return new BriefStatus(clusterId, memberId, raft.term(), leaderId, learner && replica == Replica.NO);
+        return new BriefStatus(clusterId, memberId, raft.appliedTerm(), leaderId, learner && replica == Replica.NO);
     }
 
     /** Whether the member is a replica, and if so whether it has space. */
@@ -38,12 +38,21 @@ public record MemberStatus(
     }
 
     /**
+     * @param term Raft's current term
+     * @param appliedTerm the term of the last applied entry, which is the one that clients get
      * @param leaderChanges leaders seen since start, @param pending proposals not answered yet
      * @param failed proposals that timed out or were refused by Raft
      * @param stalled whether the leader has had entries to commit for a request timeout, and has committed none
      */
     public record Raft(
-            long term, long committed, long applied, long leaderChanges, long pending, long failed, boolean stalled) {}
+            long term,
+            long appliedTerm,
+            long committed,
+            long applied,
+            long leaderChanges,
+            long pending,
+            long failed,
+            boolean stalled) {}
 
     /**
      * @param cluster such as {@code 3.7.0}, empty when not agreed yet,

@@ -39,7 +39,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -125,9 +124,7 @@ public final class ActorMember implements RunningMember {
             DataDir directory = DataDir.open(settings.dataDir(), settings.walDir(), MemberWiring.directory(settings));
             try {
                 Certificates certificates = Certificates.open(settings.security());
-                List<String> notices = Stream.concat(lab.notices().stream(), PageHook.notices(settings).stream())
-                        .toList();
-                ApiSettings api = MemberWiring.api(settings, certificates.client(), notices);
+                ApiSettings api = MemberWiring.api(settings, certificates.client());
                 RemoteSettings remote = MemberWiring.remote(settings, certificates);
                 Identity identity = identity(directory, settings, remote);
                 MemberSettings memberSettings = MemberWiring.settings(settings, identity);
@@ -172,6 +169,7 @@ public final class ActorMember implements RunningMember {
                 ActorMember running = new ActorMember(
                         identity.memberId(), member, certificates, threads, page, clients, closeExtras, termination);
                 var unused = disqualified.thenAccept(running.disqualification::complete);
+                member.node().clientHold().begin(settings.timing().waitsForLeader(), threads.firstLoop()::schedule);
                 running.serve(api, metrics, fronts);
                 IdentityWatch.start(member, settings, identity, isLogEmpty);
                 return running;
@@ -317,7 +315,8 @@ public final class ActorMember implements RunningMember {
 
     @Override
     public CompletionStage<Void> ready() {
-        return CompletableFuture.allOf(port, member.whenReady());
+        return CompletableFuture.allOf(
+                port, member.whenReady(), member.node().clientHold().settled());
     }
 
     @Override

@@ -8,7 +8,6 @@ import dev.akkad.server.config.LabFlags;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.StartupException;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -16,20 +15,14 @@ import org.slf4j.LoggerFactory;
 /**
  * The server's only link to the fault-injection lab. Without {@code --lab} it does nothing and loads no lab class.
  *
- * @param notices shown in the member's status
  * @param api for the page; null without a lab
  * @param started called once with the running member
  */
-record LabHook(
-        PortDecorator portDecorator,
-        List<String> notices,
-        @Nullable FaultApi api,
-        Consumer<MemberNode> started,
-        Runnable close) {
+record LabHook(PortDecorator portDecorator, @Nullable FaultApi api, Consumer<MemberNode> started, Runnable close) {
     private static final LabHook NONE = withoutLab(PortDecorator.NONE);
 
     static LabHook withoutLab(PortDecorator portDecorator) {
-        return new LabHook(portDecorator, List.of(), null, node -> {}, () -> {});
+        return new LabHook(portDecorator, null, node -> {}, () -> {});
     }
 
     /** @throws StartupException when the lab cannot listen, or a failpoint cannot be set */
@@ -42,7 +35,7 @@ record LabHook(
         try {
             Lab lab = Lab.open(new Lab.Settings(name, flags.address(), flags.gofailAddress(), flags.failpoints()));
             String notice = "lab: faults can be injected at " + lab.url();
-            return new LabHook(lab, List.of(notice), lab.api(), node -> started(lab, node, notice), lab::close);
+            return new LabHook(lab, lab.api(), node -> started(lab, node, notice), lab::close);
         } catch (IOException e) {
             throw StartupException.refused("--lab: cannot listen at " + flags.listenUrl()
                     + (flags.gofailHttp().isEmpty() ? "" : " and " + flags.gofailHttp()) + ": " + e.getMessage());

@@ -63,7 +63,7 @@ public final class MemberWiring {
         return metrics;
     }
 
-    public static ApiSettings api(ServerSettings settings, @Nullable TlsContext tls, List<String> notices) {
+    public static ApiSettings api(ServerSettings settings, @Nullable TlsContext tls) {
         ClientSettings client = settings.client();
         ApiSettings.Limits limits = new ApiSettings.Limits(
                         settings.limits().requestBytesMax(),
@@ -79,8 +79,7 @@ public final class MemberWiring {
                 ServerVersion.DEFAULT,
                 limits,
                 new ApiSettings.Http(
-                        client.jsonGateway(), Set.copyOf(client.corsOrigins()), Set.copyOf(client.hostWhitelist())),
-                notices);
+                        client.jsonGateway(), Set.copyOf(client.corsOrigins()), Set.copyOf(client.hostWhitelist())));
     }
 
     public static MemberSettings settings(ServerSettings settings, Identity identity) {

@@ -25,14 +25,6 @@ final class PageHook {
 
     private PageHook() {}
 
-    /** For the member's status. */
-    static List<String> notices(ServerSettings settings) {
-        EtcdUrl url = settings.client().pageUrl();
-        return url == null || url.isTls() || url.isLoopback()
-                ? List.of()
-                : List.of("page: " + url + " is served without TLS beyond this machine");
-    }
-
     /** A page that cannot listen is a warning: the member must serve all the same. */
     static Page start(
             ServerSettings settings, Inspection member, @Nullable TlsContext tls, LabHook lab, Oversight oversight) {
@@ -40,7 +32,9 @@ final class PageHook {
         if (url == null) {
             return new Page(CompletableFuture.completedStage(Optional.empty()), () -> {});
         }
-        notices(settings).forEach(LOG::warn);
+        if (!url.isTls() && !url.isLoopback()) {
+            LOG.warn("page: {} is served without TLS beyond this machine", url);
+        }
         Optional<String> restriction = PageAccess.restriction(settings);
         restriction.ifPresent(text -> LOG.warn("page: {}: {}", url, text));
         PageServer page = PageServer.start(

@@ -42,6 +42,9 @@ record MemberFile(List<Host> members, String token, boolean isForKubernetes, Str
             initial-cluster-token: %s
             initial-cluster-state: %s
 
+            # A member that restarts and finds no leader attracts no calls. akkadctl still reaches it.
+            wait-for-leader: true
+
             # Reach the web page through an SSH tunnel, with a client's certificate.
             listen-page-url: %s
             audit-log: audit.log

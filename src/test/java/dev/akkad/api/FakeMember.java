@@ -48,7 +48,7 @@ public final class FakeMember implements Member, AutoCloseable {
             MEMBER_ID,
             MEMBER_ID,
             false,
-            new MemberStatus.Raft(TERM, 11, 10, 1, 2, 0, false),
+            new MemberStatus.Raft(TERM + 1, TERM, 11, 10, 1, 2, 0, false),
             new MemberStatus.Store(REVISION, -1, 20_480, 16_384, 2_147_483_648L, 20_480),
             new MemberStatus.Version("3.7.0", null),
             List.of(),

@@ -28,7 +28,7 @@ final class LabFlagsTest {
 
         assertThat(settings.lab()).isNull();
         assertThat(settings.warnings()).isEmpty();
-        assertThat(LabHook.of(settings).notices()).isEmpty();
+        assertThat(LabHook.of(settings).api()).isNull();
     }
 
     @Test

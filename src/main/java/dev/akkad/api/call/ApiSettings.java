@@ -15,7 +15,6 @@ import java.util.Set;
  * @param metricsListen addresses that answer only /metrics, /health, /livez and /readyz
  * @param eventLoops event loops that share the connections of each address
  * @param electionTimeout three of these without a leader end a stream that requires one
- * @param notices extra texts for the {@code errors} field of Status
  */
 public record ApiSettings(
         List<ListenAddress> listen,
@@ -24,12 +23,10 @@ public record ApiSettings(
         Duration electionTimeout,
         ServerVersion version,
         Limits limits,
-        Http http,
-        List<String> notices) {
+        Http http) {
     private static final int EVENT_LOOPS_MAX = 16;
 
     public ApiSettings {
-        notices = List.copyOf(notices);
         listen = List.copyOf(listen);
         metricsListen = List.copyOf(metricsListen);
         require(!listen.isEmpty(), "listen: none (expected: at least one address)");
@@ -46,28 +43,27 @@ public record ApiSettings(
                 Duration.ofSeconds(1),
                 ServerVersion.DEFAULT,
                 Limits.DEFAULT,
-                Http.DEFAULT,
-                List.of());
+                Http.DEFAULT);
     }
 
     public ApiSettings withLimits(Limits changed) {
-        return new ApiSettings(listen, metricsListen, eventLoops, electionTimeout, version, changed, http, notices);
+        return new ApiSettings(listen, metricsListen, eventLoops, electionTimeout, version, changed, http);
     }
 
     public ApiSettings withEventLoops(int changed) {
-        return new ApiSettings(listen, metricsListen, changed, electionTimeout, version, limits, http, notices);
+        return new ApiSettings(listen, metricsListen, changed, electionTimeout, version, limits, http);
     }
 
     public ApiSettings withElectionTimeout(Duration changed) {
-        return new ApiSettings(listen, metricsListen, eventLoops, changed, version, limits, http, notices);
+        return new ApiSettings(listen, metricsListen, eventLoops, changed, version, limits, http);
     }
 
     public ApiSettings withMetricsListen(List<ListenAddress> changed) {
-        return new ApiSettings(listen, changed, eventLoops, electionTimeout, version, limits, http, notices);
+        return new ApiSettings(listen, changed, eventLoops, electionTimeout, version, limits, http);
     }
 
     public ApiSettings withHttp(Http changed) {
-        return new ApiSettings(listen, metricsListen, eventLoops, electionTimeout, version, limits, changed, notices);
+        return new ApiSettings(listen, metricsListen, eventLoops, electionTimeout, version, limits, changed);
     }
 
     /**

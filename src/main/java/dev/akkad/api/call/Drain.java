@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What one event loop waits for before the port closes: unary calls in flight, and connections that have not had their
- * final GOAWAY. Watches and other streams never end by themselves, so they are not awaited.
+ * What one event loop waits for before the port closes: the calls in flight, and connections that have not had their
+ * final GOAWAY. Watches and keep-alives never end by themselves, so they are not awaited.
  *
  * <p>On the loop only.
  */

@@ -135,7 +135,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         method.metrics().onStarted();
         startedNanos = loop.clock().nanos();
         record.onStart(startedNanos);
-        if (method.isUnary()) {
+        if (method.isUnary() || !method.policy().isOpenEnded()) {
             isAwaitedByDrain = true;
             loop.drain().onCallStarted();
         }

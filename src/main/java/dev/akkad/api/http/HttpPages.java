@@ -289,6 +289,11 @@ public final class HttpPages implements Consumer<HttpExchange> {
             }
             if (healthy) {
                 page.append("ok\n");
+            } else {
+                LOG.atWarn()
+                        .addKeyValue("path", "/" + type)
+                        .addKeyValue("reason", page.toString())
+                        .log("Health check error");
             }
             text(exchange, healthy ? OK : SERVICE_UNAVAILABLE, page.toString());
         }

@@ -64,7 +64,7 @@ public final class ConnectionLimiter extends ChannelInboundHandlerAdapter implem
     /** Received since the connection became pending. */
     private long headBytes;
 
-    private boolean isHelloWaiting;
+    private boolean isHeld;
 
     /** Null unless the connection is pending. */
     private @Nullable PendingClients queue;
@@ -88,7 +88,7 @@ public final class ConnectionLimiter extends ChannelInboundHandlerAdapter implem
     public void channelRead(ChannelHandlerContext context, Object bytes) {
         int size = bytes instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
         context.fireChannelRead(bytes);
-        if ((queue != null || isHelloWaiting) && !holdHead(headBytes + size)) {
+        if ((queue != null || isHeld) && !holdHead(headBytes + size)) {
             var unused = context.close();
         }
     }
@@ -99,9 +99,10 @@ public final class ConnectionLimiter extends ChannelInboundHandlerAdapter implem
         return !isLong || connection == null || connection.holdHead(bytes);
     }
 
-    /** The client has done its part, and now waits for the member. {@link Handshakes} limits that. */
-    void onHello() {
-        isHelloWaiting = true;
+    /** The client has done its part, and now waits for the member: in {@link Handshakes}, or for the preface. */
+    @Override
+    public void onHeld() {
+        isHeld = true;
         leaveQueue();
     }
 
@@ -140,7 +141,7 @@ public final class ConnectionLimiter extends ChannelInboundHandlerAdapter implem
     }
 
     private void leave() {
-        isHelloWaiting = false;
+        isHeld = false;
         holdHead(0);
         leaveQueue();
     }

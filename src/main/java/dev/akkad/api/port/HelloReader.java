@@ -34,7 +34,7 @@ final class HelloReader extends ByteToMessageDecoder {
             var unused = context.close();
         } else if (!isComplete && !ClientHello.isIncomplete(in.nioBuffer())) {
             isComplete = true;
-            limiter.onHello();
+            limiter.onHeld();
             Handshakes.Arrival arrival = handshakes.add(new Waiting(context));
             context.channel().closeFuture().addListener(closed -> handshakes.remove(arrival));
         }

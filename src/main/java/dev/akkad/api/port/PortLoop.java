@@ -75,6 +75,11 @@ public final class PortLoop implements EventLoop {
         return id;
     }
 
+    /** Like {@link #after}, from any thread. */
+    public void schedule(long millis, Runnable task) {
+        execute(() -> after(millis, task));
+    }
+
     @Override
     public boolean cancel(long timer) {
         Future<?> pending = timers.remove(timer);

@@ -96,7 +96,7 @@ public final class ElectionCalls {
                 call.fail(GrpcErrors.NO_CANDIDATE);
             } else {
                 call.complete(LeaderResponse.newBuilder()
-                        .setHeader(Origins.of(call).header(range.revision()))
+                        .setHeader(Origins.at(call, range.revision()).header(range.revision()))
                         .setKv(KeyValues.proto(range.kvs().get(0)))
                         .build());
             }

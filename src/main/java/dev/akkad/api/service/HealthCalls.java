@@ -2,15 +2,17 @@ package dev.akkad.api.service;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.akkad.api.call.GrpcCall;
+import dev.akkad.member.Member;
 import dev.akkad.wire.GrpcErrors;
 import dev.akkad.wire.pb.health.HealthCheckRequest;
 import dev.akkad.wire.pb.health.HealthCheckResponse;
 import dev.akkad.wire.pb.health.HealthCheckResponse.ServingStatus;
 import dev.akkad.wire.pb.health.HealthListResponse;
 
-/** {@code grpc.health.v1.Health}: a member is serving once its state is whole. */
+/** {@code grpc.health.v1.Health}: a member is serving while its state is whole and it holds no clients. */
 public final class HealthCalls {
     private static final long STARTUP_POLL_MILLIS = 100;
+    private static final long SERVING_POLL_MILLIS = 500;
 
     private HealthCalls() {}
 
@@ -28,29 +30,30 @@ public final class HealthCalls {
                 .build());
     }
 
-    /** The state changes once at most; the stream stays until the client or the port goes. */
+    /** Sends each change: a member also stops serving while it loads a large snapshot. */
     public static void watch(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
-        boolean isKnown = HealthCheckRequest.parseFrom(message).getService().isEmpty();
-        ServingStatus status = isKnown ? serving(call) : ServingStatus.SERVICE_UNKNOWN;
-        call.send(status(status));
-        if (status == ServingStatus.NOT_SERVING) {
-            sendOnceServing(call);
+        if (HealthCheckRequest.parseFrom(message).getService().isEmpty()) {
+            sendChanges(call, ServingStatus.UNKNOWN);
+        } else {
+            call.send(status(ServingStatus.SERVICE_UNKNOWN));
         }
     }
 
-    private static void sendOnceServing(GrpcCall call) {
+    private static void sendChanges(GrpcCall call, ServingStatus sent) {
         if (call.isEnded()) {
             return;
         }
-        if (serving(call) == ServingStatus.SERVING) {
-            call.send(status(ServingStatus.SERVING));
-        } else {
-            call.loop().after(STARTUP_POLL_MILLIS, () -> sendOnceServing(call));
+        ServingStatus now = serving(call);
+        if (now != sent) {
+            call.send(status(now));
         }
+        long millis = now == ServingStatus.SERVING ? SERVING_POLL_MILLIS : STARTUP_POLL_MILLIS;
+        call.loop().after(millis, () -> sendChanges(call, now));
     }
 
     private static ServingStatus serving(GrpcCall call) {
-        return call.loop().member().startup().isWhole() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
+        Member member = call.loop().member();
+        return member.startup().isWhole() && !member.holdsClients() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
     }
 
     private static HealthCheckResponse status(ServingStatus status) {

@@ -103,7 +103,7 @@ public final class KeepAliveStream implements GrpcStream {
 
     private void send(long leaseId, Outcome outcome) {
         if (outcome instanceof Outcome.Done done) {
-            call.send(Responses.of(Origins.of(call), done.response()));
+            call.send(Responses.of(Origins.at(call, done.response().revision()), done.response()));
         } else if (outcome instanceof Outcome.Refused refused) {
             if (refused.error() == EtcdError.LEASE_NOT_FOUND) {
                 call.send(gone(leaseId));

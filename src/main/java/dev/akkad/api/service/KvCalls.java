@@ -50,7 +50,7 @@ public final class KvCalls {
     }
 
     private static void sendRange(GrpcCall call, Response.Range range) {
-        call.complete(Origins.of(call), range);
+        call.complete(Origins.at(call, range.revision()), range);
     }
 
     public static void put(GrpcCall call, byte[] message) throws InvalidProtocolBufferException {
@@ -97,6 +97,6 @@ public final class KvCalls {
     }
 
     static void answer(GrpcCall call, Response response) {
-        call.complete(Responses.of(Origins.of(call), response));
+        call.complete(Responses.of(Origins.at(call, response.revision()), response));
     }
 }

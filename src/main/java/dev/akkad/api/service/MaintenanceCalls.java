@@ -19,6 +19,9 @@ import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 
 /** {@code etcdserverpb.Maintenance} without Snapshot and Downgrade. */
 public final class MaintenanceCalls {
+    /** etcd reports the negative number of its flag. 0 means that a server is too old to have the field. */
+    private static final long NO_QUOTA = -1;
+
     private MaintenanceCalls() {}
 
     /** Answered from local state, so it works without a leader. */
@@ -34,11 +37,14 @@ public final class MaintenanceCalls {
                 .setVersion(version.server())
                 .setDbSize(status.store().sizeBytes())
                 .setDbSizeInUse(status.store().sizeInUseBytes())
-                .setDbSizeQuota(status.store().quotaBytes())
+                .setDbSizeQuota(
+                        status.store().quotaBytes() == 0
+                                ? NO_QUOTA
+                                : status.store().quotaBytes())
                 .setLeader(status.leaderId())
                 .setRaftIndex(status.raft().committed())
                 .setRaftAppliedIndex(status.raft().applied())
-                .setRaftTerm(status.raft().term())
+                .setRaftTerm(status.raft().appliedTerm())
                 .setIsLearner(status.learner())
                 .setStorageVersion(status.version().cluster());
         Downgrade downgrade = status.version().downgrade();
@@ -60,7 +66,6 @@ public final class MaintenanceCalls {
         if (notServing != null) {
             response.addErrors(notServing.text());
         }
-        response.addAllErrors(call.loop().settings().notices());
         call.complete(response.build());
     }
 

@@ -96,7 +96,7 @@ public final class RangeStreamCall {
         RangeResponse.Builder response = RangeResponse.newBuilder();
         part.kvs().forEach(kv -> response.addKvs(KeyValues.proto(kv)));
         if (isLast) {
-            response.setHeader(Origins.of(call).header(headerRevision))
+            response.setHeader(Origins.at(call, headerRevision).header(headerRevision))
                     .setMore(part.more())
                     .setCount(count);
         }

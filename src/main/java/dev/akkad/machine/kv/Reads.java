@@ -95,12 +95,14 @@ public final class Reads {
     /** @param revision 0 = current; a negative one hashes nothing and never counts as compacted */
     public Outcome hashKv(long revision) {
         KeyspaceHash kept = revision == 0 ? null : compactionHashes.find(revision);
-        return kept != null ? hashed(kept) : hashKvNow(revision);
+        return kept != null ? hashed(keyspace.revision(), kept) : hashKvNow(revision);
     }
 
     public Outcome hashToCompare(long revision, long compactRevision) {
         KeyspaceHash kept = revision == 0 ? null : compactionHashes.find(revision);
-        return kept != null && kept.compactRevision() == compactRevision ? hashed(kept) : hashKvNow(revision);
+        return kept != null && kept.compactRevision() == compactRevision
+                ? hashed(keyspace.revision(), kept)
+                : hashKvNow(revision);
     }
 
     private Outcome hashKvNow(long revision) {
@@ -111,7 +113,7 @@ public final class Reads {
             }
             KeyspaceHash hash = keyspace.hash(revision == 0 ? current : revision);
             if (hash != null) {
-                return hashed(hash);
+                return hashed(current, hash);
             }
             if (revision != 0) {
                 return new Outcome.Refused(EtcdError.COMPACTED);
@@ -119,8 +121,7 @@ public final class Reads {
         }
     }
 
-    private Outcome hashed(KeyspaceHash hash) {
-        return new Outcome.Done(
-                new Response.HashKv(keyspace.revision(), hash.hash(), hash.compactRevision(), hash.revision()));
+    private static Outcome hashed(long current, KeyspaceHash hash) {
+        return new Outcome.Done(new Response.HashKv(current, hash.hash(), hash.compactRevision(), hash.revision()));
     }
 }

@@ -73,6 +73,9 @@ final class Applier {
             if (entry.index() <= machine.appliedIndex()) {
                 continue;
             }
+            if (entry.term() != machine.appliedTerm() && machine == machineState.machine()) {
+                machineState.terms().begin(entry.term(), machine.revision());
+            }
             if (entry.kind() == Entry.Kind.CONFIG) {
                 schedule.hurry();
                 changeMembers(entry, changes);

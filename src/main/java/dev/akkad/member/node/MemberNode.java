@@ -77,6 +77,7 @@ public final class MemberNode implements Member {
     private final InFlight inFlight;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
 
+    private final ClientHold hold;
     private final MembershipCalls membership;
     private final Admissions admissions;
     private final Set<SnapshotStreamHandle> snapshotStreams = ConcurrentHashMap.newKeySet();
@@ -92,6 +93,11 @@ public final class MemberNode implements Member {
         this.raftState = member.raftState();
         this.machineState = member.machineState();
         this.inFlight = member.inFlight();
+        this.hold = new ClientHold(
+                env.settings().timing().electionTimeout().toMillis(),
+                env.clock()::monotonicMillis,
+                () -> StatusReport.condition(member, startup()),
+                this::linearize);
         this.membership = new MembershipCalls(env, raftState, machineState, inFlight, member.peerState());
         this.admission = new Admission(member, () -> tellRaft(RaftCommand.Drain.INSTANCE));
         this.admissions = new Admissions(member.forAutopilot(this));
@@ -544,6 +550,20 @@ public final class MemberNode implements Member {
     @Override
     public BriefStatus briefStatus() {
         return StatusReport.brief(member);
+    }
+
+    @Override
+    public long termAt(long revision) {
+        return machineState.terms().at(revision);
+    }
+
+    public ClientHold clientHold() {
+        return hold;
+    }
+
+    @Override
+    public boolean holdsClients() {
+        return hold.isHolding();
     }
 
     @Override

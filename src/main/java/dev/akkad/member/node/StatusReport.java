@@ -4,6 +4,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.member.BriefStatus;
 import dev.akkad.member.MemberSettings;
 import dev.akkad.member.MemberStatus;
+import dev.akkad.member.Startup;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.RaftView;
 import dev.akkad.store.records.CheckpointStore;
@@ -19,9 +20,27 @@ final class StatusReport {
         return new BriefStatus(
                 settings.clusterId(),
                 settings.memberId(),
-                view.term(),
+                member.machineState().terms().last(),
                 view.leader(),
                 view.learner() && !settings.reconfiguration().replica());
+    }
+
+    static ClientHold.Condition condition(MemberContext member, Startup startup) {
+        if (startup.phase() == Startup.Phase.OPENING_STORE
+                || !member.raftState().isJournalReplayed()) {
+            return ClientHold.Condition.LOADING;
+        }
+        if (member.machineState().spaceLow()) {
+            return ClientHold.Condition.DISK_FULL;
+        }
+        long leader = member.raftState().view().leader();
+        if (leader == 0
+                || member.raftState()
+                        .stall()
+                        .isSeen(leader, member.env().clock().monotonicMillis())) {
+            return ClientHold.Condition.LEADERLESS;
+        }
+        return startup.isWhole() ? ClientHold.Condition.WHOLE : ClientHold.Condition.INCOMPLETE;
     }
 
     static MemberStatus of(MemberContext member) {
@@ -29,10 +48,13 @@ final class StatusReport {
         MemberSettings settings = member.env().settings();
         RaftView view = member.raftState().view();
         Machine machine = machineState.machine();
+        long appliedTerm = machineState.terms().last(); // first, so that it is not newer than the rest
+        long applied = machineState.appliedIndex();
         MemberStatus.Raft positions = new MemberStatus.Raft(
                 view.term(),
-                view.committed(),
-                machineState.appliedIndex(),
+                appliedTerm,
+                Math.max(view.committed(), applied), // entries go to the state machine before the view is published
+                applied,
                 view.leaderChanges(),
                 member.inFlight().pending.size(),
                 member.env().meters().raft().proposalsFailed.sum(),

@@ -24,6 +24,9 @@ public interface MachineState {
 
     long appliedIndex();
 
+    /** Those of the machines that have served reads. */
+    AppliedTerms terms();
+
     /** The machine's store, null until KeyspaceActor has opened it, also after a snapshot was adopted. */
     @Nullable
     CheckpointStore store();

@@ -25,6 +25,7 @@ public final class MutableMachineState implements MachineState {
     public final StartupTask bootstrapDefragmentation = new StartupTask();
 
     private final BooleanSupplier spaceLow;
+    private final AppliedTerms terms = new AppliedTerms();
     private final CompletableFuture<Void> lastWrite = new CompletableFuture<>();
 
     private volatile @Nullable Machine machine;
@@ -69,6 +70,7 @@ public final class MutableMachineState implements MachineState {
 
     /** Call only once {@code next} has reached {@link #appliedIndex}, so that no reader sees the revision go back. */
     public void publishMachine(Machine next) {
+        terms.begin(next.appliedTerm(), next.revision());
         machine = next;
     }
 
@@ -146,6 +148,11 @@ public final class MutableMachineState implements MachineState {
     @Override
     public @Nullable Machine opened() {
         return opened;
+    }
+
+    @Override
+    public AppliedTerms terms() {
+        return terms;
     }
 
     @Override

@@ -14,6 +14,7 @@ public final class MutableRaftState implements RaftState {
     private volatile long recoveryIndex = Long.MAX_VALUE;
     private volatile boolean isChangeConfirmed;
     private volatile boolean isRemoved;
+    private volatile boolean isJournalReplayed;
     private volatile boolean wasJournalNew;
     private volatile boolean mustForceNewCluster;
 
@@ -35,6 +36,11 @@ public final class MutableRaftState implements RaftState {
 
     public void journalReplayed(boolean isNew) {
         wasJournalNew = isNew;
+        isJournalReplayed = true;
+    }
+
+    public boolean isJournalReplayed() {
+        return isJournalReplayed;
     }
 
     public void publishView(RaftView next) {

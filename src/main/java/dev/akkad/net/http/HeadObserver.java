@@ -7,6 +7,9 @@ public interface HeadObserver {
     /** A read has ended inside a head. */
     default void onHeadIncomplete() {}
 
+    /** The client waits for a {@link HeldPreface}, and owes nothing until {@link #onHeadIncomplete}. */
+    default void onHeld() {}
+
     /** A head has arrived whole. Over HTTP/2, an acknowledgement of the server's settings counts too. */
     default void onHead() {}
 }

@@ -114,7 +114,7 @@ final class HttpPagesTest {
     @Test
     void aLeaderThatCommitsNothingIsNeitherHealthyNorReady() {
         MemberStatus well = FakeMember.LEADING;
-        MemberStatus.Raft stalled = new MemberStatus.Raft(1, 11, 11, 1, 2, 0, true);
+        MemberStatus.Raft stalled = new MemberStatus.Raft(1, 1, 11, 11, 1, 2, 0, true);
         fixture.member.status = new MemberStatus(
                 1,
                 2,
@@ -269,7 +269,7 @@ final class HttpPagesTest {
         assertThat(vars.get("cmdline").get(0).asText()).contains("java");
         assertThat(vars.get("memstats").get("HeapAlloc").asLong()).isPositive();
         assertThat(vars.get("raft.status").toString())
-                .isEqualTo("{\"id\":\"8e9e05c52164694d\",\"term\":3,\"commit\":11,\"lead\":\"8e9e05c52164694d\","
+                .isEqualTo("{\"id\":\"8e9e05c52164694d\",\"term\":4,\"commit\":11,\"lead\":\"8e9e05c52164694d\","
                         + "\"raftState\":\"StateLeader\",\"applied\":10}");
     }
 

@@ -36,7 +36,8 @@ final class TestClusterIT {
         cluster.member(leader).kill();
 
         Eventually.holds("nobody leads", () -> other.status().getLeader() == 0);
-        assertThat(other.status().getRaftTerm()).isEqualTo(term);
+        String variables = cluster.member(cluster.others(leader)[0]).clientUrl() + "/debug/vars";
+        assertThat(HttpPage.get(variables).body()).contains("\"term\":" + term + ",");
     }
 
     @Test

@@ -83,7 +83,9 @@ final class LabIT {
             TestCluster cluster = labs.cluster();
             load.awaitProgress(SOME_WRITES, LIMIT);
             String notice = "lab: faults can be injected at http://" + labs.endpoint(0);
-            assertThat(cluster.client(0).status().getErrorsList()).contains(notice);
+            assertThat(cluster.client(0).status().getErrorsList())
+                    .as("programs take any error for an unhealthy member")
+                    .isEmpty();
             assertThat(cluster.member(0).log()).contains(notice, "it is for tests, never for production");
 
             load.around(() -> killAndPauseActors(labs, load));

@@ -1,0 +1,53 @@
+package dev.akkad.api;
+
+import dev.akkad.api.call.Loop;
+import dev.akkad.net.http.HeadObserver;
+import dev.akkad.net.http.HeldPreface;
+import dev.akkad.net.http.Http2Codec;
+import io.netty.channel.Channel;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The gRPC connections of one event loop that wait until the member can serve. On that loop only. */
+final class HeldConnections {
+    private static final long POLL_MILLIS = 5;
+
+    private final Loop loop;
+    private final Set<HeldPreface> held = new LinkedHashSet<>();
+    private boolean isPollDue;
+
+    HeldConnections(Loop loop) {
+        this.loop = loop;
+    }
+
+    /** Installs a codec, whose preface waits for as long as the member holds its clients. */
+    Http2Codec install(Channel connection, HeadObserver observer, Supplier<Http2Codec> installation) {
+        if (!loop.member().holdsClients()) {
+            return installation.get();
+        }
+        HeldPreface preface = new HeldPreface(observer, held::remove);
+        held.add(preface);
+        connection.pipeline().addLast(preface);
+        Http2Codec codec = installation.get();
+        preface.listenTo(codec);
+        pollLater();
+        return codec;
+    }
+
+    private void pollLater() {
+        if (!isPollDue && !held.isEmpty()) {
+            isPollDue = true;
+            loop.after(POLL_MILLIS, this::poll);
+        }
+    }
+
+    private void poll() {
+        isPollDue = false;
+        if (!loop.member().holdsClients()) {
+            List.copyOf(held).forEach(HeldPreface::release);
+        }
+        pollLater();
+    }
+}

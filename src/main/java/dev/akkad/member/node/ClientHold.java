@@ -1,0 +1,119 @@
+package dev.akkad.member.node;
+
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.member.Reply;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Decides for how long a member that has started keeps gRPC clients away: until it has caught up with the leader.
+ *
+ * <p>A follower cannot tell that from its commit index, which never exceeds its own log. So it makes linearizable
+ * reads, each of which takes as long as the member is behind. Thread-safe.
+ */
+public final class ClientHold {
+    static final int LEADERLESS_ELECTIONS = 3;
+
+    private static final long POLL_MILLIS = 10;
+
+    /** The first of these that applies. */
+    enum Condition {
+        /** It replays its journal or opens its store. */
+        LOADING,
+        /** It cannot catch up, and an operator needs a connection to free space. */
+        DISK_FULL,
+        /** It knows no leader, or only one that commits nothing. */
+        LEADERLESS,
+        /** Its {@code StartupGate} is closed. */
+        INCOMPLETE,
+        WHOLE
+    }
+
+    private final long electionMillis;
+    private final LongSupplier clock;
+    private final Supplier<Condition> condition;
+    private final Consumer<Reply<Outcome>> read;
+    private final CompletableFuture<Void> settled = new CompletableFuture<>();
+    private volatile boolean isHolding;
+    private boolean waitsForLeader;
+    private boolean isOver;
+    private boolean isReading;
+    private long leaderlessSinceMillis;
+    private long lastReadMillis = Long.MAX_VALUE;
+
+    /** @param read makes a linearizable read */
+    ClientHold(long electionMillis, LongSupplier clock, Supplier<Condition> condition, Consumer<Reply<Outcome>> read) {
+        this.electionMillis = electionMillis;
+        this.clock = clock;
+        this.condition = condition;
+        this.read = read;
+    }
+
+    /**
+     * Call before the client port opens. A simulated member has no connections, and never does.
+     *
+     * @param waitForLeader whether to go on holding without a leader, as etcd does
+     * @param timer runs a task after so many milliseconds
+     */
+    public synchronized void begin(boolean waitForLeader, BiConsumer<Long, Runnable> timer) {
+        waitsForLeader = waitForLeader;
+        leaderlessSinceMillis = clock.getAsLong();
+        isHolding = true;
+        timer.accept(POLL_MILLIS, () -> poll(timer));
+    }
+
+    public boolean isHolding() {
+        return isHolding;
+    }
+
+    /** Completes when the member has caught up, or a full disk prevents that. */
+    public CompletableFuture<Void> settled() {
+        return settled;
+    }
+
+    /** For a host which knows that no majority is there, and need not wait to find out. */
+    public synchronized void expectNoLeader() {
+        if (!waitsForLeader) {
+            end();
+        }
+    }
+
+    private synchronized void poll(BiConsumer<Long, Runnable> timer) {
+        if (isOver) {
+            return;
+        }
+        long now = clock.getAsLong();
+        Condition current = condition.get();
+        if (current != Condition.LEADERLESS) {
+            leaderlessSinceMillis = now;
+        }
+        isHolding = waitsForLeader || now - leaderlessSinceMillis < LEADERLESS_ELECTIONS * electionMillis;
+        if (current == Condition.DISK_FULL) {
+            end();
+        } else if (current == Condition.WHOLE && !isReading) {
+            isReading = true;
+            read.accept(outcome -> onRead(outcome, clock.getAsLong() - now));
+        }
+        timer.accept(POLL_MILLIS, () -> poll(timer));
+    }
+
+    /** The cluster goes on writing during a slow read. Another follows, unless the member has stopped gaining. */
+    private synchronized void onRead(Outcome outcome, long tookMillis) {
+        isReading = false;
+        if (outcome instanceof Outcome.Done) {
+            if (tookMillis <= electionMillis || tookMillis >= lastReadMillis) {
+                end();
+            }
+            lastReadMillis = tookMillis;
+        }
+    }
+
+    private void end() {
+        isOver = true;
+        isHolding = false;
+        settled.complete(null);
+    }
+}

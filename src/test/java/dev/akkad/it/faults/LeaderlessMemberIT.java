@@ -1,0 +1,58 @@
+package dev.akkad.it.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.Eventually;
+import dev.akkad.Group;
+import dev.akkad.it.cluster.ClusterMember;
+import dev.akkad.it.cluster.HttpPage;
+import dev.akkad.it.cluster.LocalAkkadctl;
+import dev.akkad.it.cluster.TestCluster;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** What clients get from a member that has lost its leader, or has restarted without one. */
+@Group.Incidents
+final class LeaderlessMemberIT {
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    @Test
+    void aMemberThatWaitsForALeaderAnswersProbesAndAkkadctlButNotEtcdctl() {
+        TestCluster cluster = TestCluster.impatient(2, "--wait-for-leader");
+        ClusterMember member = cluster.member(0);
+        cluster.etcdctl(0).run("put", "k", "value").ok();
+        cluster.members().forEach(each -> each.terminate(LIMIT));
+
+        cluster.launch(0);
+
+        String get = "get k --consistency=s --command-timeout=60s";
+        assertThat(LocalAkkadctl.run(cluster.endpoints(), false, get).stdout()).contains("value");
+        assertThat(HttpPage.get(member.clientUrl() + "/livez").status()).isEqualTo(200);
+        assertThat(cluster.etcdctl(0)
+                        .run("get", "k", "--consistency=s", "--dial-timeout=3s", "--command-timeout=3s")
+                        .stderr())
+                .contains("deadline exceeded");
+        cluster.start(1);
+        member.awaitReady();
+        assertThat(cluster.etcdctl(0).run("get", "k").stdout()).contains("value");
+    }
+
+    @Test
+    void termsInWhichNothingWasAppliedAreInNoHeader() {
+        TestCluster cluster = TestCluster.impatient(2, "--pre-vote=false");
+        int survivor = cluster.follower();
+        cluster.etcdctl(survivor).run("put", "k", "value").ok();
+        cluster.member(1 - survivor).kill();
+        long applied = cluster.client(survivor).status().getRaftTerm();
+
+        Eventually.holds(
+                "it campaigns",
+                () -> cluster.member(survivor).node().status().raft().term() > applied);
+
+        assertThat(cluster.client(survivor).status().getRaftTerm()).isEqualTo(applied);
+        assertThat(cluster.etcdctl(survivor)
+                        .run("get", "k", "--consistency=s", "--rev=1", "-w=json")
+                        .stdout())
+                .contains("\"raft_term\":" + applied + "}");
+    }
+}
