@@ -27,21 +27,22 @@ const (
 
 // An impact is what the clients noticed of an incident.
 type impact struct {
-	Calls         int     `json:"calls"`
-	InFlight      int     `json:"inFlight"` // calls that broke with their connection
-	Failed        int     `json:"failed"`   // the other calls that failed
-	FirstError    string  `json:"firstError"`
-	PauseMillis   float64 `json:"pauseMillis"` // the longest time without an acknowledged put
-	EndedWatches  int     `json:"endedWatches"`
-	EndedSessions int     `json:"endedSessions"`
-	LostLocks     int     `json:"lostLocks"`
+	Calls         int            `json:"calls"`
+	InFlight      int            `json:"inFlight"` // calls that broke with their connection
+	Failed        map[string]int `json:"failed"`   // the other calls that failed, by kind
+	FirstError    string         `json:"firstError"`
+	PauseMillis   float64        `json:"pauseMillis"` // the longest time without an acknowledged put
+	EndedWatches  int            `json:"endedWatches"`
+	EndedSessions int            `json:"endedSessions"`
+	LostLocks     int            `json:"lostLocks"`
 }
 
 // A holder keeps a watch, a session and a lock throughout the incident.
 type holder struct {
-	watch   clientv3.WatchChan
-	session *concurrency.Session
-	lock    *concurrency.Mutex
+	watch    clientv3.WatchChan
+	session  *concurrency.Session
+	renewals <-chan *clientv3.LeaseKeepAliveResponse
+	lock     *concurrency.Mutex
 }
 
 type incident struct {
@@ -62,6 +63,7 @@ func observeIncident(endpoints string) error {
 		return err
 	}
 	i := &incident{conn: conn, prefix: fmt.Sprintf("incident/%d/", time.Now().UnixNano())}
+	i.impact.Failed = map[string]int{}
 	holders := make([]holder, incidentHolders)
 	for n := range holders {
 		if holders[n], err = i.hold(config, n); err != nil {
@@ -71,7 +73,7 @@ func observeIncident(endpoints string) error {
 	inputEnded, endInput := context.WithCancel(context.Background())
 	running, stop := context.WithCancel(context.Background())
 	i.lastPut = time.Now()
-	i.repeat(running, 10*time.Millisecond, func(ctx context.Context) error {
+	i.repeat(running, "put", 10*time.Millisecond, func(ctx context.Context) error {
 		isLast := inputEnded.Err() != nil
 		err := i.put(ctx)
 		if err == nil && isLast {
@@ -79,11 +81,16 @@ func observeIncident(endpoints string) error {
 		}
 		return err
 	})
-	i.repeat(running, 20*time.Millisecond, i.get)
-	i.repeat(running, 100*time.Millisecond, i.openWatch)
+	i.repeat(running, "get", 20*time.Millisecond, i.get)
+	i.repeat(running, "watch", 100*time.Millisecond, i.openWatch)
 	fmt.Println("ready")
 	_, err = io.Copy(io.Discard, os.Stdin)
 	endInput()
+	for _, h := range holders {
+		for len(h.renewals) > 0 {
+			<-h.renewals
+		}
+	}
 	time.AfterFunc(3*incidentDeadline, stop)
 	i.calls.Wait()
 	if err = errors.Join(err, i.check(holders)); err != nil {
@@ -100,12 +107,15 @@ func (i *incident) hold(config clientv3.Config, number int) (h holder, err error
 	if h.session, err = concurrency.NewSession(conn, concurrency.WithTTL(incidentTTL)); err != nil {
 		return h, err
 	}
+	if h.renewals, err = conn.KeepAlive(context.Background(), h.session.Lease()); err != nil {
+		return h, err
+	}
 	h.watch = conn.Watch(context.Background(), i.prefix+"end")
 	h.lock = concurrency.NewMutex(h.session, fmt.Sprint(i.prefix, "lock", number))
 	return h, h.lock.Lock(context.Background())
 }
 
-func (i *incident) repeat(running context.Context, interval time.Duration, call func(context.Context) error) {
+func (i *incident) repeat(running context.Context, kind string, interval time.Duration, call func(context.Context) error) {
 	i.calls.Go(func() {
 		for range time.Tick(interval) {
 			if running.Err() != nil {
@@ -114,13 +124,13 @@ func (i *incident) repeat(running context.Context, interval time.Duration, call 
 			i.calls.Go(func() {
 				ctx, cancel := context.WithTimeout(context.Background(), incidentDeadline)
 				defer cancel()
-				i.count(call(ctx))
+				i.count(kind, call(ctx))
 			})
 		}
 	})
 }
 
-func (i *incident) count(err error) {
+func (i *incident) count(kind string, err error) {
 	i.guard.Lock()
 	defer i.guard.Unlock()
 	i.impact.Calls++
@@ -129,7 +139,8 @@ func (i *incident) count(err error) {
 	case status.Code(err) == codes.Unavailable && !strings.Contains(err.Error(), "etcdserver:"):
 		i.impact.InFlight++
 	default:
-		if i.impact.Failed++; i.impact.Failed == 1 {
+		i.impact.Failed[kind]++
+		if i.impact.FirstError == "" {
 			i.impact.FirstError = err.Error()
 		}
 	}
@@ -169,17 +180,16 @@ func (i *incident) check(holders []holder) error {
 	ctx, cancel := context.WithTimeout(context.Background(), 3*incidentDeadline)
 	defer cancel()
 	for _, h := range holders {
+		// A renewal must follow the incident. Without one, the client closes the channel within a TTL.
+		if <-h.renewals == nil {
+			i.impact.EndedSessions++
+		}
 		owned, err := i.conn.Get(ctx, h.lock.Key())
 		if err != nil {
 			return err
 		}
 		if owned.Count == 0 {
 			i.impact.LostLocks++
-		}
-		select {
-		case <-h.session.Done():
-			i.impact.EndedSessions++
-		default:
 		}
 	}
 	if _, err := i.conn.Put(ctx, i.prefix+"end", "value"); err != nil {

@@ -6,13 +6,15 @@ import dev.akkad.net.http.HeldPreface;
 import dev.akkad.net.http.Http2Codec;
 import io.netty.channel.Channel;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /** The gRPC connections of one event loop that wait until the member can serve. On that loop only. */
 final class HeldConnections {
     private static final long POLL_MILLIS = 5;
+
+    /** In one poll. Each is pending until its acknowledgement is read, and too many of those evict each other. */
+    private static final int RELEASES_MAX = 128;
 
     private final Loop loop;
     private final Set<HeldPreface> held = new LinkedHashSet<>();
@@ -46,7 +48,7 @@ final class HeldConnections {
     private void poll() {
         isPollDue = false;
         if (!loop.member().holdsClients()) {
-            List.copyOf(held).forEach(HeldPreface::release);
+            held.stream().limit(RELEASES_MAX).toList().forEach(HeldPreface::release);
         }
         pollLater();
     }

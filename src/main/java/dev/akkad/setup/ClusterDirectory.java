@@ -80,6 +80,7 @@ public final class ClusterDirectory {
                                 hosts,
                                 token,
                                 isForKubernetes,
+                                /* waitsForLeader= */ true,
                                 backup == null ? "" : hosts.get(0).name()),
                         backup)
                 .create(root);
@@ -176,6 +177,7 @@ public final class ClusterDirectory {
                         members,
                         model.text("initial-cluster-token"),
                         !model.isSet("auto-compaction-retention"),
+                        model.bool("wait-for-leader"),
                         model.text("backup-member")),
                 false);
         Path backup = model.path("backup-file");

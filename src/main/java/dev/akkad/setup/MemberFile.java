@@ -7,7 +7,8 @@ import java.util.stream.Collectors;
  *
  * @param backupMember empty = there is no backup
  */
-record MemberFile(List<Host> members, String token, boolean isForKubernetes, String backupMember) {
+record MemberFile(
+        List<Host> members, String token, boolean isForKubernetes, boolean waitsForLeader, String backupMember) {
     static final String NAME = "akkad.yml";
 
     private static final String COMMON = """
@@ -42,12 +43,14 @@ record MemberFile(List<Host> members, String token, boolean isForKubernetes, Str
             initial-cluster-token: %s
             initial-cluster-state: %s
 
-            # A member that restarts and finds no leader attracts no calls. akkadctl still reaches it.
-            wait-for-leader: true
-
             # Reach the web page through an SSH tunnel, with a client's certificate.
             listen-page-url: %s
             audit-log: audit.log
+
+            """;
+    private static final String WAIT_FOR_LEADER = """
+            # A member that restarts and finds no leader attracts no calls. akkadctl still reaches it.
+            wait-for-leader: true
 
             """;
     private static final String COMPACTION = """
@@ -80,6 +83,7 @@ record MemberFile(List<Host> members, String token, boolean isForKubernetes, Str
                         Folder.quoted(token),
                         isFounder ? "new" : "existing",
                         pageUrl)
+                + (waitsForLeader ? WAIT_FOR_LEADER : "")
                 + (isForKubernetes ? KUBERNETES : COMPACTION)
                 + (backupMember.isEmpty() ? "" : BACKUP.formatted(Folder.quoted(backupMember)));
     }

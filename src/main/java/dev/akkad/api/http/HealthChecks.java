@@ -109,10 +109,25 @@ final class HealthChecks {
             return;
         }
         Request.Range range = new Request.Range(ANY_KEY, 0, serializable, ONE_KEY);
+        long beganNanos = System.nanoTime();
         // Probes carry no token; they learn only whether the read succeeds.
         loop.member()
                 .as(Credentials.SELF)
-                .submit(range, outcome -> loop.inbox().execute(() -> onResult.accept(failure(outcome))));
+                .submit(
+                        range,
+                        outcome -> loop.inbox().execute(() -> {
+                            boolean isBehind =
+                                    !serializable && outcome instanceof Outcome.Done && isCatchingUp(beganNanos);
+                            onResult.accept(
+                                    isBehind ? "member is starting: catching up with the leader" : failure(outcome));
+                        }));
+    }
+
+    /** After a quick read the hold is about to end. After a slow one, a load balancer must not send clients yet. */
+    private boolean isCatchingUp(long readBeganNanos) {
+        return loop.member().holdsClients()
+                && System.nanoTime() - readBeganNanos
+                        > loop.settings().electionTimeout().toNanos();
     }
 
     private static String failure(Outcome outcome) {

@@ -12,10 +12,11 @@ import java.util.function.Consumer;
  * Raft's suspicion, and the next refusal renews it.
  */
 public final class ExitDetector {
-    static final int PROBES_MAX = 20;
+    /** Shorter than a heartbeat interval, so that a port which accepts again ends the suspicion in time. */
+    static final long INTERVAL_MILLIS = 40;
 
     /** A process that exits may close its listener last, so this many probes may still get in. */
-    static final int EARLY_PROBES = 4;
+    private static final int EARLY_PROBES = 4;
 
     /** Doubles with each of them. */
     private static final long EARLY_DELAY_MILLIS = 2;
@@ -70,10 +71,10 @@ public final class ExitDetector {
     }
 
     private void onProbed(long peer, Absence absence, boolean isRefused) {
-        boolean isSuspected = isRefused && absence.probes < PROBES_MAX;
+        boolean isSuspected = isRefused && absence.probes * INTERVAL_MILLIS < timing.electionMillis();
         prober.suspect(peer, isSuspected);
         if (isSuspected) {
-            probe(peer, absence, timing.electionMillis() / PROBES_MAX);
+            probe(peer, absence, INTERVAL_MILLIS);
         } else if (absence.probes <= EARLY_PROBES) {
             probe(peer, absence, EARLY_DELAY_MILLIS << absence.probes);
         } else {

@@ -36,6 +36,9 @@ public final class PeerLinks {
     /** Peers that are known only because they connected. */
     static final int STRANGERS_MAX = 64;
 
+    /** No former release can start in this time after a member has exited. */
+    private static final long EXIT_MILLIS = 250;
+
     private static final long NO_PING = Long.MAX_VALUE;
 
     /**
@@ -96,6 +99,9 @@ public final class PeerLinks {
         private int turn;
 
         private long dialAtMillis = Long.MIN_VALUE;
+        /** Until then a dial may still get into the listener of a process that exits, and end without a greeting. */
+        private long exitingUntilMillis = Long.MIN_VALUE;
+
         private boolean isAbsent;
         private boolean isFormer;
         private boolean isRemoved;
@@ -379,12 +385,14 @@ public final class PeerLinks {
         if (connection.equals(link.open)) {
             link.open = null;
             link.pingMillis = NO_PING;
+            peer.exitingUntilMillis = nowMillis + EXIT_MILLIS;
             if (link.lane == Lane.RAFT) {
                 wire.disconnected(peer.id);
                 redial(peer, link, nowMillis);
             }
         } else if (link.isDialling(connection)) {
-            dialFailed(peer, link, connection, ending, nowMillis);
+            boolean mayBeExiting = timing.fastFailover() && nowMillis < peer.exitingUntilMillis;
+            dialFailed(peer, link, connection, mayBeExiting ? Connection.Ending.LOST : ending, nowMillis);
         }
     }
 

@@ -189,14 +189,14 @@ final class AuthorizedMember implements Member {
 
     @Override
     public SnapshotStream openSnapshotStream(SnapshotStreamListener listener) {
-        SnapshotStreamHandle handle = node.snapshotStreamHandle(listener);
+        SnapshotStreamHandle handle = node.snapshots.handle(listener);
         asRoot(
                 outcome -> {
                     if (outcome instanceof Outcome.Refused refused) {
                         handle.fail(refused.error());
                     }
                 },
-                () -> node.start(handle));
+                () -> node.snapshots.start(handle));
         return handle;
     }
 

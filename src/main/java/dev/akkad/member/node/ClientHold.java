@@ -7,6 +7,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Decides for how long a member that has started keeps gRPC clients away: until it has caught up with the leader.
@@ -15,8 +17,8 @@ import java.util.function.Supplier;
  * reads, each of which takes as long as the member is behind. Thread-safe.
  */
 public final class ClientHold {
-    static final int LEADERLESS_ELECTIONS = 3;
-
+    private static final Logger LOG = LoggerFactory.getLogger(ClientHold.class);
+    private static final int LEADERLESS_ELECTIONS = 3;
     private static final long POLL_MILLIS = 10;
 
     /** The first of these that applies. */
@@ -108,6 +110,9 @@ public final class ClientHold {
                 end();
             }
             lastReadMillis = tookMillis;
+        }
+        if (isHolding && tookMillis > electionMillis) {
+            LOG.info("holding gRPC clients back: this member is at least {} ms behind the leader", tookMillis);
         }
     }
 

@@ -50,9 +50,7 @@ import dev.akkad.member.system.RequestIds;
 import dev.akkad.member.watch.WatchStreamHandle;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -70,6 +68,7 @@ public final class MemberNode implements Member {
     final MemberReports reports;
     final ReportExchange exchange;
     final Admission admission;
+    final OpenSnapshots snapshots;
     private final MemberContext member;
     private final MemberEnvironment env;
     private final RaftState raftState;
@@ -80,7 +79,6 @@ public final class MemberNode implements Member {
     private final ClientHold hold;
     private final MembershipCalls membership;
     private final Admissions admissions;
-    private final Set<SnapshotStreamHandle> snapshotStreams = ConcurrentHashMap.newKeySet();
     private volatile @Nullable ActorRef<RaftCommand> raft;
     private volatile @Nullable Readers readers;
     private volatile @Nullable ActorRef<GuardianCommand> guardian;
@@ -93,6 +91,7 @@ public final class MemberNode implements Member {
         this.raftState = member.raftState();
         this.machineState = member.machineState();
         this.inFlight = member.inFlight();
+        this.snapshots = new OpenSnapshots(() -> inFlight.isStopping() ? null : guardian);
         this.hold = new ClientHold(
                 env.settings().timing().electionTimeout().toMillis(),
                 env.clock()::monotonicMillis,
@@ -137,11 +136,6 @@ public final class MemberNode implements Member {
         inFlight.beginStop();
         inFlight.pending.failAll(EtcdError.STOPPED);
         inFlight.changes.failAll(EtcdError.STOPPED);
-    }
-
-    /** Fails every open snapshot stream. */
-    void endSnapshotStreams(EtcdError error) {
-        snapshotStreams.forEach(stream -> stream.fail(error));
     }
 
     void ready() {
@@ -514,27 +508,9 @@ public final class MemberNode implements Member {
 
     @Override
     public SnapshotStream openSnapshotStream(SnapshotStreamListener listener) {
-        SnapshotStreamHandle handle = snapshotStreamHandle(listener);
-        start(handle);
+        SnapshotStreamHandle handle = snapshots.handle(listener);
+        snapshots.start(handle);
         return handle;
-    }
-
-    SnapshotStreamHandle snapshotStreamHandle(SnapshotStreamListener listener) {
-        return new SnapshotStreamHandle(listener, snapshotStreams::remove);
-    }
-
-    void start(SnapshotStreamHandle handle) {
-        snapshotStreams.add(handle);
-        if (handle.isClosed()) { // the client left during authorization
-            snapshotStreams.remove(handle);
-            return;
-        }
-        ActorRef<GuardianCommand> target = guardian;
-        if (target == null || inFlight.isStopping()) {
-            handle.fail(EtcdError.STOPPED);
-        } else {
-            target.tell(new GuardianCommand.OpenSnapshotStream(handle));
-        }
     }
 
     @Override

@@ -315,7 +315,7 @@ public final class MemberSystem {
                 .completeOnTimeout(null, HAND_OVER_MILLIS_MAX, TimeUnit.MILLISECONDS)
                 .thenRun(() -> {
                     node.failRequests();
-                    node.endSnapshotStreams(EtcdError.STOPPED);
+                    node.snapshots.failAll(EtcdError.STOPPED);
                 })
                 .thenRunAsync(this::awaitLastWrites, new FreshThread("akkad-last-writes"))
                 .thenCompose(done -> Termination.begin(system))

@@ -7,10 +7,14 @@ import io.netty.channel.ConnectTimeoutException;
 import java.net.ConnectException;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Finds out whether a peer's machine refuses connections. It dials all addresses at once, and sends nothing. */
 final class RefusalProbe {
+    /** After a refusal, the other addresses get so long. One of them may never answer. */
+    private static final long OTHERS_MILLIS = 40;
+
     private final PortContext port;
     private final int connectMillis;
     private final Consumer<Boolean> result;
@@ -19,6 +23,7 @@ final class RefusalProbe {
 
     private boolean isRefused;
     private boolean isAccepted;
+    private boolean isReported;
 
     /** @param result gets true if an address refuses and none accepts */
     RefusalProbe(PortContext port, int connectMillis, Consumer<Boolean> result) {
@@ -48,8 +53,9 @@ final class RefusalProbe {
             if (attempt.isSuccess()) {
                 isAccepted = true;
                 var unused = attempt.channel().close();
-            } else {
-                isRefused |= isRefusal(attempt.cause());
+            } else if (isRefusal(attempt.cause())) {
+                isRefused = true;
+                var unused = port.loop().schedule(this::report, OTHERS_MILLIS, TimeUnit.MILLISECONDS);
             }
             onEnded();
         });
@@ -62,6 +68,13 @@ final class RefusalProbe {
 
     private void onEnded() {
         if (--pending == 0) {
+            report();
+        }
+    }
+
+    private void report() {
+        if (!isReported) {
+            isReported = true;
             result.accept(isRefused && !isAccepted);
         }
     }

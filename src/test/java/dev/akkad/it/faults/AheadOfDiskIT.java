@@ -68,7 +68,8 @@ final class AheadOfDiskIT {
 
             Eventually.holds(
                     "it says why it waits", LIMIT, () -> slow.log().contains("crashed while it ran ahead of its disk"));
-            assertThatThrownBy(() -> client.execute(LOCAL_READ, Duration.ofSeconds(3)))
+            // Longer than the member holds its clients back, so that the read reaches it.
+            assertThatThrownBy(() -> client.execute(LOCAL_READ, Duration.ofSeconds(8)))
                     .isInstanceOf(CallFailedException.class);
             if (isForced) {
                 slow.kill();

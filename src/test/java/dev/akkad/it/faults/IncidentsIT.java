@@ -39,7 +39,9 @@ final class IncidentsIT {
     /** Calls go on for this long around an incident. */
     private static final Duration MARGIN = Duration.ofSeconds(1);
     /** At a megabyte a second, catching up takes longer than a call may wait. */
-    private static final int MISSED_MEGABYTES = 14;
+    private static final int MISSED_MEGABYTES = 16;
+    /** What one member gets in about a second. */
+    private static final int IN_FLIGHT_MAX = 60;
 
     private interface Day {
         Map<String, Impact> on(TestCluster cluster) throws Exception;
@@ -98,27 +100,21 @@ final class IncidentsIT {
         compareBehindProxies((cables, victim) -> {
             TestCluster cluster = cables.cluster();
             cluster.member(victim).terminate(STOP_LIMIT);
-            long revision = writeMegabytes(cluster);
+            writeMegabytes(cluster);
             cables.throttle(victim);
-            cluster.start(victim);
-            Eventually.holds(
-                    "it has caught up",
-                    () -> cluster.client(victim).status().getHeader().getRevision() >= revision);
+            cluster.launch(victim);
+            Eventually.pass(Duration.ofSeconds(MISSED_MEGABYTES));
             cables.heal();
+            cluster.member(victim).awaitReady();
         });
     }
 
-    private static long writeMegabytes(TestCluster cluster) {
-        long revision = 0;
+    private static void writeMegabytes(TestCluster cluster) {
         try (Client client = Jetcd.client(cluster, cluster.leader())) {
             for (int i = 0; i < MISSED_MEGABYTES; i++) {
-                ByteSequence value = ByteSequence.from(new byte[1_000_000]);
-                revision = Jetcd.await(client.getKVClient().put(Jetcd.bytes("bulk"), value))
-                        .getHeader()
-                        .getRevision();
+                Jetcd.await(client.getKVClient().put(Jetcd.bytes("bulk"), ByteSequence.from(new byte[1_000_000])));
             }
         }
-        return revision;
     }
 
     /** Without a proxy, which would accept connections for a member that is dead. */
@@ -143,8 +139,12 @@ final class IncidentsIT {
                 .allSatisfy((name, akkad) -> assertThat(onEtcd).hasEntrySatisfying(name, etcd -> {
                     String both = "%s: akkad %s, etcd %s".formatted(name, akkad, etcd);
                     System.out.println(both);
-                    assertThat(akkad.calls()).as(both).isGreaterThan(akkad.failed() + akkad.inFlight());
-                    assertThat(akkad.failed()).as(both).isLessThanOrEqualTo(etcd.failed());
+                    assertThat(akkad.calls()).as(both).isGreaterThan(akkad.errors());
+                    assertThat(akkad.inFlight()).as(both).isLessThanOrEqualTo(etcd.inFlight() + IN_FLIGHT_MAX);
+                    akkad.failed()
+                            .forEach((kind, count) -> assertThat(count)
+                                    .as(both)
+                                    .isLessThanOrEqualTo(etcd.failed().getOrDefault(kind, 0)));
                     assertThat(akkad.endedWatches()).as(both).isLessThanOrEqualTo(etcd.endedWatches());
                     assertThat(akkad.endedSessions()).as(both).isLessThanOrEqualTo(etcd.endedSessions());
                     assertThat(akkad.lostLocks()).as(both).isLessThanOrEqualTo(etcd.lostLocks());
@@ -164,6 +164,7 @@ final class IncidentsIT {
                     Eventually.pass(MARGIN);
                     incident.accept(role.equals("leader") ? cluster.leader() : cluster.follower());
                     Eventually.pass(MARGIN);
+                    jetcd.stop();
                     impacts.put(role + ", Go", go.finish());
                     impacts.put(role + ", jetcd", jetcd.finish());
                 }

@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What {@code IncidentLoad} does with Go's client, with jetcd and without measuring pauses. */
@@ -36,21 +37,28 @@ final class JetcdLoad implements AutoCloseable {
     private final List<CompletableFuture<Boolean>> watches;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Queue<CompletableFuture<Boolean>> calls = new ConcurrentLinkedQueue<>();
-    private final Queue<Throwable> errors = new ConcurrentLinkedQueue<>();
+    private final Queue<Failure> errors = new ConcurrentLinkedQueue<>();
+    private final CompletableFuture<Boolean> renewedAfterStop = new CompletableFuture<>();
+
+    private record Failure(String kind, Throwable cause) {}
 
     JetcdLoad(TestCluster cluster) {
         client = Jetcd.client(cluster);
         lease = Jetcd.lease(client, TTL_SECONDS);
-        var unused = client.getLeaseClient().keepAlive(lease, Observers.observer(renewal -> {}));
+        var unused = client.getLeaseClient().keepAlive(lease, Observers.observer(renewal -> {
+            if (timer.isShutdown()) {
+                renewedAfterStop.complete(true);
+            }
+        }));
         lock = await(client.getLockClient().lock(bytes("jetcd/lock/" + lease), lease))
                 .getKey();
         end = bytes("jetcd/end/" + lease);
         long revision = await(put(end));
         watches = Stream.generate(() -> watch(end, revision + 1)).limit(WATCHES).toList();
         ByteSequence key = bytes("jetcd/key");
-        repeat(50, () -> put(key));
-        repeat(50, () -> client.getKVClient().get(key));
-        repeat(200, () -> put(key).thenCompose(written -> watch(key, written)));
+        repeat("put", 50, () -> put(key));
+        repeat("get", 50, () -> client.getKVClient().get(key));
+        repeat("watch", 200, () -> put(key).thenCompose(written -> watch(key, written)));
     }
 
     private CompletableFuture<Long> put(ByteSequence key) {
@@ -72,18 +80,22 @@ final class JetcdLoad implements AutoCloseable {
         return event;
     }
 
-    private void repeat(long millis, Supplier<CompletableFuture<?>> call) {
+    private void repeat(String kind, long millis, Supplier<CompletableFuture<?>> call) {
         Runnable start = () -> calls.add(call.get()
                 .orTimeout(DEADLINE_SECONDS, TimeUnit.SECONDS)
-                .handle((answer, error) -> error != null && errors.add(error)));
+                .handle((answer, error) -> error != null && errors.add(new Failure(kind, error))));
         var unused = timer.scheduleAtFixedRate(start, 0, millis, TimeUnit.MILLISECONDS);
     }
 
-    Impact finish() {
+    /** Begins no more calls. */
+    void stop() {
         timer.shutdown();
+    }
+
+    Impact finish() {
         calls.forEach(CompletableFuture::join);
-        List<Throwable> failed =
-                errors.stream().filter(error -> !wasInFlight(error)).toList();
+        List<Failure> failed =
+                errors.stream().filter(error -> !wasInFlight(error.cause())).toList();
         await(put(end));
         watches.forEach(watch -> {
             var unused = watch.completeOnTimeout(false, 3 * DEADLINE_SECONDS, TimeUnit.SECONDS);
@@ -91,11 +103,15 @@ final class JetcdLoad implements AutoCloseable {
         return new Impact(
                 calls.size(),
                 errors.size() - failed.size(),
-                failed.size(),
+                failed.stream().collect(Collectors.toMap(Failure::kind, failure -> 1, Integer::sum)),
                 failed.isEmpty() ? "" : failed.get(0).toString(),
                 Double.NaN,
                 (int) watches.stream().filter(watch -> !watch.join()).count(),
-                Jetcd.ttl(client, lease).getTTL() < 0 ? 1 : 0,
+                renewedAfterStop
+                                .completeOnTimeout(false, TTL_SECONDS, TimeUnit.SECONDS)
+                                .join()
+                        ? 0
+                        : 1,
                 await(client.getKVClient().get(lock)).getCount() == 0 ? 1 : 0);
     }
 

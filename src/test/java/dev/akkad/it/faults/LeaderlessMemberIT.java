@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.Group;
+import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.LocalAkkadctl;
@@ -54,5 +55,19 @@ final class LeaderlessMemberIT {
                         .run("get", "k", "--consistency=s", "--rev=1", "-w=json")
                         .stdout())
                 .contains("\"raft_term\":" + applied + "}");
+    }
+
+    @Test
+    @AsProcesses
+    void aKilledLeaderIsReplacedBeforeTheElectionTimeout() {
+        TestCluster cluster = TestCluster.of(3, "--election-timeout=12000");
+        int leader = cluster.leader();
+
+        cluster.member(leader).kill();
+
+        Eventually.holds(
+                "another member leads",
+                Duration.ofSeconds(10),
+                () -> cluster.leaderAmong(cluster.others(leader)).isPresent());
     }
 }

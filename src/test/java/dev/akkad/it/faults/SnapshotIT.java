@@ -174,6 +174,9 @@ final class SnapshotIT {
                     }
                     bulk.await();
                     return cluster.member(follower).log().contains(ADOPTING)
+                            && cluster.member(follower)
+                                    .log()
+                                    .contains("ready to serve") // or the call would pause the load
                             && cluster.client(follower).applied() >= wanted;
                 });
                 long written = cluster.client(leader).status().getRaftIndex() - before;

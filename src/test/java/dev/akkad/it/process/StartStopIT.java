@@ -46,7 +46,10 @@ final class StartStopIT {
     @Test
     @AlsoOnEtcd
     void aLeaderThatStopsHandsOver() {
-        try (TestCluster cluster = TestCluster.of(3, "--heartbeat-interval=100", "--election-timeout=8000")) {
+        try (TestCluster cluster = TestCluster.create(3, "--heartbeat-interval=100", "--election-timeout=8000")) {
+            // An early election would be as quick as a hand-over. etcd ignores the variable.
+            cluster.members().forEach(member -> member.environment("ETCD_FAST_FAILOVER", "false"));
+            cluster.startAll();
             int leader = cluster.leader();
             int other = cluster.others(leader)[0];
 

@@ -10,13 +10,13 @@ import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.HttpPage;
+import dev.akkad.it.cluster.LocalAkkadctl;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -58,9 +58,9 @@ final class WholeStateIT {
             Eventually.holds(
                     "/readyz says what it waits for",
                     () -> page(joiner, "/readyz").body().contains("waiting for the leader's snapshot"));
-            assertUnanswered(cluster.etcdctl(1), "get", "k", "--consistency=s");
-            assertUnanswered(cluster.etcdctl(1), "endpoint", "status");
-            assertUnanswered(cluster.etcdctl(1), "member", "update", founder, "--peer-urls=http://127.0.0.1:1");
+            assertUnanswered(cluster.member(1), "get", "k", "--consistency=s");
+            assertUnanswered(cluster.member(1), "endpoint", "status");
+            assertUnanswered(cluster.member(1), "member", "update", founder, "--peer-urls=http://127.0.0.1:1");
 
             joiner.kill();
             joiner.environment(FAILPOINTS, "");
@@ -92,7 +92,7 @@ final class WholeStateIT {
             int leader = cluster.leader();
             cluster.etcdctl(leader).run("put", "k", "acknowledged").ok();
             cluster.member(1 - leader).kill();
-            assertUnanswered(cluster.etcdctl(leader), "put", "k", "uncommitted");
+            assertUnanswered(cluster.member(leader), "put", "k", "uncommitted");
 
             cluster.member(leader).terminate(Duration.ofSeconds(30));
             cluster.launch(leader);
@@ -109,9 +109,10 @@ final class WholeStateIT {
         etcdctl.run("auth", "enable").ok();
     }
 
-    private static void assertUnanswered(Etcdctl etcdctl, String... command) {
-        Shell.Result result = etcdctl.run(Stream.concat(Stream.of("--command-timeout=300ms"), Stream.of(command))
-                .toArray(String[]::new));
+    /** With akkadctl, because etcdctl sends nothing to a member that holds its clients back. */
+    private static void assertUnanswered(ClusterMember member, String... command) {
+        Shell.Result result =
+                LocalAkkadctl.run(member.endpoint(), false, String.join(" ", command) + " --command-timeout=700ms");
         assertThat(result.exit()).as("%s", result).isNotZero();
         assertThat(result.stderr()).containsIgnoringCase("deadline exceeded");
     }

@@ -57,7 +57,7 @@ final class ExitDetectorTest implements ExitDetector.Prober {
     @Test
     void probesAreBounded() {
         closeTwoConnections(true);
-        for (int i = 0; i < ExitDetector.PROBES_MAX; i++) {
+        for (int i = 0; i < 1000 / ExitDetector.INTERVAL_MILLIS; i++) {
             probes.remove().accept(true);
         }
 

@@ -82,6 +82,19 @@ final class PeerLinksTest {
     }
 
     @Test
+    void aPeerThatExitsIsNotTakenForAFormerRelease() {
+        links = new PeerLinks(
+                new Greeting(CLUSTER, SELF), TIMING.withFastFailover(true), SizeLimits.FORMER, new Recorder());
+        meet();
+        links.onEnded(connect(RAFT), Connection.Ending.LOST, now);
+        send(RAFT, "a");
+
+        links.onEnded(last(), Connection.Ending.NO_GREETING, now);
+
+        assertThat(done).containsExactly("dial 2 http://a:1");
+    }
+
+    @Test
     void nothingGoesBeforeTheGreeting() {
         send(RAFT, "a");
         send(RAFT, "b");

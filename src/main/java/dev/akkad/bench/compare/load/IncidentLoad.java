@@ -8,6 +8,7 @@ import dev.akkad.bench.compare.process.Cleanup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -19,18 +20,23 @@ public final class IncidentLoad implements AutoCloseable {
      * What clients noticed of an incident.
      *
      * @param inFlight the calls that broke with their connection
-     * @param failed the other calls that failed
+     * @param failed the other calls that failed, by kind
      * @param pauseMillis the longest time without an acknowledged put
      */
     public record Impact(
             int calls,
             int inFlight,
-            int failed,
+            Map<String, Integer> failed,
             String firstError,
             double pauseMillis,
             int endedWatches,
             int endedSessions,
-            int lostLocks) {}
+            int lostLocks) {
+        public int errors() {
+            return inFlight
+                    + failed.values().stream().mapToInt(Integer::intValue).sum();
+        }
+    }
 
     private final Process process;
 

@@ -82,7 +82,7 @@ public final class IncidentRows {
                         impact.pauseMillis(),
                         Figure.Better.LESS,
                         Statistic.MAXIMUM),
-                Figure.errors((long) impact.failed() + impact.inFlight()),
+                Figure.errors(impact.errors()),
                 new Figure(
                         "watches, sessions and locks ended, in all rounds", ended, Figure.Better.LESS, Statistic.SUM));
     }
