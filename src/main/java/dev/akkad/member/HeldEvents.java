@@ -1,5 +1,6 @@
 package dev.akkad.member;
 
+import org.jspecify.annotations.Nullable;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.member.WatchListener.WatchEvent;
 import java.util.IdentityHashMap;
@@ -15,10 +16,22 @@ public final class HeldEvents {
 
     private static final int REFERENCE_BYTES = 4;
     private static final int FEW_LISTS = 4;
+    private static final int BLOCK = 10;
+
+    private static final class Held {
+        private final List<WatchEvent> events;
+        private int responses;
+
+        Held(List<WatchEvent> events) {
+            this.events = events;
+        }
+    }
 
     private final WatchMemory.Share memory;
-    /** By how many responses each list is held. */
-    private IdentityHashMap<List<WatchEvent>, Integer> lists = new IdentityHashMap<>(FEW_LISTS);
+    private IdentityHashMap<List<WatchEvent>, Held> lists = new IdentityHashMap<>(FEW_LISTS);
+
+    /** The list that was used last, if it is still held. The watchers of one range come in a row, and share a list. */
+    private @Nullable Held last;
 
     private boolean hasGrown;
 
@@ -32,27 +45,37 @@ public final class HeldEvents {
     /** @param events of one response; the list must not change */
     public synchronized void hold(List<WatchEvent> events) {
         if (!isClosed && !events.isEmpty()) {
-            responses++;
-            memory.addEvents(RESPONSE_BYTES);
-            if (lists.merge(events, 1, Integer::sum) == 1) {
+            addResponses(1);
+            Held held = find(events);
+            if (held == null) {
+                held = new Held(events);
+                lists.put(events, held);
                 count(events, 1);
                 hasGrown |= lists.size() > FEW_LISTS;
             }
+            held.responses++;
         }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // as in the map
+    private @Nullable Held find(List<WatchEvent> events) {
+        if (last == null || last.events != events) {
+            last = lists.get(events);
+        }
+        return last;
     }
 
     /** @param events the same instance that is held */
     public synchronized void release(List<WatchEvent> events) {
-        Integer holders = lists.remove(events);
-        if (holders == null) {
+        Held held = find(events);
+        if (held == null) {
             return;
         }
-        responses--;
-        memory.addEvents(-RESPONSE_BYTES);
-        if (holders == 1) {
+        addResponses(-1);
+        if (--held.responses == 0) {
+            lists.remove(events);
+            last = null;
             count(events, -1);
-        } else {
-            lists.put(events, holders - 1);
         }
         if (hasGrown && lists.isEmpty()) { // or thousands of idle streams would keep the tables of their last burst
             lists = new IdentityHashMap<>(FEW_LISTS);
@@ -65,8 +88,21 @@ public final class HeldEvents {
         isClosed = true;
         lists.keySet().forEach(events -> count(events, -1));
         lists.clear();
-        memory.addEvents(-RESPONSE_BYTES * responses);
-        responses = 0;
+        last = null;
+        addResponses(-responses);
+    }
+
+    private void addResponses(long change) {
+        long added = counted(responses + change) - counted(responses);
+        responses += change;
+        if (added != 0) {
+            memory.addEvents(added * RESPONSE_BYTES);
+        }
+    }
+
+    /** Many responses are rounded up to whole blocks, because each change takes locks that other threads need. */
+    private static long counted(long responses) {
+        return responses <= BLOCK ? responses : (responses + BLOCK - 1) / BLOCK * BLOCK;
     }
 
     private void count(List<WatchEvent> events, int change) {
