@@ -1,10 +1,10 @@
 package dev.akkad.member;
 
-import org.jspecify.annotations.Nullable;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.member.WatchListener.WatchEvent;
 import java.util.IdentityHashMap;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the events that wait in one queue of a stream in {@link WatchMemory}. An event counts once, however many
