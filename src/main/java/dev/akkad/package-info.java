@@ -1,5 +1,5 @@
 /**
- * The entry point: {@link dev.akkad.Main} picks the program to run. docs/internals/architecture.md maps the packages.
+ * The entry point: {@link dev.akkad.Main} picks the program to run. docs/internals/code-map.md maps the packages.
  */
 @NullMarked
 package dev.akkad;

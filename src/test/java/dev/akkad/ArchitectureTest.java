@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks the code against the table of packages in docs/internals/architecture.md, and that page against the code. */
+/** Checks the code against the table of packages in docs/internals/code-map.md, and the pages against the code. */
 @ArchTag("slow")
 @AnalyzeClasses(
         packages = {"dev.akkad", "akka.remote.artery.tcp", "org.iq80.leveldb.impl"},
@@ -100,7 +100,7 @@ final class ArchitectureTest {
     }
 
     @ArchTest
-    static void everyClassAndMemberThatThePageNamesExists(JavaClasses classes) {
+    static void everyClassAndMemberThatThePagesNameExists(JavaClasses classes) {
         assertThat(PAGE.codeNames())
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(exists(name, classes)).as(name).isTrue());

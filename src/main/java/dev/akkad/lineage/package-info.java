@@ -1,6 +1,6 @@
 /**
  * Where data came from. Start with {@link dev.akkad.lineage.Lineage}, the record, and then read {@link
- * dev.akkad.lineage.Position#relationTo}, the one comparison. The architecture page has its table of cases.
+ * dev.akkad.lineage.Position#relationTo}, the one comparison. docs/internals/lineage.md has its table of cases.
  *
  * <p>Zero always means "not known", and never equals anything.
  */
