@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** The sections of the manual's page that have commands. */
+/** The sections of the manual's pages on the chart that have commands. */
 enum HelmPage {
     INSTALL,
     UPGRADE_AND_ROLL_BACK,
@@ -27,10 +27,14 @@ enum HelmPage {
     WHEN_THE_NAMESPACE_IS_LOST,
     UNINSTALL;
 
+    static String text() throws IOException {
+        return Files.readString(Path.of("docs/deploy/helm.md")) + Files.readString(Path.of("docs/repair/helm.md"));
+    }
+
     /** By their headings, in the form of these constants. */
     static Map<String, List<Guide.Step>> sections() throws IOException {
         Map<String, List<Guide.Step>> sections = new TreeMap<>();
-        for (String section : Files.readString(Path.of("docs/deploy/helm.md")).split("(?m)^#+ ", -1)) {
+        for (String section : text().split("(?m)^#+ ", -1)) {
             List<String> lines = section.lines().toList();
             List<Guide.Step> steps = Guide.parse(lines);
             if (!steps.isEmpty()) {

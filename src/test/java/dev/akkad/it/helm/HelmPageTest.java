@@ -19,6 +19,6 @@ final class HelmPageTest {
         assertThat(HelmPage.sections().keySet())
                 .hasSize(HelmPage.values().length)
                 .allMatch(section -> tests.indexOf("HelmPage." + section + ".run(") >= 0);
-        assertThat(Path.of("docs/deploy/helm.md")).content().doesNotContain("```bash");
+        assertThat(HelmPage.text()).doesNotContain("```bash");
     }
 }

@@ -64,7 +64,8 @@ final class OperationsIT {
 
     @Test
     void everyOperatorsPageWithCommandsIsWalked() {
-        List<Path> elsewhere = pages("deploy/helm", "deploy/store-of-kubernetes", "operate/audit-and-limits");
+        List<Path> elsewhere =
+                pages("deploy/helm", "repair/helm", "deploy/store-of-kubernetes", "operate/audit-and-limits");
 
         assertThat(Stream.of("deploy", "migrate", "operate", "repair")
                         .flatMap(group -> Manual.files("docs/" + group, ".md").stream())
