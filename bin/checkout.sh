@@ -16,13 +16,18 @@ mark_jar_current() {
   ! is_jar_stale || touch -c "$jar"
 }
 
-# Filters Maven's output down to the start of each step.
+# Filters Maven's output down to the start of four steps, which it knows by their goals or ids in pom.xml.
 show_steps() {
-  local line
+  local line step
   while IFS= read -r line; do
     case $line in
-      '[INFO] --- '*) line=${line#*:*:}; printf 'akkad:   %s (%d s)\n' "${line%% *}" "$SECONDS" ;;
+      '[INFO] --- '*':generate ('*) step='generating sources' ;;
+      '[INFO] --- '*' (default-compile) '*) step=compiling ;;
+      '[INFO] --- '*' (default-jar) '*) step=packing ;;
+      '[INFO] --- '*' (lambdas) '*) step='preparing the libraries' ;;
+      *) continue ;;
     esac
+    printf 'akkad:   %s (%d s)\n' "$step" "$SECONDS"
   done >&2
 }
 

@@ -284,9 +284,13 @@ class LauncherScriptTest {
         forbidArchives();
         Path maven = Files.writeString(directory.resolve("mvnw"), """
                 #!/bin/sh
+                echo '[INFO] --- protobuf:3.1.0:generate (default) @ akkad ---'
+                echo '[INFO] --- antrun:3.1.0:run (version) @ akkad ---'
                 echo '[INFO] --- compiler:3.14.0:compile (default-compile) @ akkad ---'
                 echo '[INFO] Compiling 500 source files'
                 echo '[INFO] --- jar:3.4.2:jar (default-jar) @ akkad ---'
+                echo '[INFO] --- jar:3.4.2:jar (ctl) @ akkad ---'
+                echo '[INFO] --- antrun:3.1.0:run (lambdas) @ akkad ---'
                 touch target/akkad.jar
                 """);
         assertThat(maven.toFile().setExecutable(true)).isTrue();
@@ -296,8 +300,10 @@ class LauncherScriptTest {
         assertThat(output.replaceAll("\\(\\d+ s\\)", "(N s)").lines())
                 .containsExactly(
                         "akkad: building " + directory.toRealPath().resolve("target/akkad.jar") + ", once",
-                        "akkad:   compile (N s)",
-                        "akkad:   jar (N s)");
+                        "akkad:   generating sources (N s)",
+                        "akkad:   compiling (N s)",
+                        "akkad:   packing (N s)",
+                        "akkad:   preparing the libraries (N s)");
         assertThat(directory.resolve("target/build.log")).content().contains("Compiling 500 source files");
     }
 
