@@ -55,7 +55,7 @@ public interface WatchListener {
             boolean fragment,
             List<WatchEvent> events,
             @Nullable UnreadEvents rest) {
-        private static final int CREDIT_BYTES = 32 * 1024;
+        private static final int CREDIT_BYTES = 8 * 1024;
 
         /** More than the client port grants at once, so the session reads nothing else until the rest is sent. */
         private static final int REST_CREDIT = 2048;
@@ -77,7 +77,7 @@ public interface WatchListener {
             return events.size() + (rest == null ? 0 : rest.count());
         }
 
-        /** What it costs of the credit given with {@link WatchStream#request}: one, and one for each 32 KiB in it. */
+        /** What it costs of the credit given with {@link WatchStream#request}: one, and one for each 8 KiB in it. */
         public int credit() {
             if (rest != null) {
                 return REST_CREDIT;

@@ -30,8 +30,10 @@ import org.jspecify.annotations.Nullable;
  * events are shared with other watchers, so a hundred slow clients do not cost a hundred copies.
  */
 public final class WatchCall implements GrpcStream, WatchListener {
-    private static final int CREDIT = 32;
-    private static final int CREDIT_BATCH = 8;
+    /** Enough for one event to reach a hundred watchers without a round trip between the session and the loop. */
+    static final int CREDIT = 128;
+
+    private static final int CREDIT_BATCH = CREDIT / 2;
     private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
 
     /** A refusal takes memory until it is sent, and there is none, so the stream reads no more while so many wait. */

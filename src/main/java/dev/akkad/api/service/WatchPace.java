@@ -26,6 +26,9 @@ final class WatchPace {
     static final int ROUND_MIN = 64;
     static final int SHORT_EVENTS_MAX = 32;
 
+    /** What a response of less than 32 KiB costs. */
+    static final int SHORT_CREDIT_MAX = 4;
+
     private int watchers;
     private int shortBatches;
     private int singleRevisions;
@@ -37,7 +40,7 @@ final class WatchPace {
         if (response.created() != response.canceled() && response.compactRevision() == 0) {
             watchers += response.created() ? 1 : -1;
         } else if (isBatch(response.events())) {
-            shortBatches += credit == 1 && response.events().size() <= SHORT_EVENTS_MAX ? 1 : 0;
+            shortBatches += credit <= SHORT_CREDIT_MAX && response.events().size() <= SHORT_EVENTS_MAX ? 1 : 0;
         } else if (!response.events().isEmpty() && ++singleRevisions >= round()) { // the stream has caught up
             beginRound();
             pauses = 0;

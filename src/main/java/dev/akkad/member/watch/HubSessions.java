@@ -1,5 +1,6 @@
 package dev.akkad.member.watch;
 
+import java.util.Objects;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -124,7 +125,11 @@ final class HubSessions {
         return recent.addedBytes() - session.untoldSinceBytes >= Math.min(HELD_BYTES_MAX, recent.roomBytes() / 2);
     }
 
-    /** Whatever it is doing, because a reply with this revision follows. */
+    /**
+     * Whatever it is doing, because a reply with this revision follows. Watchers that were marked together share one
+     * span, so that the session reads it once.
+     */
+    @SuppressWarnings("ReferenceEquality") // the marks of two groups may be equal
     void tellUntold(HubSession session, long revision) {
         if (!session.hasUntold()) {
             return;
@@ -132,10 +137,16 @@ final class HubSessions {
         held.remove(session);
         List<Registration> changed = session.takeChanged();
         List<WatcherEvents> told = new ArrayList<>(changed.size());
+        WatcherGroup.Mark spanned = null;
+        Span span = null;
         for (Registration registration : changed) {
-            groups.resume(registration.group, recent.end(), revision);
-            Span span = registration.group.tell(registration, recent);
-            session.onTold(span);
+            if (span == null || registration.untold != spanned) {
+                groups.resume(registration.group, recent.end(), revision);
+                spanned = Objects.requireNonNull(registration.untold);
+                span = registration.group.since(spanned, recent);
+                session.onTold(span);
+            }
+            registration.group.makeIdle(registration);
             told.add(new WatcherEvents(registration.ticket, span));
         }
         if (!told.isEmpty()) {

@@ -23,8 +23,9 @@ final class SpanReader {
     }
 
     /** See {@link Span#read}. */
+    @SuppressWarnings("ReferenceEquality") // only watchers with the same selection share an instance
     Span.@Nullable Batch read(Span span, EventSelection selection) {
-        if (!span.equals(lastSpan) || !selection.equals(lastSelection)) {
+        if (span != lastSpan && !(span.equals(lastSpan) && selection.equals(lastSelection))) {
             lastBatch = span.read(selection, eventsMax, bytesMax);
             lastSpan = span;
             lastSelection = selection;

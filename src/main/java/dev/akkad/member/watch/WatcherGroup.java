@@ -3,7 +3,6 @@ package dev.akkad.member.watch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -114,10 +113,8 @@ final class WatcherGroup {
         lastRevision = revision;
     }
 
-    /** Returns a member's untold events, and makes it idle. */
-    Span tell(Registration member, RecentRevisions recent) {
-        Mark from = Objects.requireNonNull(member.untold);
-        makeIdle(member);
+    /** The group's events from that one on. */
+    Span since(Mark from, RecentRevisions recent) {
         return new Span(
                 recent,
                 id,
@@ -129,7 +126,8 @@ final class WatcherGroup {
                 events - from.events());
     }
 
-    private void makeIdle(Registration member) {
+    /** Its session is told of all its events so far. */
+    void makeIdle(Registration member) {
         member.untold = null;
         swap(member.index, idle++);
         unheededRevisions = 0;

@@ -171,7 +171,7 @@ final class WatchCallTest {
         }
 
         assertThat(revisions).isSorted().doesNotHaveDuplicates().hasSize(sent);
-        assertThat(session.credit.get()).isBetween(1, 32);
+        assertThat(session.credit.get()).isBetween(1, WatchCall.CREDIT);
     }
 
     @Test
