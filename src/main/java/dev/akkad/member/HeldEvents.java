@@ -16,7 +16,8 @@ public final class HeldEvents {
 
     private static final int REFERENCE_BYTES = 4;
     private static final int FEW_LISTS = 4;
-    private static final int BLOCK = 10;
+    private static final int FEW_RESPONSES = 2;
+    private static final int BLOCK = 16;
 
     private static final class Held {
         private final List<WatchEvent> events;
@@ -102,7 +103,7 @@ public final class HeldEvents {
 
     /** Many responses are rounded up to whole blocks, because each change takes locks that other threads need. */
     private static long counted(long responses) {
-        return responses <= BLOCK ? responses : (responses + BLOCK - 1) / BLOCK * BLOCK;
+        return responses <= FEW_RESPONSES ? responses : (responses + BLOCK - 1) / BLOCK * BLOCK;
     }
 
     private void count(List<WatchEvent> events, int change) {

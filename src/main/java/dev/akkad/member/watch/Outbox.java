@@ -38,8 +38,12 @@ final class Outbox {
     /** @param watcher null = the whole stream */
     private record Progress(@Nullable Watcher watcher, long revision) implements Entry {}
 
-    /** @param bytes the room that is freed when it is sent */
+    /**
+     * @param number how many were queued before it
+     * @param bytes the room that is freed when it is sent
+     */
     private record Events(
+            long number,
             Watcher watcher,
             long headerRevision,
             List<WatchEvent> events,
@@ -93,6 +97,10 @@ final class Outbox {
     private final Deque<Entry> entries = new ArrayDeque<>();
     private final Deque<WatchResponse> parts = new ArrayDeque<>();
     private long credit;
+    private long numbers;
+    /** The events with a lower number count in {@link #held}. */
+    private long countedNumbers;
+
     private int heldEvents;
     private long heldBytes;
     private int spans;
@@ -144,21 +152,35 @@ final class Outbox {
     }
 
     void events(Watcher watcher, long headerRevision, List<WatchEvent> events) {
-        add(new Events(watcher, headerRevision, events, null, ResponseSize.ofEvents(events)));
+        add(new Events(numbers, watcher, headerRevision, events, null, ResponseSize.ofEvents(events)));
     }
 
     /** Until it is sent, {@link #wantsMore} is false, so that the watcher's pin stays where it is. */
     void large(Watcher watcher, long headerRevision, HistoryReader.Large large) {
         long bytes = Math.max(BYTES_MAX / 2 + 1, large.first().bytes());
-        add(new Events(
-                watcher, headerRevision, List.of(large.first()), new PermittedEvents(watcher, large.rest()), bytes));
+        PermittedEvents rest = new PermittedEvents(watcher, large.rest());
+        add(new Events(numbers, watcher, headerRevision, List.of(large.first()), rest, bytes));
     }
 
     private void add(Events entry) {
         entries.add(entry);
-        held.hold(entry.events());
+        numbers++;
         heldEvents += entry.events().size();
         heldBytes += entry.bytes();
+    }
+
+    /** Counts the events that still wait. Most are sent in the turn that queues them, and counting takes locks. */
+    void countWaiting() {
+        Iterator<Entry> latest = entries.descendingIterator();
+        while (countedNumbers < numbers && latest.hasNext()) {
+            if (latest.next() instanceof Events events) {
+                if (events.number() < countedNumbers) {
+                    break;
+                }
+                held.hold(events.events());
+            }
+        }
+        countedNumbers = numbers;
     }
 
     /** Whether so many more responses leave the backlog short. */
@@ -372,7 +394,9 @@ final class Outbox {
     }
 
     private void release(Events entry) {
-        held.release(entry.events());
+        if (entry.number() < countedNumbers) {
+            held.release(entry.events());
+        }
         heldEvents -= entry.events().size();
         heldBytes -= entry.bytes();
     }

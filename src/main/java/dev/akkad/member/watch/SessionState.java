@@ -175,6 +175,7 @@ final class SessionState {
                 ports.send(response);
                 outbox.sent();
             }
+            outbox.countWaiting();
         } while (feed.readDueSpan(reader));
     }
 
