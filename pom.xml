@@ -769,12 +769,13 @@
               <includes>
                 <include>dev/akkad/base/*</include>
                 <include>dev/akkad/cli/*</include>
-                <include>dev/akkad/cli/parser/*</include>
                 <include>dev/akkad/cli/command/**</include>
-                <include>dev/akkad/cli/print/*</include>
-                <include>dev/akkad/cli/session/*</include>
+                <include>dev/akkad/toolkit/parser/*</include>
+                <include>dev/akkad/toolkit/file/*</include>
+                <include>dev/akkad/toolkit/print/*</include>
+                <include>dev/akkad/toolkit/session/*</include>
                 <include>dev/akkad/client/*</include>
-                <include>dev/akkad/startup/akkadctl/*</include>
+                <include>dev/akkad/training/akkadctl/*</include>
                 <include>dev/akkad/input/*</include>
                 <include>dev/akkad/net/*</include>
                 <include>dev/akkad/tls/*</include>

@@ -16,8 +16,8 @@ import dev.akkad.server.HeapSizing;
 import dev.akkad.server.Launcher;
 import dev.akkad.server.Stopper;
 import dev.akkad.server.log.LogProvider;
-import dev.akkad.startup.member.TrainingRun;
 import dev.akkad.tls.TlsContext;
+import dev.akkad.training.member.TrainingRun;
 import java.io.PrintWriter;
 import java.util.List;
 

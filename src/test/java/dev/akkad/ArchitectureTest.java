@@ -66,7 +66,7 @@ final class ArchitectureTest {
                 .map(include -> FileSystems.getDefault().getPathMatcher("glob:" + include.group(1)))
                 .toList();
 
-        assertThat(classes.get("dev.akkad.startup.akkadctl.Training").getTransitiveDependenciesFromSelf().stream()
+        assertThat(classes.get("dev.akkad.training.akkadctl.Training").getTransitiveDependenciesFromSelf().stream()
                         .map(use -> Path.of(use.getTargetClass().getName().replace('.', '/')))
                         .filter(file -> file.startsWith("dev/akkad"))
                         .distinct())
@@ -132,7 +132,8 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule CLIENTS_KNOW_A_MEMBER_BY_ITS_WIRE = noClasses()
-            .that(resideInAnyPackage(trees("bench", "client", "cli.parser", "cli.print", "cli.session", "cli.command")))
+            .that(resideInAnyPackage(
+                    trees("bench", "client", "toolkit.parser", "toolkit.print", "toolkit.session", "cli.command")))
             .should()
             .dependOnClassesThat(
                     resideInAnyPackage(trees("store", "member", "api", "server", "sim", "lab", "startup.config")))

@@ -1,12 +1,12 @@
 package dev.akkad.backup;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.cli.daemon.ScratchFile;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.bolt.BoltFile;
+import dev.akkad.toolkit.daemon.ScratchFile;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

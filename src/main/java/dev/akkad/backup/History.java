@@ -1,8 +1,6 @@
 package dev.akkad.backup;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.cli.daemon.ScratchFile;
-import dev.akkad.cli.daemon.Workspace;
 import dev.akkad.input.FileText;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.mvcc.Keyspace;
@@ -12,6 +10,8 @@ import dev.akkad.store.SnapshotFile;
 import dev.akkad.store.bolt.BoltDamagedException;
 import dev.akkad.store.bolt.BoltFile;
 import dev.akkad.store.level.DamagedException;
+import dev.akkad.toolkit.daemon.ScratchFile;
+import dev.akkad.toolkit.daemon.Workspace;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.mvccpb.Event;

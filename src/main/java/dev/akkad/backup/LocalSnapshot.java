@@ -1,12 +1,12 @@
 package dev.akkad.backup;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.cli.daemon.Workspace;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.mvcc.Keyspace;
 import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.SnapshotFile;
 import dev.akkad.store.bolt.BoltFile;
+import dev.akkad.toolkit.daemon.Workspace;
 import java.io.IOException;
 import java.util.Map;
 import java.util.SortedMap;

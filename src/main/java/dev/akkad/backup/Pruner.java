@@ -1,8 +1,8 @@
 package dev.akkad.backup;
 
 import dev.akkad.backup.Name.Kind;
-import dev.akkad.cli.print.Sizes;
 import dev.akkad.store.level.DamagedException;
+import dev.akkad.toolkit.print.Sizes;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package dev.akkad.backup;
 
-import dev.akkad.cli.daemon.ScratchFile;
-import dev.akkad.cli.daemon.Workspace;
 import dev.akkad.store.SnapshotFile;
 import dev.akkad.store.bolt.BoltDamagedException;
 import dev.akkad.store.level.DamagedException;
+import dev.akkad.toolkit.daemon.ScratchFile;
+import dev.akkad.toolkit.daemon.Workspace;
 import dev.akkad.wire.pb.backuppb.Change;
 import java.io.IOException;
 import java.util.List;

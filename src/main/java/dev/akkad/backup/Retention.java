@@ -1,9 +1,9 @@
 package dev.akkad.backup;
 
 import dev.akkad.backup.Name.Kind;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Values;
 import dev.akkad.input.GoText;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Values;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -1,10 +1,10 @@
 package dev.akkad.backup;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.cli.daemon.ScratchFile;
-import dev.akkad.cli.daemon.Workspace;
 import dev.akkad.store.Sha256Stream;
 import dev.akkad.store.bolt.BoltFile;
+import dev.akkad.toolkit.daemon.ScratchFile;
+import dev.akkad.toolkit.daemon.Workspace;
 import dev.akkad.wire.pb.backuppb.Header;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;

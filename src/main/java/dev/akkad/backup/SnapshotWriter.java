@@ -1,7 +1,6 @@
 package dev.akkad.backup;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.cli.parser.PrivateFile;
 import dev.akkad.lease.Lease;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.mvcc.Revision;
@@ -9,6 +8,7 @@ import dev.akkad.mvcc.RevisionCodec;
 import dev.akkad.store.Sha256Stream;
 import dev.akkad.store.bolt.BoltLayout;
 import dev.akkad.store.bolt.BoltWriter;
+import dev.akkad.toolkit.file.PrivateFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

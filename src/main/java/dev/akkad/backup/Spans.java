@@ -1,7 +1,7 @@
 package dev.akkad.backup;
 
 import dev.akkad.backup.Name.Kind;
-import dev.akkad.cli.daemon.Workspace;
+import dev.akkad.toolkit.daemon.Workspace;
 import dev.akkad.wire.pb.backuppb.Header;
 import java.io.IOException;
 import java.time.Instant;

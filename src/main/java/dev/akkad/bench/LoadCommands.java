@@ -1,12 +1,12 @@
 package dev.akkad.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.parser.Invocation;
-import dev.akkad.cli.parser.Ticker;
-import dev.akkad.cli.parser.Values;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.parser.Invocation;
+import dev.akkad.toolkit.parser.Ticker;
+import dev.akkad.toolkit.parser.Values;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;

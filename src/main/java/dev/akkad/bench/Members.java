@@ -1,13 +1,13 @@
 package dev.akkad.bench;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.print.Prefixes;
 import dev.akkad.client.Connection;
 import dev.akkad.client.Loops;
 import dev.akkad.client.OneCall;
 import dev.akkad.client.Rpcs.ClusterCalls;
 import dev.akkad.client.Rpcs.KvCalls;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
+import dev.akkad.toolkit.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;

@@ -1,13 +1,13 @@
 package dev.akkad.cli;
 
 import dev.akkad.cli.command.CommandTree;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Parsed;
-import dev.akkad.cli.session.GlobalFlags;
-import dev.akkad.cli.session.Io;
-import dev.akkad.cli.session.Preload;
-import dev.akkad.cli.session.Session;
 import dev.akkad.input.Typed;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Parsed;
+import dev.akkad.toolkit.session.GlobalFlags;
+import dev.akkad.toolkit.session.Io;
+import dev.akkad.toolkit.session.Preload;
+import dev.akkad.toolkit.session.Session;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.akkad.cli;
 
-import dev.akkad.cli.session.Io;
 import dev.akkad.cli.utl.Job;
 import dev.akkad.cli.utl.UtlTree;
 import dev.akkad.input.Typed;
 import dev.akkad.server.log.LogProvider;
+import dev.akkad.toolkit.session.Io;
 import java.util.List;
 
 /** {@code akkadutl}: a replacement for {@code etcdutl}, for akkad's data directories and etcd's snapshot files. */

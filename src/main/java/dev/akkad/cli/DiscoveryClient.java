@@ -1,7 +1,6 @@
 package dev.akkad.cli;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.print.Prefixes;
 import dev.akkad.client.Address;
 import dev.akkad.client.Client;
 import dev.akkad.client.ClientSettings;
@@ -18,6 +17,7 @@ import dev.akkad.input.TypedPaths;
 import dev.akkad.server.flags.StartupException;
 import dev.akkad.tls.ClientTls;
 import dev.akkad.tls.TlsException;
+import dev.akkad.toolkit.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.mvccpb.KeyValue;

@@ -1,12 +1,12 @@
 package dev.akkad.cli;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Completion;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.parser.Parser;
-import dev.akkad.cli.session.Io;
 import dev.akkad.input.Suggestions;
 import dev.akkad.server.flags.FlagText;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Completion;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.parser.Parser;
+import dev.akkad.toolkit.session.Io;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package dev.akkad.cli;
 
 import dev.akkad.cli.lab.LabCommands;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Invocation;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Invocation;
 import java.io.PrintWriter;
 import java.util.List;
 

@@ -1,15 +1,15 @@
 package dev.akkad.cli;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.parser.Help;
-import dev.akkad.cli.parser.Parsed;
-import dev.akkad.cli.parser.Parser;
-import dev.akkad.cli.parser.StandardOutput;
-import dev.akkad.cli.parser.Ticker;
-import dev.akkad.cli.session.Io;
 import dev.akkad.input.FileText;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.parser.Help;
+import dev.akkad.toolkit.parser.Parsed;
+import dev.akkad.toolkit.parser.Parser;
+import dev.akkad.toolkit.parser.StandardOutput;
+import dev.akkad.toolkit.parser.Ticker;
+import dev.akkad.toolkit.session.Io;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;

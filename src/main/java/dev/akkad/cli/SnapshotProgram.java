@@ -1,9 +1,9 @@
 package dev.akkad.cli;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Invocation;
 import dev.akkad.cli.utl.RestoreCommand;
 import dev.akkad.cli.utl.StatusCommand;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Invocation;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@
  *
  * <p>akkadctl starts quickly because it loads little: its own flag parser and HTTP/2 client, no
  * logging framework, a short class path ({@code akkad-ctl.jar} of {@code pom.xml}, and the libraries named in {@code
- * bin/akkad}), and a class-data archive recorded by {@link dev.akkad.startup.akkadctl.Training}. A new dependency of
+ * bin/akkad}), and a class-data archive recorded by {@link dev.akkad.training.akkadctl.Training}. A new dependency of
  * akkadctl must be added to that class path and slows every command.
  */
 @NullMarked

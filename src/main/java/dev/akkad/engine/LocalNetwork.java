@@ -2,10 +2,10 @@ package dev.akkad.engine;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.heap.HeapPlan;
-import dev.akkad.member.Clock;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.system.SystemClock;
+import dev.akkad.member.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

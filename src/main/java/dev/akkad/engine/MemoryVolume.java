@@ -1,6 +1,6 @@
 package dev.akkad.engine;
 
-import dev.akkad.member.MemberSettings;
+import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.state.MemoryPorts;
 import dev.akkad.store.memory.DataDirectory;

@@ -1,7 +1,7 @@
 package dev.akkad.engine;
 
-import dev.akkad.member.MemberSettings;
 import dev.akkad.member.node.HostedMember;
+import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.system.RequestIds;
 import dev.akkad.member.system.SystemClock;

@@ -1,9 +1,6 @@
 package dev.akkad.follow;
 
 import dev.akkad.base.Shell;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.AdviceCommands;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Address;
 import dev.akkad.client.ClientSettings;
 import dev.akkad.client.RpcException;
@@ -12,6 +9,9 @@ import dev.akkad.cutover.Refusal;
 import dev.akkad.input.FileText;
 import dev.akkad.machine.request.Response.Standby;
 import dev.akkad.mvcc.Keyspace;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.AdviceCommands;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.akkad.follow;
 
 import dev.akkad.auth.Accounts;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.AuthCalls;
 import dev.akkad.client.Rpcs.StandbyCalls;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.ByteStrings;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.StandbyMessages;

@@ -1,8 +1,8 @@
 package dev.akkad.follow;
 
 import dev.akkad.base.EnumNames;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Values;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Values;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;

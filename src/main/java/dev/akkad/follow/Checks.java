@@ -2,13 +2,13 @@ package dev.akkad.follow;
 
 import dev.akkad.base.EnumNames;
 import dev.akkad.cli.command.StandbyCommands;
-import dev.akkad.cli.daemon.Source;
-import dev.akkad.cli.daemon.Task;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.Address;
 import dev.akkad.client.RpcException;
 import dev.akkad.cutover.Refusal;
 import dev.akkad.input.FileText;
+import dev.akkad.toolkit.daemon.Source;
+import dev.akkad.toolkit.daemon.Task;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.MetricsPage;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.input.FileText;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.MetricsPage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,6 @@
 package dev.akkad.follow;
 
 import com.google.protobuf.MessageLite;
-import dev.akkad.cli.daemon.Source;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.print.Prefixes;
 import dev.akkad.client.Address;
 import dev.akkad.client.Client;
 import dev.akkad.client.ClientSettings;
@@ -19,6 +16,9 @@ import dev.akkad.client.Rpcs.StandbyCalls;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.lineage.Position;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.toolkit.daemon.Source;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.print.Prefixes;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleListRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusRequest;

@@ -1,6 +1,5 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.cutover.Party;
@@ -11,6 +10,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Response.AlarmMember;
 import dev.akkad.machine.request.Response.Standby;
 import dev.akkad.machine.request.StandbyState.Mode;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.Requests;
 import dev.akkad.wire.Responses;

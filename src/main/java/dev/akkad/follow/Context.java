@@ -1,16 +1,16 @@
 package dev.akkad.follow;
 
 import dev.akkad.cli.command.StandbyCommands;
-import dev.akkad.cli.daemon.Workspace;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Values;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.cutover.CutOverProtocol;
 import dev.akkad.cutover.Refusal;
 import dev.akkad.input.FileText;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.toolkit.daemon.Workspace;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Values;
+import dev.akkad.toolkit.session.Session;
 import java.time.Duration;
 import java.util.OptionalLong;
 

@@ -1,11 +1,11 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.daemon.Source;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.print.Prefixes;
 import dev.akkad.client.ChangeFeed;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
+import dev.akkad.toolkit.daemon.Source;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.mvccpb.Event;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package dev.akkad.follow;
 
 import dev.akkad.cli.command.StandbyCommands;
-import dev.akkad.cli.daemon.Task;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.cutover.CutOverProtocol;
 import dev.akkad.cutover.Refusal;
 import dev.akkad.input.FileText;
+import dev.akkad.toolkit.daemon.Task;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import java.io.IOException;
 import java.time.Duration;

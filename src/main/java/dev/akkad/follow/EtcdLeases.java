@@ -1,13 +1,13 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.daemon.Source;
-import dev.akkad.cli.daemon.Task;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.Rpc;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.LeaseCalls;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.toolkit.daemon.Source;
+import dev.akkad.toolkit.daemon.Task;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeResponse;

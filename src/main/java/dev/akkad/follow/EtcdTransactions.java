@@ -1,6 +1,6 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.print.Prefixes;
+import dev.akkad.toolkit.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;

@@ -1,9 +1,9 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.daemon.Workspace;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.RpcException;
 import dev.akkad.cutover.Refusal;
+import dev.akkad.toolkit.daemon.Workspace;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.akkad.follow;
 
 import dev.akkad.api.metrics.MetricFamilies;
-import dev.akkad.cli.daemon.Task;
+import dev.akkad.toolkit.daemon.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

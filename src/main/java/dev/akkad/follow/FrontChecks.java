@@ -1,10 +1,10 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.Address;
 import dev.akkad.client.ClientSettings;
 import dev.akkad.client.RpcException;
 import dev.akkad.tls.ClientTls;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
 import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import java.io.IOException;

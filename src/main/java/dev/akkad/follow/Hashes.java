@@ -1,8 +1,8 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.daemon.Source;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.RpcException;
+import dev.akkad.toolkit.daemon.Source;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import java.io.IOException;
 

@@ -1,7 +1,7 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.RpcException;
+import dev.akkad.toolkit.parser.Failure;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

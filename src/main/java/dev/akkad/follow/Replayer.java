@@ -1,12 +1,12 @@
 package dev.akkad.follow;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.daemon.Source;
-import dev.akkad.cli.daemon.Task;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.ChangeFeed;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.LeaseCalls;
+import dev.akkad.toolkit.daemon.Source;
+import dev.akkad.toolkit.daemon.Task;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;

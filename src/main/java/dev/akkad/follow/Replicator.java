@@ -1,10 +1,10 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.daemon.Task;
-import dev.akkad.cli.daemon.Workspace;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
+import dev.akkad.toolkit.daemon.Task;
+import dev.akkad.toolkit.daemon.Workspace;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
 import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.standbypb.StandbyMode;

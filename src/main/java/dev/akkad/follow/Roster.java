@@ -1,8 +1,8 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.session.MetricsPage;
 import dev.akkad.client.Address;
 import dev.akkad.client.RpcException;
+import dev.akkad.toolkit.session.MetricsPage;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import dev.akkad.wire.pb.etcdserverpb.ResponseHeader;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;

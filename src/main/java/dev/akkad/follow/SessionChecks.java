@@ -1,9 +1,6 @@
 package dev.akkad.follow;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.daemon.Source;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.print.Prefixes;
 import dev.akkad.client.Client;
 import dev.akkad.client.ClientSettings;
 import dev.akkad.client.Deadline;
@@ -13,6 +10,9 @@ import dev.akkad.client.Rpcs.LeaseCalls;
 import dev.akkad.client.Secret;
 import dev.akkad.input.GoText;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.toolkit.daemon.Source;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.print.Prefixes;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;

@@ -1,11 +1,11 @@
 package dev.akkad.follow;
 
 import dev.akkad.auth.Accounts;
-import dev.akkad.cli.daemon.ScratchFile;
-import dev.akkad.cli.daemon.Source;
-import dev.akkad.cli.daemon.Workspace;
 import dev.akkad.client.RpcException;
 import dev.akkad.store.SnapshotFile;
+import dev.akkad.toolkit.daemon.ScratchFile;
+import dev.akkad.toolkit.daemon.Source;
+import dev.akkad.toolkit.daemon.Workspace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicLong;

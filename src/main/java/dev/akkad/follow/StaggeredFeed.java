@@ -1,8 +1,8 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.daemon.Source;
 import dev.akkad.client.ChangeFeed;
 import dev.akkad.client.RpcException;
+import dev.akkad.toolkit.daemon.Source;
 import dev.akkad.wire.pb.mvccpb.Event;
 import java.time.Duration;
 import java.util.ArrayDeque;

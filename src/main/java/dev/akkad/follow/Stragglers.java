@@ -1,10 +1,10 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.daemon.Source;
-import dev.akkad.cli.daemon.Task;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
+import dev.akkad.toolkit.daemon.Source;
+import dev.akkad.toolkit.daemon.Task;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.akkad.follow;
 
 import dev.akkad.auth.Accounts;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.lineage.Lineage;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.etcdserverpb.AuthStatusResponse;
 import dev.akkad.wire.pb.mvccpb.Event;
 import dev.akkad.wire.pb.standbypb.ReplayedRevision;

@@ -1,9 +1,9 @@
 package dev.akkad.follow;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.print.Prefixes;
 import dev.akkad.client.RpcException;
 import dev.akkad.follow.Target.BusyException;
+import dev.akkad.toolkit.print.Prefixes;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;

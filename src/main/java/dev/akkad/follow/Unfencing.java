@@ -1,8 +1,5 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.daemon.Task;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Address;
 import dev.akkad.client.Client;
 import dev.akkad.client.ClientSettings;
@@ -12,6 +9,9 @@ import dev.akkad.cutover.CutOverProtocol;
 import dev.akkad.cutover.Refusal;
 import dev.akkad.machine.Fences;
 import dev.akkad.machine.request.Response.AlarmMember;
+import dev.akkad.toolkit.daemon.Task;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.Session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

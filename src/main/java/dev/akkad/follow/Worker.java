@@ -1,10 +1,10 @@
 package dev.akkad.follow;
 
 import dev.akkad.base.DaemonThreads;
-import dev.akkad.cli.daemon.Task;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
+import dev.akkad.toolkit.daemon.Task;
+import dev.akkad.toolkit.parser.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

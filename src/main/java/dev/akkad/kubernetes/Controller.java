@@ -1,10 +1,10 @@
 package dev.akkad.kubernetes;
 
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.input.FileText;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.Session;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

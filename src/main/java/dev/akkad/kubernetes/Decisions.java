@@ -1,7 +1,7 @@
 package dev.akkad.kubernetes;
 
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.Session;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.Session;
 import java.io.IOException;
 
 /** {@code akkadctl kubernetes withdraw} and {@code dismiss}: what an operator decides, short of a recovery. */

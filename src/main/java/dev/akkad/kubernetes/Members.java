@@ -1,8 +1,6 @@
 package dev.akkad.kubernetes;
 
 import com.google.protobuf.MessageLite;
-import dev.akkad.cli.daemon.Source;
-import dev.akkad.cli.daemon.Task;
 import dev.akkad.client.Client;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.Rpc;
@@ -10,6 +8,8 @@ import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.AuthCalls;
 import dev.akkad.client.Rpcs.ClusterCalls;
 import dev.akkad.lineage.Position;
+import dev.akkad.toolkit.daemon.Source;
+import dev.akkad.toolkit.daemon.Task;
 import dev.akkad.wire.pb.etcdserverpb.AuthEnableRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleAddRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleListRequest;

@@ -1,6 +1,6 @@
 package dev.akkad.kubernetes;
 
-import dev.akkad.cli.session.Io;
+import dev.akkad.toolkit.session.Io;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 

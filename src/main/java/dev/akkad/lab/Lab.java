@@ -1,7 +1,6 @@
 package dev.akkad.lab;
 
 import dev.akkad.base.DaemonThreads;
-import dev.akkad.member.Clock;
 import dev.akkad.member.FaultApi;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.node.Inspection;
@@ -10,6 +9,7 @@ import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.supervision.ActorKiller;
 import dev.akkad.member.supervision.ActorKind;
+import dev.akkad.member.time.Clock;
 import dev.akkad.store.journal.JournalLog;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.akkad.lab;
 
-import dev.akkad.member.Clock;
+import dev.akkad.member.time.Clock;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**

@@ -1,6 +1,7 @@
 package dev.akkad.member;
 
 import dev.akkad.machine.request.Outcome;
+import dev.akkad.member.time.Clock;
 import dev.akkad.member.verdict.BackupState;
 import dev.akkad.member.verdict.ClusterView;
 import java.util.function.Supplier;

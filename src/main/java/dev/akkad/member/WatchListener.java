@@ -184,8 +184,8 @@ public interface WatchListener {
             return (long) OBJECT_BYTES + bytes + (keepsEncoding() ? encodedSize : 0);
         }
 
-        /** For {@link HeldEvents}. Returns how many hold it now. */
-        int addHolders(int change) {
+        /** For {@code HeldEvents}. Returns how many hold it now. */
+        public int addHolders(int change) {
             return HOLDERS.addAndGet(this, change);
         }
 

@@ -1,5 +1,5 @@
 /**
- * The interface between the client port and a member: calls, responses, streams and settings. Start with
+ * The interface between the client port and a member: calls, responses and streams. Start with
  * {@link dev.akkad.member.Member}.
  *
  * <p>Every call is thread-safe and returns at once; its {@link dev.akkad.member.Reply} is completed exactly once. The

@@ -2,11 +2,11 @@ package dev.akkad.page;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.akkad.member.Build;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.Finding;
+import dev.akkad.member.version.Build;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;

@@ -2,11 +2,11 @@ package dev.akkad.setup;
 
 import dev.akkad.backup.age.Identities;
 import dev.akkad.base.Checks;
-import dev.akkad.cli.parser.PrivateFile;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.store.directory.Ownership;
 import dev.akkad.store.level.Directories;
+import dev.akkad.toolkit.file.PrivateFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

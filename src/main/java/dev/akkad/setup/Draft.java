@@ -3,9 +3,9 @@ package dev.akkad.setup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.base.TextFiles;
-import dev.akkad.cli.parser.PrivateFile;
 import dev.akkad.store.directory.Ownership;
 import dev.akkad.store.level.Directories;
+import dev.akkad.toolkit.file.PrivateFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

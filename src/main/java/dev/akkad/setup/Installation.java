@@ -1,7 +1,7 @@
 package dev.akkad.setup;
 
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.store.DataDir;
+import dev.akkad.toolkit.parser.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

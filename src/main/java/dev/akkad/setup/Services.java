@@ -1,6 +1,6 @@
 package dev.akkad.setup;
 
-import dev.akkad.cli.parser.Failure;
+import dev.akkad.toolkit.parser.Failure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.akkad.api;
 
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.AutopilotStatus;
-import dev.akkad.member.Clock;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Reply;
+import dev.akkad.member.time.Clock;
 import dev.akkad.member.verdict.BackupState;
 import dev.akkad.member.verdict.ClusterView;
 import java.util.function.Supplier;

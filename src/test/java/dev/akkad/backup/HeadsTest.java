@@ -3,9 +3,9 @@ package dev.akkad.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.daemon.ScratchFile;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.mvcc.RevisionCodec;
+import dev.akkad.toolkit.daemon.ScratchFile;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.io.IOException;
 import java.nio.file.Path;

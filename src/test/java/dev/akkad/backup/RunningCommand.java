@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.cli.Akkadctl;
-import dev.akkad.cli.session.Io;
 import dev.akkad.it.cluster.ClusterExtension;
+import dev.akkad.toolkit.session.Io;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -1,6 +1,6 @@
 package dev.akkad.backup;
 
-import dev.akkad.cli.daemon.Workspace;
+import dev.akkad.toolkit.daemon.Workspace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

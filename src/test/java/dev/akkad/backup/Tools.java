@@ -2,8 +2,8 @@ package dev.akkad.backup;
 
 import dev.akkad.cli.Akkadctl;
 import dev.akkad.cli.Akkadutl;
-import dev.akkad.cli.session.Io;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.toolkit.session.Io;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.cli.session.Io;
 import dev.akkad.input.Typed;
-import dev.akkad.startup.akkadctl.TrainingServer;
+import dev.akkad.toolkit.session.Io;
+import dev.akkad.training.akkadctl.TrainingServer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

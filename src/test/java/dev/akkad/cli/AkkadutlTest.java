@@ -3,11 +3,11 @@ package dev.akkad.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
-import dev.akkad.cli.session.Io;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.Released;
 import dev.akkad.store.bolt.RealFiles;
+import dev.akkad.toolkit.session.Io;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

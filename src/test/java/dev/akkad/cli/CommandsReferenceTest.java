@@ -6,11 +6,11 @@ import static dev.akkad.ReferencePage.table;
 
 import dev.akkad.ReferencePage;
 import dev.akkad.cli.command.CommandTree;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.session.BackupFlags;
-import dev.akkad.cli.session.GlobalFlags;
 import dev.akkad.cli.utl.UtlTree;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.session.BackupFlags;
+import dev.akkad.toolkit.session.GlobalFlags;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;

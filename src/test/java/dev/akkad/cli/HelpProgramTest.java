@@ -2,8 +2,8 @@ package dev.akkad.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.session.Io;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.session.Io;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

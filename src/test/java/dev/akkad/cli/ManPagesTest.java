@@ -3,11 +3,11 @@ package dev.akkad.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.cli.command.CommandTree;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.ManPage;
-import dev.akkad.cli.session.GlobalFlags;
-import dev.akkad.cli.session.Io;
 import dev.akkad.cli.utl.UtlTree;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.ManPage;
+import dev.akkad.toolkit.session.GlobalFlags;
+import dev.akkad.toolkit.session.Io;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.cli.print.Sizes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.request.MemberRecord;
@@ -24,6 +23,7 @@ import dev.akkad.store.bolt.RealFiles;
 import dev.akkad.store.directory.Identity;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.records.CheckpointStore;
+import dev.akkad.toolkit.print.Sizes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

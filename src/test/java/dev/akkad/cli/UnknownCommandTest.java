@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.cli.command.CommandTree;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.session.Io;
 import dev.akkad.cli.utl.UtlTree;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.session.Io;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -10,9 +10,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.cli.session.Io;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.directory.Identity;
+import dev.akkad.toolkit.session.Io;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

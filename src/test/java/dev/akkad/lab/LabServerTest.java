@@ -3,8 +3,8 @@ package dev.akkad.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.member.Clock;
 import dev.akkad.member.system.SystemClock;
+import dev.akkad.member.time.Clock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -11,6 +11,7 @@ import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.node.MemberSystem;
 import dev.akkad.member.node.PortDecorator;
 import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.directory.Identity;

@@ -2,10 +2,10 @@ package dev.akkad.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.meter.AutopilotLog;
 import dev.akkad.member.node.HostedMember;
+import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.system.SystemClock;
 import java.nio.file.Path;
 import java.time.Duration;

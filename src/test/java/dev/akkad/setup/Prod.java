@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.cli.Akkadutl;
-import dev.akkad.cli.session.Io;
 import dev.akkad.it.cluster.Shell;
+import dev.akkad.toolkit.session.Io;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

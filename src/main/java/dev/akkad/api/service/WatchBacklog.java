@@ -3,8 +3,8 @@ package dev.akkad.api.service;
 import dev.akkad.api.call.GrpcCall;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.HeldEvents;
 import dev.akkad.member.WatchListener.WatchResponse;
+import dev.akkad.member.watch.HeldEvents;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,10 +1,10 @@
 package dev.akkad.backup.run;
 
 import dev.akkad.backup.Origin;
-import dev.akkad.cli.daemon.Source;
-import dev.akkad.cli.print.Prefixes;
 import dev.akkad.client.RpcException;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.toolkit.daemon.Source;
+import dev.akkad.toolkit.print.Prefixes;
 import dev.akkad.wire.pb.backuppb.Change;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;

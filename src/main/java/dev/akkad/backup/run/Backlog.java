@@ -1,7 +1,7 @@
 package dev.akkad.backup.run;
 
-import dev.akkad.cli.daemon.Source;
 import dev.akkad.client.Deadline;
+import dev.akkad.toolkit.daemon.Source;
 import dev.akkad.wire.pb.backuppb.Change;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package dev.akkad.backup.run;
 import dev.akkad.api.metrics.MetricFamilies;
 import dev.akkad.backup.Catalog;
 import dev.akkad.backup.Name;
-import dev.akkad.cli.daemon.Task;
+import dev.akkad.toolkit.daemon.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.akkad.backup.run;
 
-import dev.akkad.cli.daemon.Workspace;
 import dev.akkad.client.Address;
 import dev.akkad.client.ClientSettings;
+import dev.akkad.toolkit.daemon.Workspace;
 import java.io.IOException;
 import java.net.URLConnection;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package dev.akkad.backup.run;
 
 import dev.akkad.backup.Origin;
-import dev.akkad.cli.daemon.Source;
-import dev.akkad.cli.daemon.Workspace;
 import dev.akkad.client.ChangeFeed;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.lineage.Lineage;
+import dev.akkad.toolkit.daemon.Source;
+import dev.akkad.toolkit.daemon.Workspace;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.backuppb.Change;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.akkad.backup.run;
 
-import dev.akkad.cli.daemon.Source;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.input.FileText;
+import dev.akkad.toolkit.daemon.Source;
 import dev.akkad.wire.GrpcCode;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,10 +2,10 @@ package dev.akkad.backup.run;
 
 import dev.akkad.backup.Repository;
 import dev.akkad.base.DaemonThreads;
-import dev.akkad.cli.daemon.Task;
-import dev.akkad.cli.daemon.Workspace;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.client.Deadline;
+import dev.akkad.toolkit.daemon.Task;
+import dev.akkad.toolkit.daemon.Workspace;
+import dev.akkad.toolkit.parser.Failure;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.akkad.backup.run;
 
 import dev.akkad.backup.Retention;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Values;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Values;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.akkad.backup.Origin;
 import dev.akkad.backup.Retention;
 import dev.akkad.backup.TargetRecord;
 import dev.akkad.backup.storage.Storage;
-import dev.akkad.cli.parser.Failure;
+import dev.akkad.toolkit.parser.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package dev.akkad.backup.storage;
 
-import dev.akkad.cli.parser.PrivateFile;
 import dev.akkad.input.FileText;
 import dev.akkad.store.level.Directories;
+import dev.akkad.toolkit.file.PrivateFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package dev.akkad.backup.storage;
 
-import dev.akkad.cli.parser.Failure;
+import dev.akkad.toolkit.parser.Failure;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.math.BigInteger;

@@ -1,7 +1,7 @@
 package dev.akkad.backup.storage;
 
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Values;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Values;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

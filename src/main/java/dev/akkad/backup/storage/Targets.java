@@ -1,9 +1,9 @@
 package dev.akkad.backup.storage;
 
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Values;
 import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Values;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.akkad.backup.undo;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.print.Prefixes;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.KvCalls;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.print.Prefixes;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.util.ArrayDeque;

@@ -1,11 +1,11 @@
 package dev.akkad.backup.undo;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Values;
-import dev.akkad.cli.session.Session;
 import dev.akkad.input.GoText;
 import dev.akkad.input.Typed;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Values;
+import dev.akkad.toolkit.session.Session;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

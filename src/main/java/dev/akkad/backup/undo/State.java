@@ -1,8 +1,8 @@
 package dev.akkad.backup.undo;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.daemon.ScratchFile;
 import dev.akkad.store.SnapshotFile;
+import dev.akkad.toolkit.daemon.ScratchFile;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.io.Closeable;
 import java.io.IOException;

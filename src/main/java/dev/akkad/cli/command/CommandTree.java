@@ -22,8 +22,8 @@ import dev.akkad.cli.command.monitor.AuditCommand;
 import dev.akkad.cli.command.monitor.CheckCommands;
 import dev.akkad.cli.command.monitor.StatusCommand;
 import dev.akkad.cli.command.monitor.TopCommand;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.session.Session;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.session.Session;
 import java.util.List;
 
 /** All commands of {@code akkadctl}. */

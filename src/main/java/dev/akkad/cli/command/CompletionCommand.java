@@ -1,10 +1,10 @@
 package dev.akkad.cli.command;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Completion;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.GlobalFlags;
-import dev.akkad.cli.session.Session;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Completion;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.GlobalFlags;
+import dev.akkad.toolkit.session.Session;
 import java.util.List;
 
 /** completion: scripts for shells, made from the commands. */

@@ -1,10 +1,10 @@
 package dev.akkad.cli.command;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.session.BackupFlags;
-import dev.akkad.cli.session.LazyAction;
-import dev.akkad.cli.session.Session;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.session.BackupFlags;
+import dev.akkad.toolkit.session.LazyAction;
+import dev.akkad.toolkit.session.Session;
 import java.util.List;
 
 /** Declares {@code kubernetes}, whose actions need the whole class path. */

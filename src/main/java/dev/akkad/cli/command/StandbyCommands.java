@@ -1,13 +1,13 @@
 package dev.akkad.cli.command;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.session.BackupFlags;
-import dev.akkad.cli.session.DestinationFlags;
-import dev.akkad.cli.session.LazyAction;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Rpcs.StandbyCalls;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.session.BackupFlags;
+import dev.akkad.toolkit.session.DestinationFlags;
+import dev.akkad.toolkit.session.LazyAction;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import dev.akkad.wire.pb.standbypb.StandbyChange;
 import dev.akkad.wire.pb.standbypb.StandbyMode;

@@ -1,10 +1,10 @@
 package dev.akkad.cli.command;
 
 import dev.akkad.base.EtcdVersion;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Help;
-import dev.akkad.cli.session.GlobalFlags;
-import dev.akkad.cli.session.Session;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Help;
+import dev.akkad.toolkit.session.GlobalFlags;
+import dev.akkad.toolkit.session.Session;
 
 /** version, options. */
 final class VersionCommand {

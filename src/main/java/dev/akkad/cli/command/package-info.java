@@ -1,7 +1,7 @@
 /**
  * The commands of {@code akkadctl}.
  *
- * <p>Start with {@link dev.akkad.cli.command.CommandTree}, which lists them, and {@link dev.akkad.cli.session.Session},
+ * <p>Start with {@link dev.akkad.cli.command.CommandTree}, which lists them, and {@link dev.akkad.toolkit.session.Session},
  * which gives each its arguments, client and printer. The subpackages hold the commands by subject.
  *
  * <ul>

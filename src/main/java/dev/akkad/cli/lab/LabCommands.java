@@ -1,12 +1,12 @@
 package dev.akkad.cli.lab;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.parser.Invocation;
-import dev.akkad.cli.parser.Values;
 import dev.akkad.input.GoDuration;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.parser.Invocation;
+import dev.akkad.toolkit.parser.Values;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

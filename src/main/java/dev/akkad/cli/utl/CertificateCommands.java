@@ -7,13 +7,13 @@ import static dev.akkad.cli.utl.SetupCommands.lifetime;
 import static dev.akkad.cli.utl.SetupCommands.printInstall;
 
 import dev.akkad.base.EnumNames;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.setup.CertificateRow;
 import dev.akkad.setup.ClusterDirectory;
 import dev.akkad.setup.ClusterDirectory.Outcome;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

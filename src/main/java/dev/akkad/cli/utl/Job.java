@@ -1,11 +1,11 @@
 package dev.akkad.cli.utl;
 
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Parsed;
-import dev.akkad.cli.parser.Values;
-import dev.akkad.cli.session.Io;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.store.directory.DataDirLockedException;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Parsed;
+import dev.akkad.toolkit.parser.Values;
+import dev.akkad.toolkit.session.Io;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,6 @@ package dev.akkad.cli.utl;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.JsonStrings;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.input.GoText;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.EventCodec;
@@ -12,6 +11,7 @@ import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.store.OfflineStore;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.EntryCodec;
 import dev.akkad.wire.RequestText;
 import java.io.IOException;

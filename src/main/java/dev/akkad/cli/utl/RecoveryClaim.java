@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.backup.Replay;
 import dev.akkad.backup.storage.Storage;
-import dev.akkad.cli.parser.Failure;
 import dev.akkad.input.FileText;
+import dev.akkad.toolkit.parser.Failure;
 import java.io.IOException;
 
 /**

@@ -1,8 +1,8 @@
 package dev.akkad.cli.utl;
 
-import dev.akkad.cli.session.Io;
-import dev.akkad.cli.session.Progress;
 import dev.akkad.store.ReadProgress;
+import dev.akkad.toolkit.session.Io;
+import dev.akkad.toolkit.session.Progress;
 import java.util.function.LongSupplier;
 
 /** Progress bars of a restore. Close them before printing anything else. */

@@ -1,12 +1,6 @@
 package dev.akkad.cli.utl;
 
 import dev.akkad.base.Shell;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Invocation;
-import dev.akkad.cli.parser.Values;
-import dev.akkad.cli.session.Io;
-import dev.akkad.cli.session.SnapshotFlags;
 import dev.akkad.input.FileText;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.server.Restore;
@@ -14,6 +8,12 @@ import dev.akkad.server.RestoredMember;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.RestoreArea;
 import dev.akkad.store.directory.Ownership;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Invocation;
+import dev.akkad.toolkit.parser.Values;
+import dev.akkad.toolkit.session.Io;
+import dev.akkad.toolkit.session.SnapshotFlags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package dev.akkad.cli.utl;
 
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Values;
-import dev.akkad.cli.session.GlobalFlags;
-import dev.akkad.cli.session.Session;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Values;
+import dev.akkad.toolkit.session.GlobalFlags;
+import dev.akkad.toolkit.session.Session;
 import java.io.IOException;
 
 /**

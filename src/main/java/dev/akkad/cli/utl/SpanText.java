@@ -1,9 +1,9 @@
 package dev.akkad.cli.utl;
 
 import dev.akkad.backup.Spans.Span;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.print.Sizes;
-import dev.akkad.cli.print.Table;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.print.Sizes;
+import dev.akkad.toolkit.print.Table;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

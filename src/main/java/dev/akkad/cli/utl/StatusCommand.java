@@ -1,17 +1,17 @@
 package dev.akkad.cli.utl;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.parser.Invocation;
-import dev.akkad.cli.parser.Values;
-import dev.akkad.cli.print.Sizes;
-import dev.akkad.cli.print.Table;
-import dev.akkad.cli.session.SnapshotFlags;
 import dev.akkad.input.FileText;
 import dev.akkad.input.TypedPaths;
 import dev.akkad.store.ReadProgress;
 import dev.akkad.store.SnapshotFile;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.parser.Invocation;
+import dev.akkad.toolkit.parser.Values;
+import dev.akkad.toolkit.print.Sizes;
+import dev.akkad.toolkit.print.Table;
+import dev.akkad.toolkit.session.SnapshotFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package dev.akkad.cli.utl;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Completion;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.session.SnapshotFlags;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Completion;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.session.SnapshotFlags;
 import java.util.List;
 
 /** All commands of {@code akkadutl}. */

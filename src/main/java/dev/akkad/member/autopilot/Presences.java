@@ -1,9 +1,9 @@
 package dev.akkad.member.autopilot;
 
-import dev.akkad.member.MemberSettings;
 import dev.akkad.member.join.JoinAnswer;
 import dev.akkad.member.join.JoinRequest;
 import dev.akkad.member.join.JoinTransport;
+import dev.akkad.member.settings.MemberSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

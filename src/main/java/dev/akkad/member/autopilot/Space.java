@@ -4,7 +4,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.MemberSettings;
+import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.store.records.CheckpointStore;
 

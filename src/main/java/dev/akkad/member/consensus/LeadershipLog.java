@@ -1,8 +1,8 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.MemberSettings;
 import dev.akkad.member.meter.Elections;
 import dev.akkad.member.meter.Pauses;
+import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.CommitStall;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.raft.Message;

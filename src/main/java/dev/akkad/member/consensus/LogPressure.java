@@ -1,8 +1,8 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.MemberSettings;
-import dev.akkad.member.QueueLimits;
 import dev.akkad.member.meter.Drops;
+import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.settings.QueueLimits;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;

@@ -2,7 +2,6 @@ package dev.akkad.member.consensus;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.CompositeBytes;
-import dev.akkad.member.Clock;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.Drops;
@@ -11,6 +10,7 @@ import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerHistories;
 import dev.akkad.member.state.PeerSizes;
 import dev.akkad.member.state.PeerState;
+import dev.akkad.member.time.Clock;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.Message.AppendRequest;

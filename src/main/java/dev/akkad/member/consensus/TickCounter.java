@@ -1,7 +1,7 @@
 package dev.akkad.member.consensus;
 
-import dev.akkad.member.Clock;
-import dev.akkad.member.Durations;
+import dev.akkad.member.time.Clock;
+import dev.akkad.member.time.Durations;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 

@@ -1,6 +1,6 @@
 package dev.akkad.member.join;
 
-import dev.akkad.member.AutopilotSettings;
+import dev.akkad.member.settings.AutopilotSettings;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package dev.akkad.member.join;
 
-import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.join.JoinAnswer.Kind;
 import dev.akkad.member.join.JoinRequest.State;
+import dev.akkad.member.settings.AutopilotSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.akkad.member.join;
 
-import dev.akkad.member.AutopilotSettings;
-import dev.akkad.member.Clock;
 import dev.akkad.member.join.JoinRequest.State;
 import dev.akkad.member.meter.AutopilotLog;
+import dev.akkad.member.settings.AutopilotSettings;
+import dev.akkad.member.time.Clock;
 import dev.akkad.store.directory.Identity;
 import dev.akkad.store.directory.Supersession;
 import dev.akkad.store.level.DamagedException;

@@ -7,13 +7,13 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyRequest;
-import dev.akkad.member.Clock;
-import dev.akkad.member.Milestones;
 import dev.akkad.member.meter.KeyMeters;
 import dev.akkad.member.meter.LeaseMeters;
+import dev.akkad.member.meter.Milestones;
 import dev.akkad.member.read.SlowApply;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.RaftState;
+import dev.akkad.member.time.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

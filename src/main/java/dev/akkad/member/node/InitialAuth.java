@@ -6,7 +6,7 @@ import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.MemberSettings;
+import dev.akkad.member.settings.MemberSettings;
 import java.util.List;
 
 /**

@@ -2,9 +2,9 @@ package dev.akkad.member.node;
 
 import dev.akkad.machine.Machine;
 import dev.akkad.member.MemberInfo;
-import dev.akkad.member.MemberSettings;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.codec.MemberReport;
+import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.PeerReports;
 import dev.akkad.member.verdict.BackupState;
 import dev.akkad.member.verdict.ClusterView;

@@ -1,9 +1,9 @@
 package dev.akkad.member.node;
 
-import dev.akkad.member.Clock;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.supervision.BehaviorDecorator;
+import dev.akkad.member.time.Clock;
 import dev.akkad.store.journal.JournalLog;
 
 /**

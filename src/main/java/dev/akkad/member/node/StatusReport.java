@@ -2,9 +2,9 @@ package dev.akkad.member.node;
 
 import dev.akkad.machine.Machine;
 import dev.akkad.member.BriefStatus;
-import dev.akkad.member.MemberSettings;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Startup;
+import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.RaftView;
 import dev.akkad.store.records.CheckpointStore;

@@ -2,7 +2,7 @@ package dev.akkad.member.port;
 
 import dev.akkad.base.PendingConnections;
 import dev.akkad.base.SizeLimits;
-import dev.akkad.member.Clock;
+import dev.akkad.member.time.Clock;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package dev.akkad.member.port;
 
 import dev.akkad.base.SizeLimits;
-import dev.akkad.member.Clock;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.remote.AddressCheck;
 import dev.akkad.member.remote.PeerAddress;
@@ -10,6 +9,7 @@ import dev.akkad.member.remote.PeerTraffic;
 import dev.akkad.member.remote.PeerUrls;
 import dev.akkad.member.remote.RelayedOrigins;
 import dev.akkad.member.remote.RemoteSettings;
+import dev.akkad.member.time.Clock;
 import dev.akkad.tls.BoringSsl;
 import dev.akkad.tls.ClientHello;
 import dev.akkad.tls.TlsContext;

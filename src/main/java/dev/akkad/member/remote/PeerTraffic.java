@@ -1,7 +1,7 @@
 package dev.akkad.member.remote;
 
-import dev.akkad.member.Clock;
 import dev.akkad.member.meter.Drops;
+import dev.akkad.member.time.Clock;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

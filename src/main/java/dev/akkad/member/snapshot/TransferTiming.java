@@ -1,7 +1,7 @@
 package dev.akkad.member.snapshot;
 
-import dev.akkad.member.Durations;
-import dev.akkad.member.MemberSettings;
+import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.time.Durations;
 import java.time.Duration;
 
 /**

@@ -1,6 +1,6 @@
 package dev.akkad.member.state;
 
-import dev.akkad.member.Clock;
+import dev.akkad.member.time.Clock;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

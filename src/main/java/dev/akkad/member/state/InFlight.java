@@ -7,7 +7,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.AnswerMemory;
-import dev.akkad.member.QueueLimits;
+import dev.akkad.member.settings.QueueLimits;
 
 /** Client requests that are not answered yet. Thread-safe; outlives every actor, so that no restart loses one. */
 public final class InFlight {

@@ -1,10 +1,10 @@
 package dev.akkad.member.state;
 
 import dev.akkad.heap.HeapPool;
-import dev.akkad.member.Clock;
-import dev.akkad.member.MemberSettings;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.meter.MemberMeters;
+import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.time.Clock;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;

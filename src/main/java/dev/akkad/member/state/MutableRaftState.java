@@ -1,6 +1,6 @@
 package dev.akkad.member.state;
 
-import dev.akkad.member.MemberSettings;
+import dev.akkad.member.settings.MemberSettings;
 
 /** The writer's side of {@link RaftState}. RaftMember makes every transition but {@link #markRemoved}. */
 public final class MutableRaftState implements RaftState {

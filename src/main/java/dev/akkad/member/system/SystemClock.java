@@ -1,6 +1,6 @@
 package dev.akkad.member.system;
 
-import dev.akkad.member.Clock;
+import dev.akkad.member.time.Clock;
 import java.util.concurrent.TimeUnit;
 
 /** The operating system's clock. */

@@ -1,6 +1,5 @@
 package dev.akkad.member.watch;
 
-import dev.akkad.member.HeldEvents;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;

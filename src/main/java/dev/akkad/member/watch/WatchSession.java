@@ -7,7 +7,6 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.heap.ReadPins;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.HeldEvents;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;

@@ -2,9 +2,9 @@ package dev.akkad.server.config;
 
 import dev.akkad.base.Checks;
 import dev.akkad.input.FileText;
-import dev.akkad.member.AutopilotSettings;
-import dev.akkad.member.JoinSecret;
-import dev.akkad.member.MemberIds;
+import dev.akkad.member.settings.AutopilotSettings;
+import dev.akkad.member.settings.JoinSecret;
+import dev.akkad.member.settings.MemberIds;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.server.flags.StartupException;

@@ -2,8 +2,8 @@ package dev.akkad.server.config;
 
 import dev.akkad.base.SizeLimits;
 import dev.akkad.heap.HeapPlan;
-import dev.akkad.member.MemberSettings;
-import dev.akkad.member.QueueLimits;
+import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.settings.QueueLimits;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.server.flags.StartupException;
 import java.time.Duration;

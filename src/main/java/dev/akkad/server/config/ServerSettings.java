@@ -1,7 +1,7 @@
 package dev.akkad.server.config;
 
-import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.AuthSettings;
+import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.server.flags.CommandLine;
 import dev.akkad.server.flags.FeatureGate;
 import java.nio.file.Path;

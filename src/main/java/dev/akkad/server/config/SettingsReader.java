@@ -4,7 +4,7 @@ import dev.akkad.input.GoText;
 import dev.akkad.input.Secrets;
 import dev.akkad.input.Typed;
 import dev.akkad.input.TypedPaths;
-import dev.akkad.member.MemberSettings;
+import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.server.flags.CommandLine;
 import dev.akkad.server.flags.ConfigFile;
 import dev.akkad.server.flags.Environment;

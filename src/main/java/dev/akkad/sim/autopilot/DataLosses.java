@@ -2,8 +2,8 @@ package dev.akkad.sim.autopilot;
 
 import dev.akkad.check.Action;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.ExitReason;
+import dev.akkad.member.settings.AutopilotSettings;
 import dev.akkad.raft.Membership;
 import dev.akkad.sim.judge.Recovery;
 import dev.akkad.sim.options.DataLoss;

@@ -2,12 +2,12 @@ package dev.akkad.sim.lineage;
 
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.MemberSettings;
 import dev.akkad.member.autopilot.Admissions;
 import dev.akkad.member.join.JoinHandler;
 import dev.akkad.member.join.Pilot;
 import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.node.MemberNode;
+import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.state.MemoryPorts;
 import dev.akkad.member.system.RequestIds;

@@ -4,7 +4,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.AutopilotSettings;
+import dev.akkad.member.settings.AutopilotSettings;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.sim.workload.Question;
 import dev.akkad.sim.world.SimMember;

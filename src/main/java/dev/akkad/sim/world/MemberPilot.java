@@ -1,10 +1,10 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.JoinSecret;
 import dev.akkad.member.MemberInfo;
 import dev.akkad.member.join.JoinHandler;
 import dev.akkad.member.join.Pilot;
+import dev.akkad.member.settings.JoinSecret;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.store.directory.Identity;
 import java.io.IOException;

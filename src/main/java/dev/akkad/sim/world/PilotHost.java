@@ -1,13 +1,13 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.member.AutopilotSettings;
-import dev.akkad.member.JoinSecret;
 import dev.akkad.member.join.JoinAnswer;
 import dev.akkad.member.join.JoinFiles;
 import dev.akkad.member.join.JoinHandler;
 import dev.akkad.member.join.JoinRequest;
 import dev.akkad.member.join.JoinTransport;
 import dev.akkad.member.join.Pilot;
+import dev.akkad.member.settings.AutopilotSettings;
+import dev.akkad.member.settings.JoinSecret;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.loop.SimClock;
 import dev.akkad.sim.report.Findings;

@@ -1,9 +1,9 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.MemberInfo;
-import dev.akkad.member.MemberSettings;
 import dev.akkad.member.auth.AuthSettings;
+import dev.akkad.member.settings.AutopilotSettings;
+import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.sim.options.DataLoss;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.options.Setting;

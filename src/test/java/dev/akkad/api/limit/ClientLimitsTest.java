@@ -6,7 +6,7 @@ import dev.akkad.api.limit.ClientLimits.WatchDecision;
 import dev.akkad.api.limit.Demand.Kind;
 import dev.akkad.api.limit.Throttle.Ticket;
 import dev.akkad.base.Bytes;
-import dev.akkad.member.QueueLimits;
+import dev.akkad.member.settings.QueueLimits;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.server.config.LimitsFile;
 import java.nio.charset.StandardCharsets;

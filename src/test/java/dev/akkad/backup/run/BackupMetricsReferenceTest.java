@@ -3,7 +3,7 @@ package dev.akkad.backup.run;
 import dev.akkad.MetricsTable;
 import dev.akkad.ReferencePage;
 import dev.akkad.backup.TestWorkspace;
-import dev.akkad.cli.daemon.Task;
+import dev.akkad.toolkit.daemon.Task;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package dev.akkad.backup.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.cli.parser.Failure;
+import dev.akkad.toolkit.parser.Failure;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;

@@ -2,13 +2,13 @@ package dev.akkad.cli.utl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.cli.session.Io;
 import dev.akkad.server.Restore;
 import dev.akkad.server.RestoredMember;
 import dev.akkad.store.ReadProgress;
 import dev.akkad.store.ReadProgress.Phase;
 import dev.akkad.store.RestoreArea;
 import dev.akkad.store.bolt.RealFiles;
+import dev.akkad.toolkit.session.Io;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

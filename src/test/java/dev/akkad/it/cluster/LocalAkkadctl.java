@@ -3,7 +3,7 @@ package dev.akkad.it.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.cli.Akkadctl;
-import dev.akkad.cli.session.Io;
+import dev.akkad.toolkit.session.Io;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;

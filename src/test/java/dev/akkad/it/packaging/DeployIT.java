@@ -18,7 +18,7 @@ import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.member.Build;
+import dev.akkad.member.version.Build;
 import dev.akkad.server.config.Version;
 import dev.akkad.server.tracing.SpanCollector;
 import java.io.File;

@@ -14,7 +14,7 @@ import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Load;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.TestCluster;
-import dev.akkad.member.Build;
+import dev.akkad.member.version.Build;
 import dev.akkad.server.flags.ExitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;

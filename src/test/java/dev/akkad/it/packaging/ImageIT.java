@@ -15,7 +15,7 @@ import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Shell;
-import dev.akkad.member.Build;
+import dev.akkad.member.version.Build;
 import dev.akkad.server.tracing.SpanCollector;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,10 +3,10 @@ package dev.akkad.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.LoggedLines;
-import dev.akkad.member.ManualClock;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.meter.RaftMeters;
 import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.time.ManualClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;

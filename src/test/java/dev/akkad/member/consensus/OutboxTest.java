@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.SizeLimits;
-import dev.akkad.member.Clock;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.PeerCodec;
 import dev.akkad.member.codec.PeerMessage;
@@ -12,6 +11,7 @@ import dev.akkad.member.meter.Drops;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.PeerHistories;
 import dev.akkad.member.state.PeerSizes;
+import dev.akkad.member.time.Clock;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Message;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package dev.akkad.member.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.member.ManualClock;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.MemberSettings;
 import dev.akkad.member.meter.DiskTime;
+import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.time.ManualClock;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Membership;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.Effect;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
-import dev.akkad.member.ManualClock;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.time.ManualClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.AutopilotSettings;
 import dev.akkad.member.join.JoinRequest.State;
+import dev.akkad.member.settings.AutopilotSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package dev.akkad.member.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.member.AutopilotSettings;
-import dev.akkad.member.JoinSecret;
 import dev.akkad.member.join.JoinAnswer.Kind;
 import dev.akkad.member.join.JoinRequest.State;
+import dev.akkad.member.settings.AutopilotSettings;
+import dev.akkad.member.settings.JoinSecret;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

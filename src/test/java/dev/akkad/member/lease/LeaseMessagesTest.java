@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.base.SizeLimits;
-import dev.akkad.member.ManualClock;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.remote.PeerTransport.Lane;
+import dev.akkad.member.time.ManualClock;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

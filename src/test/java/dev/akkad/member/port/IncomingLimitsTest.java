@@ -2,7 +2,7 @@ package dev.akkad.member.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.member.Clock;
+import dev.akkad.member.time.Clock;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

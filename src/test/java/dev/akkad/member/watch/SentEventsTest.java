@@ -8,7 +8,6 @@ import dev.akkad.heap.HeapPool;
 import dev.akkad.heap.Holding;
 import dev.akkad.heap.ReadPins;
 import dev.akkad.heap.WatchMemory;
-import dev.akkad.member.HeldEvents;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.Event;

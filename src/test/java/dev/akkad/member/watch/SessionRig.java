@@ -4,7 +4,6 @@ import dev.akkad.base.Bytes;
 import dev.akkad.heap.ReadPins;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.HeldEvents;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.KeyRange;

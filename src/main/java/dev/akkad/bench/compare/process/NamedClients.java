@@ -1,11 +1,11 @@
 package dev.akkad.bench.compare.process;
 
 import dev.akkad.bench.BenchException;
-import dev.akkad.cli.parser.PrivateFile;
 import dev.akkad.pki.Authority;
 import dev.akkad.pki.KeyedCertificate;
 import dev.akkad.tls.ClientTls;
 import dev.akkad.tls.TlsException;
+import dev.akkad.toolkit.file.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.akkad.cli.command.auth;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.AuthCalls;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.AuthDisableRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthEnableRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleAddRequest;

@@ -1,13 +1,13 @@
 package dev.akkad.cli.command.auth;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.print.Prefixes;
-import dev.akkad.cli.session.Arguments;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Rpcs.AuthCalls;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.print.Prefixes;
+import dev.akkad.toolkit.session.Arguments;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.authpb.Permission;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleAddRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleDeleteRequest;

@@ -1,11 +1,11 @@
 package dev.akkad.cli.command.auth;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.session.Passwords;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Rpcs.AuthCalls;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.session.Passwords;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.authpb.UserAddOptions;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGetRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserAddRequest;

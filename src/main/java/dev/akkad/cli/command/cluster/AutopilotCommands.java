@@ -1,10 +1,10 @@
 package dev.akkad.cli.command.cluster;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Rpcs.AutopilotCalls;
 import dev.akkad.input.GoText;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.autopilotpb.AutopilotStatusRequest;
 import dev.akkad.wire.pb.autopilotpb.AutopilotStatusResponse;
 import dev.akkad.wire.pb.autopilotpb.PauseRequest;

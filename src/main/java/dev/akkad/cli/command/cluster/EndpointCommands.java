@@ -1,17 +1,17 @@
 package dev.akkad.cli.command.cluster;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.print.Printer;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Address;
 import dev.akkad.client.Client;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.KvCalls;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.input.GoText;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.print.Printer;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
 import dev.akkad.wire.pb.etcdserverpb.AlarmType;

@@ -1,11 +1,11 @@
 package dev.akkad.cli.command.cluster;
 
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.ClusterCalls;
 import dev.akkad.input.GoParse;
 import dev.akkad.input.GoText;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import dev.akkad.wire.pb.etcdserverpb.MemberListRequest;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.akkad.cli.command.cluster;
 
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Address;
 import dev.akkad.client.Client;
 import dev.akkad.client.Deadline;
@@ -9,6 +7,8 @@ import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.AutopilotCalls;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.input.GoText;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.autopilotpb.AutopilotStatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.HashKVRequest;

@@ -2,13 +2,13 @@ package dev.akkad.cli.command.cluster;
 
 import com.google.protobuf.Message;
 import dev.akkad.cli.command.keys.KeyCommands;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.print.SimplePrinter;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Rpcs.ClusterCalls;
 import dev.akkad.input.GoText;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.print.SimplePrinter;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import dev.akkad.wire.pb.etcdserverpb.MemberAddRequest;
 import dev.akkad.wire.pb.etcdserverpb.MemberAddResponse;

@@ -1,14 +1,14 @@
 package dev.akkad.cli.command.cluster;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.ClusterCalls;
 import dev.akkad.input.GoText;
 import dev.akkad.input.TypedPaths;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import dev.akkad.wire.pb.etcdserverpb.MemberListResponse;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.akkad.cli.command.cluster;
 
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.PrivateFile;
 import dev.akkad.input.FileText;
 import dev.akkad.input.GoText;
+import dev.akkad.toolkit.file.PrivateFile;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

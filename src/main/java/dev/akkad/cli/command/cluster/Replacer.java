@@ -1,14 +1,14 @@
 package dev.akkad.cli.command.cluster;
 
 import com.google.protobuf.MessageLite;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.Rpc;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.ClusterCalls;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.input.GoText;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.AlarmMember;
 import dev.akkad.wire.pb.etcdserverpb.AlarmRequest;
 import dev.akkad.wire.pb.etcdserverpb.AlarmType;

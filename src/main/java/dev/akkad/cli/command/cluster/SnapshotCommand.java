@@ -1,17 +1,17 @@
 package dev.akkad.cli.command.cluster;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.LazyAction;
-import dev.akkad.cli.session.Progress;
-import dev.akkad.cli.session.Session;
-import dev.akkad.cli.session.SnapshotFlags;
-import dev.akkad.cli.session.SnapshotTarget;
 import dev.akkad.client.Address;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.input.FileText;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.LazyAction;
+import dev.akkad.toolkit.session.Progress;
+import dev.akkad.toolkit.session.Session;
+import dev.akkad.toolkit.session.SnapshotFlags;
+import dev.akkad.toolkit.session.SnapshotTarget;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotRequest;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;

@@ -1,11 +1,11 @@
 package dev.akkad.cli.command.keys;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.WatchStream;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.util.NavigableSet;

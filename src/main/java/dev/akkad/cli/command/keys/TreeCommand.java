@@ -1,14 +1,14 @@
 package dev.akkad.cli.command.keys;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.print.Sizes;
-import dev.akkad.cli.session.Arguments;
-import dev.akkad.cli.session.Io;
-import dev.akkad.cli.session.Pages;
-import dev.akkad.cli.session.Session;
-import dev.akkad.cli.session.Visible;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.print.Sizes;
+import dev.akkad.toolkit.session.Arguments;
+import dev.akkad.toolkit.session.Io;
+import dev.akkad.toolkit.session.Pages;
+import dev.akkad.toolkit.session.Session;
+import dev.akkad.toolkit.session.Visible;
 import java.io.PrintStream;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,15 +1,15 @@
 package dev.akkad.cli.command.keys;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.GoUnquote;
-import dev.akkad.cli.parser.Parsed;
-import dev.akkad.cli.parser.Parser;
-import dev.akkad.cli.session.Arguments;
-import dev.akkad.cli.session.Io;
-import dev.akkad.cli.session.Session;
 import dev.akkad.input.GoParse;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.GoUnquote;
+import dev.akkad.toolkit.parser.Parsed;
+import dev.akkad.toolkit.parser.Parser;
+import dev.akkad.toolkit.session.Arguments;
+import dev.akkad.toolkit.session.Io;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import java.io.IOException;

@@ -1,16 +1,16 @@
 package dev.akkad.cli.command.lease;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.print.Prefixes;
-import dev.akkad.cli.session.Arguments;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Client;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.KvCalls;
 import dev.akkad.client.Rpcs.LeaseCalls;
 import dev.akkad.client.WatchStream;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.print.Prefixes;
+import dev.akkad.toolkit.session.Arguments;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;

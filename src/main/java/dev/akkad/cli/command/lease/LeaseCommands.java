@@ -1,16 +1,16 @@
 package dev.akkad.cli.command.lease;
 
 import com.google.protobuf.MessageLite;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.Rpc;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.LeaseCalls;
 import dev.akkad.input.GoParse;
 import dev.akkad.input.GoText;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseKeepAliveResponse;
 import dev.akkad.wire.pb.etcdserverpb.LeaseLeasesRequest;

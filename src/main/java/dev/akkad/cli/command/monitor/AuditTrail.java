@@ -1,6 +1,6 @@
 package dev.akkad.cli.command.monitor;
 
-import dev.akkad.cli.parser.Failure;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.clientspb.AuditChange;
 import java.util.ArrayList;
 import java.util.Comparator;

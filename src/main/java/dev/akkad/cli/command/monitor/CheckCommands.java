@@ -1,17 +1,17 @@
 package dev.akkad.cli.command.monitor;
 
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.parser.Flag;
-import dev.akkad.cli.session.AdviceCommands;
-import dev.akkad.cli.session.Arguments;
-import dev.akkad.cli.session.MetricsPage;
-import dev.akkad.cli.session.Progress;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Address;
 import dev.akkad.client.Rpcs.KvCalls;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.input.GoText;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
+import dev.akkad.toolkit.session.AdviceCommands;
+import dev.akkad.toolkit.session.Arguments;
+import dev.akkad.toolkit.session.MetricsPage;
+import dev.akkad.toolkit.session.Progress;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
 import dev.akkad.wire.pb.etcdserverpb.DefragmentRequest;
 import dev.akkad.wire.pb.etcdserverpb.DeleteRangeRequest;

@@ -1,14 +1,14 @@
 package dev.akkad.cli.command.monitor;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.session.Arguments;
-import dev.akkad.cli.session.Progress;
-import dev.akkad.cli.session.Session;
 import dev.akkad.client.Client;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.KvCalls;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.session.Arguments;
+import dev.akkad.toolkit.session.Progress;
+import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.akkad.cli.command.monitor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.base.DaemonThreads;
-import dev.akkad.cli.session.Io;
+import dev.akkad.toolkit.session.Io;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.CountDownLatch;

@@ -1,18 +1,18 @@
 package dev.akkad.cli.command.monitor;
 
 import dev.akkad.base.DaemonThreads;
-import dev.akkad.cli.parser.Command;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.print.GoJson;
-import dev.akkad.cli.session.AdviceCommands;
-import dev.akkad.cli.session.Session;
-import dev.akkad.cli.session.Visible;
 import dev.akkad.client.Address;
 import dev.akkad.client.Client;
 import dev.akkad.client.ClientSettings;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.VerdictCalls;
+import dev.akkad.toolkit.parser.Command;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.print.GoJson;
+import dev.akkad.toolkit.session.AdviceCommands;
+import dev.akkad.toolkit.session.Session;
+import dev.akkad.toolkit.session.Visible;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.verdictpb.VerdictRequest;
 import dev.akkad.wire.pb.verdictpb.VerdictResponse;

@@ -1,17 +1,17 @@
 package dev.akkad.cli.command.monitor;
 
 import dev.akkad.cli.command.cluster.MemberCommands;
-import dev.akkad.cli.parser.Failure;
-import dev.akkad.cli.print.Sizes;
-import dev.akkad.cli.session.Arguments;
-import dev.akkad.cli.session.Colours;
-import dev.akkad.cli.session.Io;
-import dev.akkad.cli.session.Session;
-import dev.akkad.cli.session.Visible;
 import dev.akkad.client.Address;
 import dev.akkad.client.Client;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.ClientCalls;
+import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.print.Sizes;
+import dev.akkad.toolkit.session.Arguments;
+import dev.akkad.toolkit.session.Colours;
+import dev.akkad.toolkit.session.Io;
+import dev.akkad.toolkit.session.Session;
+import dev.akkad.toolkit.session.Visible;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.clientspb.ClientUsage;
 import dev.akkad.wire.pb.clientspb.PrefixUsage;

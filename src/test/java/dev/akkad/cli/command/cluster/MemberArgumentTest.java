@@ -3,7 +3,7 @@ package dev.akkad.cli.command.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.akkad.cli.parser.Failure;
+import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import java.util.List;
 import org.junit.jupiter.api.Test;
