@@ -51,12 +51,14 @@ import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.RaftLog;
 import dev.akkad.raft.Step;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actor around the Raft core: feeds it ticks, peer messages, proposals, reads and finished writes, and carries out
- * every {@link Step}. All consensus decisions are the core's.
+ * The actor around the Raft core, which makes all consensus decisions. In each turn a handler gives the core ticks,
+ * peer messages, proposals, reads or finished writes, {@link #perform} queues what each {@link Step} asks for, and
+ * {@link #settle} sends and writes it all together.
  *
  * <p>Restarts together with its {@link RaftJournal}: if either fails, both are rebuilt from the journal. Pending client
  * requests survive in {@link InFlight}.
@@ -110,36 +112,41 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final MachineState machineState;
     private final InFlight inFlight;
     private final ActorRef<GuardianCommand> guardian;
-    private final ActorRef<JournalCommand> journal;
-    private final ActorRef<JournalReply> journalReplies;
-    private final TimerScheduler<RaftCommand> timers;
     private final Raft raft;
-    private final WriteQueue writes;
-    private final ReadRounds rounds;
-    private final LinearizableReads reads;
-    private final Outbox outbox;
+    private final TickCounter ticker;
+    private final RaftViewPublisher view;
+
+    // The write path takes a proposal to the journal and the peers, and then to the state machine.
     private final Proposer proposer;
+    private final LostProposals lost;
+    private final WriteQueue writes;
+    private final Consumer<WriteQueue.Write> journal;
+    private final BarrierSchedule barriers;
+    private final SlowDiskDetector slowDisk;
+    private final LogLossDetector logLoss;
+    private final Outbox outbox;
+    private final TimerScheduler<RaftCommand> timers;
+    private boolean isNoticeTimerSet;
     private final KeyspaceLink keyspace;
-    private final Replicas replicas;
+
+    // Reads wait for a leader to confirm its commit index.
+    private final LinearizableReads reads;
+    private final ReadRounds rounds;
+    private final RecoveryRead recovery;
+
+    // The log's size is bounded by compaction and throttling. A follower that the log cannot serve gets a snapshot.
     private final LogTrimmer trimmer;
     private final LogPressure pressure;
     private final SnapshotSenders senders;
-    private final RaftViewPublisher view;
+    private final Replicas replicas;
+
+    // Leadership is won in elections and moved by transfers, and only a leader changes the membership.
+    private final FirstElection firstElection;
+    private final LeaderTransfers transfers = new LeaderTransfers();
+    private final LeaderPriorities priorities;
+    private final MemberChanges changes;
     private final LeadershipLog leadership;
     private final ElectionLog elections;
-    private final MemberChanges changes;
-    private final LeaderPriorities priorities;
-    private final LeaderTransfers transfers = new LeaderTransfers();
-
-    private final LostProposals lost;
-    private final LogLossDetector logLoss;
-    private final FirstElection firstElection;
-    private final BarrierSchedule barriers;
-    private final SlowDiskDetector slowDisk;
-    private final RecoveryRead recovery;
-    private final TickCounter ticker;
-
-    private boolean isNoticeTimerSet;
 
     /** Rebuilds from the journal, then runs. Supervise with restart: its children stop with it. */
     public static Behavior<RaftCommand> create(
@@ -153,14 +160,16 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                     "journal",
                     RaftJournal.props());
             context.watch(journal);
+            Consumer<WriteQueue.Write> persist =
+                    write -> journal.tell(new JournalCommand.Persist(write.sequence(), write.events(), replies));
             return RaftRecovery.create(
                     shared.env(),
                     shared.raftState(),
                     shared.peerState(),
                     guardian,
                     events -> journal.tell(new JournalCommand.Persist(0, events, replies)),
-                    log -> Behaviors.setup(running -> Behaviors.withTimers(timers ->
-                            new RaftMember(running, timers, shared, guardian, supervision, journal, replies, log))));
+                    log -> Behaviors.setup(running -> Behaviors.withTimers(
+                            timers -> new RaftMember(running, timers, shared, guardian, supervision, persist, log))));
         });
     }
 
@@ -170,8 +179,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
             Shared shared,
             ActorRef<GuardianCommand> guardian,
             Supervision supervision,
-            ActorRef<JournalCommand> journal,
-            ActorRef<JournalReply> journalReplies,
+            Consumer<WriteQueue.Write> journal,
             RaftLog log) {
         super(context);
         context.setLoggerName(RaftMember.class); // Akka guesses wrong when another behavior became this one
@@ -179,11 +187,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.raftState = shared.raftState();
         this.machineState = shared.machineState();
         this.inFlight = shared.inFlight();
-        this.rounds = new ReadRounds(env.meters().reads(), env::nextId);
-        this.reads = new LinearizableReads(env, machineState, inFlight, rounds);
         this.guardian = guardian;
         this.journal = journal;
-        this.journalReplies = journalReplies;
         this.timers = timers;
         MemberSettings settings = env.settings();
         // What a previous incarnation has applied ahead of the journal must come from the leader again.
@@ -191,6 +196,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 Math.min(machineState.appliedIndex(), raftState.journaledIndex()), machineState.durableIndex());
         long applied = Math.max(stored, log.baseIndex());
         this.raft = Raft.recover(RaftTuning.of(settings), env.random(), log, applied);
+        this.rounds = new ReadRounds(env.meters().reads(), env::nextId);
+        this.reads = new LinearizableReads(env, machineState, inFlight, rounds);
         this.outbox = Outbox.of(env, shared.peerState());
         this.keyspace = new KeyspaceLink(machineState, guardian, raft, applied, this::stepIfAny);
         this.writes = new WriteQueue(settings.limits().queues().journalWriteBytes());
@@ -246,14 +253,11 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessage(ApplyFrom.class, from -> settleAfter(() -> keyspace.connect(from)))
                 .onMessageEquals(RaftCommand.KeyspaceLoading.INSTANCE, this::onKeyspaceLoading)
                 .onMessage(ProposeInTerm.class, proposal -> settleAfter(() -> proposer.proposeInTerm(proposal)))
-                .onMessage(AskChange.class, this::onAskChange)
+                .onMessage(AskChange.class, ask -> settleAfter(() -> changes.ask(ask.from(), ask.asked(), raft)))
                 .onMessage(MoveLeader.class, this::onMoveLeader)
                 .onMessage(RaftCommand.Suspect.class, this::onSuspect)
                 .onMessage(HandOver.class, this::onHandOver)
-                .onMessage(RaftCommand.Stop.class, stop -> {
-                    barriers.stop(stop.done());
-                    return settle();
-                })
+                .onMessage(RaftCommand.Stop.class, stop -> settleAfter(() -> barriers.stop(stop.done())))
                 .onMessageEquals(RaftCommand.Campaign.INSTANCE, this::onCampaign)
                 .onMessage(SnapshotOpened.class, opened -> settleAfter(() -> senders.opened(opened)))
                 .onMessage(SnapshotDelivered.class, delivered -> settleAfter(() -> senders.delivered(delivered)))
@@ -266,10 +270,117 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .build();
     }
 
-    /** Requeues unconfirmed reads for the next incarnation. */
-    private Behavior<RaftCommand> returnReads() {
-        rounds.drain().forEach(inFlight.reads::putBack);
+    // Every turn
+
+    /** Queues the messages and events of a step for {@link #settle}, and passes on its reads and signals. */
+    private void perform(Step step) {
+        outbox.addAll(step.messages());
+        outbox.addAll(writes.add(step));
+        keyspace.stepped();
+        for (Step.ReadReady ready : step.reads()) {
+            if (recovery.isAnsweredBy(ready)) {
+                perform(raft.step(new Input.Recovered(ready.index())));
+                view.publishBeforeApply(raft);
+                keyspace.readsConfirmed(); // it may have applied that index already
+            } else if (reads.confirm(ready, raft)) {
+                keyspace.readsConfirmed();
+            }
+        }
+        for (Step.Signal signal : step.signals()) {
+            SIGNALS.apply(this, signal);
+        }
+    }
+
+    /** Ends a turn. Steps come before the output, so that they share one batch per peer and one journal write. */
+    private Behavior<RaftCommand> settle() {
+        stepWhatIsDue();
+        proposer.stepped(); // after the steps, which may have ended a hold on proposals
+        compactLog(); // after the proposals, so that it sees the size that they gave the log
+        view.publishBeforeApply(raft); // whoever reacts to an applied entry reads this
+        keyspace.sendEntries(); // before the messages, because a client may be waiting
+        flush(); // before the rest of the view, for which no peer should wait
+        boolean hasLost = lost.putBackLost(raft);
+        boolean hasNewLeader = view.publish(raft);
+        if (hasNewLeader || hasLost) { // what is queued would otherwise wait for the next tick
+            proposer.resume();
+            drainReads();
+            flush();
+        }
+        // The turn has no further step, so the log's size, its events and the next deadline are final.
+        raftState.publishLogBytes(raft.logBytes());
+        writeJournal(); // after the appends, which have the longer way
+        if (!transfers.isEmpty()) {
+            transfers.leads(raft.leader()); // after the view, in which its callers expect the new leader
+        }
+        ticker.wakeWithin(ticksUntilDue());
+        view.publishElectionTimer(raft, ticker);
         return this;
+    }
+
+    /** These inputs wait for some state or time. No message announces it, so every turn asks for them. */
+    private void stepWhatIsDue() {
+        // A change comes before a transfer, during which the core accepts none.
+        stepIfAny(changes.isEmpty() ? null : changes.next(raft));
+        stepIfAny(transfers.isEmpty() ? null : transfers.next(raft.transferring(), raft::isLoading));
+        // A barrier comes after the change, whose entry would lift it, and before running ahead, which it forbids.
+        stepIfAny(barriers.next(raft));
+        stepIfAny(env.settings().timing().mayRunAhead() ? slowDisk.next(raft) : null);
+        stepIfAny(recovery.next(raft)); // it depends on none of the others
+    }
+
+    private Behavior<RaftCommand> settleAfter(Runnable work) {
+        work.run();
+        return settle();
+    }
+
+    private void stepIfAny(@Nullable Input input) {
+        if (input != null) {
+            perform(raft.step(input));
+        }
+    }
+
+    // Time
+
+    private Behavior<RaftCommand> onTick() {
+        long now = env.clock().monotonicMillis();
+        leadership.ticked(raft, now);
+        tick(ticker.fired());
+        stepIfAny(firstElection.next(raft));
+        // A wake-up sent to a previous incarnation is lost, but the intake still counts it as sent.
+        inFlight.reads.rearm();
+        proposer.resume();
+        rounds.tick(now, inFlight.pending::isWaiting);
+        drainReads();
+        StoreLag.Decision decision = pressure.leadership(raft, now);
+        leadership.storeJudged(decision);
+        if (decision instanceof StoreLag.Yield stuck) {
+            perform(raft.step(new Input.TransferLeadership(stuck.to())));
+        }
+        return settle();
+    }
+
+    private void tick(int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            perform(raft.step(Input.Tick.INSTANCE));
+        }
+    }
+
+    /** Requests that Raft could not take are tried again at every tick, and unanswered reads at every heartbeat. */
+    private int ticksUntilDue() {
+        if (proposer.needsTick() || rounds.isDropped()) {
+            return 1;
+        }
+        boolean isWatchful = rounds.size() > 0 || firstElection.isAwaitingPeers();
+        return Math.min(
+                raft.ticksUntilDue(), isWatchful ? env.settings().timing().heartbeatTicks() : Integer.MAX_VALUE);
+    }
+
+    // The write path
+
+    private Behavior<RaftCommand> onDrain() {
+        tick(ticker.passed());
+        proposer.onOffered();
+        return settle();
     }
 
     private Behavior<RaftCommand> onFromPeer(FromPeer batch) {
@@ -294,26 +405,15 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         return settle();
     }
 
-    private Behavior<RaftCommand> onSnapshotReceived(SnapshotReceived snapshot) {
-        keyspace.snapshotReceived(snapshot.index());
-        return this;
-    }
-
-    private Behavior<RaftCommand> onDrain() {
-        tick(ticker.passed());
-        proposer.onOffered();
-        return settle();
-    }
-
-    private Behavior<RaftCommand> onDrainReads() {
-        tick(ticker.passed());
-        inFlight.reads.rearm();
-        drainReads();
-        return settle();
-    }
-
-    private void drainReads() {
-        stepIfAny(reads.nextRound(raft));
+    private void writeJournal() {
+        if (writes.isDue()) {
+            WriteQueue.Write write = writes.begin();
+            env.meters().raft().journalEntries.add(write.entries());
+            env.meters().raft().diskTime.begin(env.clock().monotonicNanos());
+            journal.accept(write);
+        } else if (writes.isIdle()) {
+            barriers.written();
+        }
     }
 
     private Behavior<RaftCommand> onFromJournal(FromJournal message) {
@@ -326,39 +426,44 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         return settle();
     }
 
-    private void tick(int ticks) {
-        for (int i = 0; i < ticks; i++) {
-            perform(raft.step(Input.Tick.INSTANCE));
+    private void flush() {
+        if (outbox.flush() && !isNoticeTimerSet) {
+            isNoticeTimerSet = true;
+            timers.startSingleTimer(SendCommitNotices.INSTANCE, Outbox.COMMIT_NOTICE_DELAY);
         }
     }
 
-    /** Requests that Raft could not take are tried again at every tick, and unanswered reads at every heartbeat. */
-    private int ticksUntilDue() {
-        if (proposer.needsTick() || rounds.isDropped()) {
-            return 1;
-        }
-        boolean isWatchful = rounds.size() > 0 || firstElection.isAwaitingPeers();
-        return Math.min(
-                raft.ticksUntilDue(), isWatchful ? env.settings().timing().heartbeatTicks() : Integer.MAX_VALUE);
+    private Behavior<RaftCommand> onSendCommitNotices() {
+        isNoticeTimerSet = false;
+        outbox.sendCommitNotices();
+        return this;
     }
 
-    private Behavior<RaftCommand> onTick() {
-        long now = env.clock().monotonicMillis();
-        leadership.ticked(raft, now);
-        tick(ticker.fired());
-        stepIfAny(firstElection.next(raft));
-        // A wake-up sent to a previous incarnation is lost, but the intake still counts it as sent.
+    private Behavior<RaftCommand> onKeyspaceLoading() {
+        keyspace.disconnect();
+        return this;
+    }
+
+    // Reads
+
+    private Behavior<RaftCommand> onDrainReads() {
+        tick(ticker.passed());
         inFlight.reads.rearm();
-        proposer.resume();
-        rounds.tick(now, inFlight.pending::isWaiting);
         drainReads();
-        StoreLag.Decision decision = pressure.leadership(raft, now);
-        leadership.storeJudged(decision);
-        if (decision instanceof StoreLag.Yield stuck) {
-            perform(raft.step(new Input.TransferLeadership(stuck.to())));
-        }
         return settle();
     }
+
+    private void drainReads() {
+        stepIfAny(reads.nextRound(raft));
+    }
+
+    /** Requeues unconfirmed reads for the next incarnation. */
+    private Behavior<RaftCommand> returnReads() {
+        rounds.drain().forEach(inFlight.reads::putBack);
+        return this;
+    }
+
+    // The log's size
 
     private Behavior<RaftCommand> onApplied(Applied applied) {
         keyspace.batchApplied();
@@ -376,15 +481,28 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         return settle();
     }
 
-    private Behavior<RaftCommand> onKeyspaceLoading() {
-        keyspace.disconnect();
+    private void compactLog() {
+        senders.review();
+        trimmer.space(machineState.spaceLow(), raft);
+        trimmer.undeliverable(outbox.undeliverableExcept(replicas::contains));
+        trimmer.undeliverableToAny(outbox.undeliverable());
+        long neededAfter = senders.neededInMemoryAfter();
+        long upTo = trimmer.compactTo(raft, neededAfter);
+        if (upTo > 0) {
+            senders.dropping(upTo);
+            perform(raft.step(new Input.Compact(upTo)));
+        }
+        if (trimmer.needsStore(raft, neededAfter)) {
+            machineState.storeSoon();
+        }
+    }
+
+    private Behavior<RaftCommand> onSnapshotReceived(SnapshotReceived snapshot) {
+        keyspace.snapshotReceived(snapshot.index());
         return this;
     }
 
-    private Behavior<RaftCommand> onAskChange(AskChange ask) {
-        changes.ask(ask.from(), ask.asked(), raft);
-        return settle();
-    }
+    // Leadership
 
     private Behavior<RaftCommand> onMoveLeader(MoveLeader move) {
         tick(ticker.passed());
@@ -414,98 +532,5 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private Behavior<RaftCommand> onCampaign() {
         stepIfAny(FirstElection.campaign(raft));
         return settle();
-    }
-
-    private Behavior<RaftCommand> settleAfter(Runnable work) {
-        work.run();
-        return settle();
-    }
-
-    private void perform(Step step) {
-        outbox.addAll(step.messages());
-        outbox.addAll(writes.add(step));
-        keyspace.stepped();
-        for (Step.ReadReady ready : step.reads()) {
-            if (recovery.isAnsweredBy(ready)) {
-                perform(raft.step(new Input.Recovered(ready.index())));
-                view.publishBeforeApply(raft);
-                keyspace.readsConfirmed(); // it may have applied that index already
-            } else if (reads.confirm(ready, raft)) {
-                keyspace.readsConfirmed();
-            }
-        }
-        for (Step.Signal signal : step.signals()) {
-            SIGNALS.apply(this, signal);
-        }
-    }
-
-    /** Ends every turn: feeds the state machine, sends messages, publishes state and starts the journal write. */
-    private Behavior<RaftCommand> settle() {
-        stepIfAny(changes.isEmpty() ? null : changes.next(raft));
-        stepIfAny(transfers.isEmpty() ? null : transfers.next(raft.transferring(), raft::isLoading));
-        stepIfAny(barriers.next(raft));
-        stepIfAny(env.settings().timing().mayRunAhead() ? slowDisk.next(raft) : null);
-        stepIfAny(recovery.next(raft));
-        proposer.stepped();
-        compactLog();
-        view.publishBeforeApply(raft);
-        keyspace.sendEntries(); // first, because a client may be waiting
-        flush();
-        boolean hasLost = lost.putBackLost(raft);
-        if (view.publish(raft) || hasLost) {
-            proposer.resume();
-            drainReads();
-            flush();
-        }
-        raftState.publishLogBytes(raft.logBytes());
-        if (writes.isDue()) { // after the appends, which have the longer way
-            WriteQueue.Write write = writes.begin();
-            env.meters().raft().journalEntries.add(write.entries());
-            env.meters().raft().diskTime.begin(env.clock().monotonicNanos());
-            journal.tell(new JournalCommand.Persist(write.sequence(), write.events(), journalReplies));
-        } else if (writes.isIdle()) {
-            barriers.written();
-        }
-        if (!transfers.isEmpty()) {
-            transfers.leads(raft.leader());
-        }
-        ticker.wakeWithin(ticksUntilDue());
-        view.publishElectionTimer(raft, ticker);
-        return this;
-    }
-
-    private void flush() {
-        if (outbox.flush() && !isNoticeTimerSet) {
-            isNoticeTimerSet = true;
-            timers.startSingleTimer(SendCommitNotices.INSTANCE, Outbox.COMMIT_NOTICE_DELAY);
-        }
-    }
-
-    private Behavior<RaftCommand> onSendCommitNotices() {
-        isNoticeTimerSet = false;
-        outbox.sendCommitNotices();
-        return this;
-    }
-
-    private void stepIfAny(@Nullable Input input) {
-        if (input != null) {
-            perform(raft.step(input));
-        }
-    }
-
-    private void compactLog() {
-        senders.review();
-        trimmer.space(machineState.spaceLow(), raft);
-        trimmer.undeliverable(outbox.undeliverableExcept(replicas::contains));
-        trimmer.undeliverableToAny(outbox.undeliverable());
-        long neededAfter = senders.neededInMemoryAfter();
-        long upTo = trimmer.compactTo(raft, neededAfter);
-        if (upTo > 0) {
-            senders.dropping(upTo);
-            perform(raft.step(new Input.Compact(upTo)));
-        }
-        if (trimmer.needsStore(raft, neededAfter)) {
-            machineState.storeSoon();
-        }
     }
 }
