@@ -5,8 +5,9 @@
  *
  * <ul>
  *   <li>A write: {@code Proposer} proposes the queued requests as one batch, {@code WriteQueue} groups the
- *       events for the journal, {@code Outbox} sends the messages, and {@code KeyspaceLink} passes entries that are
- *       committed and durable to the state machine. {@code LostProposals} retries what a leader change lost.
+ *       events for the journal, {@code Outbox} sends the messages, and {@code KeyspaceLink} passes committed entries
+ *       to the state machine. They are durable here too, unless a slow disk makes the member run ahead of its journal
+ *       ({@code SlowDiskDetector}). {@code LostProposals} retries what a leader change lost.
  *   <li>A read: {@code ReadRounds} shares one ReadIndex round among all waiting reads.
  *   <li>Other actors know of the core only what {@code RaftViewPublisher} publishes at the end of a turn.
  *   <li>The log is never compacted past the store's durable index ({@code LogTrimmer}), and its memory is bounded

@@ -58,10 +58,10 @@ import org.slf4j.LoggerFactory;
  * The only writer of the state machine. Opens it, and gives its thread to {@link Applier}, {@link MachinePublisher},
  * {@link StoreWrites} and {@link StoreMaintenance}.
  *
- * <p>Clients get their response once the entry is applied in memory, because the journal already holds it; the store is
- * written asynchronously. After a restart the actor opens the store at its durable state and asks RaftMember for the
- * later entries. The old machine serves reads until the actor has reapplied what its previous incarnation had applied,
- * if the heap has room for both.
+ * <p>Clients get their response once the entry is applied in memory, because the journals of a majority hold it; the
+ * store is written asynchronously. After a restart the actor opens the store at its durable state and asks RaftMember
+ * for the later entries. The old machine serves reads until the actor has reapplied what its previous incarnation had
+ * applied, if the heap has room for both.
  */
 public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
     private static final Duration COMPARE_AGAIN = Duration.ofSeconds(1);
