@@ -62,6 +62,18 @@ public record HeapPlan(long heapBytes) {
     private static final int WARNING_PERCENT = 80;
     private static final int POOL_PERCENT = 75;
     private static final long ADVICE_STEP_BYTES = 64 * MIB;
+    private static final int ADVICE_PERCENT = 150;
+
+    /** Of the whole heap. It bounds responses while there are few data, and half of the working heap does later. */
+    private static final int RESPONSES_PERCENT = 40;
+
+    // The watchers' maximums are parts of the working heap. Each is far below the pool, which other calls need too.
+    private static final int WATCHES_PERCENT = 45;
+    private static final int EVENTS_PERCENT = 25;
+    private static final int WATCH_RESPONSES_PERCENT = 15;
+
+    /** It is above the maximum of watches, so that a little growth of the data ends none of them. */
+    private static final int TOLERATED_WATCHES_PERCENT = 50;
 
     /** The minimums are counted in these parts of the working heap that full data leave. They add up to a sixth. */
     private static final int MINIMUM_PARTS = 144;
@@ -157,16 +169,16 @@ public record HeapPlan(long heapBytes) {
             // They shrink faster than other queues, because the leader holds the writes of all members.
             case WRITES ->
                 Math.max(SizeLimits.ENTRY_BYTES_MIN, Math.round((double) queuesHeapBytes() / 2 * share * share));
-            case RESPONSES -> Math.min(percent(40, heapBytes), working / 2);
-            case WATCHES -> percent(45, working);
-            case EVENTS -> percent(25, working);
-            case WATCH_RESPONSES -> percent(15, working);
+            case RESPONSES -> Math.min(percent(RESPONSES_PERCENT, heapBytes), working / 2);
+            case WATCHES -> percent(WATCHES_PERCENT, working);
+            case EVENTS -> percent(EVENTS_PERCENT, working);
+            case WATCH_RESPONSES -> percent(WATCH_RESPONSES_PERCENT, working);
         };
     }
 
     /** When the data grow, open watches may exceed their maximum up to this before any is ended. */
     public long toleratedWatchBytes(long dataBytes) {
-        return percent(50, workingBytes(dataBytes));
+        return percent(TOLERATED_WATCHES_PERCENT, workingBytes(dataBytes));
     }
 
     /** When clients hold more than the whole pool, they are cut back to this, so that it does not recur at once. */
@@ -297,7 +309,7 @@ public record HeapPlan(long heapBytes) {
 
     /** A heap in which these data can grow by half before they reach the limit. */
     public static long advisedBytes(long dataBytes) {
-        long bytes = dataBytes * 150 / LIMIT_PERCENT + IDLE_BYTES + BUFFER_BYTES_MAX + FREE_BYTES_MIN;
+        long bytes = dataBytes * ADVICE_PERCENT / LIMIT_PERCENT + IDLE_BYTES + BUFFER_BYTES_MAX + FREE_BYTES_MIN;
         return (bytes / ADVICE_STEP_BYTES + 1) * ADVICE_STEP_BYTES;
     }
 

@@ -14,6 +14,9 @@ import dev.akkad.mvcc.Keyspace;
 
 /** Loads the leases and the index within a bound on their heap. If they do not fit, it estimates what they need. */
 public final class BoundedLoad {
+    /** A leased key is packed in the index, in the map from keys to leases, and among the keys of its lease. */
+    private static final int COPIES_OF_LEASED_KEY = 3;
+
     private final MachineStore store;
     private final long bytesMax;
     private long leaseBytes;
@@ -78,7 +81,7 @@ public final class BoundedLoad {
         int shared = PrefixCoded.sharedBytes(lastKey, kv.key());
         // A leaf of a few dozen keys holds the shared part twice.
         long packed = (long) IndexSize.PACKED_KEY_BYTES + kv.key().length() - shared + shared / 16;
-        keyBytes += kv.lease() == 0 ? packed : 3 * packed;
+        keyBytes += kv.lease() == 0 ? packed : COPIES_OF_LEASED_KEY * packed;
         keys++;
         lastKey = kv.key();
     }

@@ -22,8 +22,15 @@ public final class HeapAccount {
     /** What an expiry takes for a key, beyond what it frees: the tombstone's place in its table. */
     static final int EXPIRY_BYTES = 16;
 
-    /** A user, a role, or a grant of one to the other. Names count in addition, three times. */
+    /** A user, a role, or a grant of one to the other. Its names count in addition. */
     static final int ACCOUNT_BYTES = 400;
+
+    /** A name is on the heap in its object, and in both copies of its bucket. */
+    private static final long COPIES_OF_NAME = 3;
+
+    // An item in the list of a user or of a role takes less than an account, because it has no record of its own.
+    private static final long USER_ROLE_BYTES = ACCOUNT_BYTES / 8;
+    private static final long PERMISSION_BYTES = ACCOUNT_BYTES / 2;
 
     /** A permission in the merged rights, which are cached for each combination of roles. */
     private static final int RIGHT_BYTES = 80;
@@ -74,8 +81,8 @@ public final class HeapAccount {
         long bytes = 0;
         for (User user : accounts.users()) {
             bytes += ACCOUNT_BYTES
-                    + 3L * user.encode().length()
-                    + ACCOUNT_BYTES / 8L * user.roles().size();
+                    + COPIES_OF_NAME * user.encode().length()
+                    + USER_ROLE_BYTES * user.roles().size();
         }
         for (List<String> roles :
                 accounts.users().stream().map(User::roles).distinct().toList()) {
@@ -88,8 +95,8 @@ public final class HeapAccount {
         }
         for (Role role : accounts.roles()) {
             bytes += ACCOUNT_BYTES
-                    + 3L * role.encode().length()
-                    + ACCOUNT_BYTES / 2L * role.permissions().size();
+                    + COPIES_OF_NAME * role.encode().length()
+                    + PERMISSION_BYTES * role.permissions().size();
         }
         return bytes;
     }
