@@ -8,6 +8,8 @@ import java.util.List;
  * What one member says about itself at one moment. Below 4 KiB, whatever the member holds. New fields should
  * be numbers or booleans, which older releases skip without loading Jackson.
  *
+ * <p>Whoever constructs a report names each argument in a comment, which ErrorProne compares with the component's name.
+ *
  * @param role a {@code RoleName} in lower case, {@code learner}, or {@code starting} until its state is whole
  * @param leader 0 = none known
  * @param durable the last index that its journal has synced

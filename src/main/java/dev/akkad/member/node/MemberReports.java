@@ -6,7 +6,6 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.autopilot.Admissions;
 import dev.akkad.member.codec.MemberReport;
-import dev.akkad.member.codec.ReportFields;
 import dev.akkad.member.meter.AutopilotLog;
 import dev.akkad.member.meter.Elections;
 import dev.akkad.member.meter.MemberMeters;
@@ -151,89 +150,79 @@ public final class MemberReports {
     }
 
     public MemberReport own() {
-        Summary summary = summary();
-        MemberEnvironment env = member.env();
+        long now = member.env().clock().monotonicNanos();
+        return report(member.env(), now, load(now), summary(), progress.sample());
+    }
+
+    private MemberReport report(
+            MemberEnvironment env, long now, Load load, Summary summary, ProgressTracker.Waits waits) {
+        MemberMeters meters = env.meters();
         MachineState machine = member.machineState();
         RaftView view = member.raftState().view();
         LogTail tail = member.raftState().tail();
         CheckpointStore store = machine.store();
-        long now = env.clock().monotonicNanos();
         Machine loaded = machine.machine();
-        ProgressTracker.Waits waits = progress.sample();
-        Load load = load(now);
         long nowMillis = env.clock().monotonicMillis();
-        List<Elections.Election> elections = env.meters().raft().elections.recent(nowMillis);
+        List<Elections.Election> elections = meters.raft().elections.recent(nowMillis);
         Elections.Election last = elections.isEmpty() ? null : elections.get(elections.size() - 1);
-        AutopilotLog.Wait wait =
-                env.meters().autopilot().longestWait(env.clock().wallMillis());
-        return ofClients(load)
-                .set("role", summary.role())
-                .set("term", view.term())
-                .set("leader", summary.leader())
-                .set("committed", view.committed())
-                .set("applied", machine.appliedIndex())
-                .set("durable", tail.durable())
-                .set("lastIndex", tail.lastIndex())
-                .set("lastTerms", tail.lastTerms())
-                .set("revision", member.opening().isOpen() ? machine.revision() : 0)
-                .set("sizeBytes", store == null ? 0 : store.sizeBytes())
-                .set("quotaBytes", env.settings().limits().quotaBytes())
-                .set("diskFull", summary.diskFull())
-                .set(
-                        "syncMicros",
-                        TimeUnit.NANOSECONDS.toMicros(
-                                env.meters().raft().recentSyncs.percentile99(now)))
-                .set("heard", summary.heard())
-                .set("stalls", cut(env.meters().pauses().during(now, STALLS_NANOS)))
-                .set("pageUrl", summary.pageUrl())
-                .set("version", Build.VERSION)
-                .set("priority", env.settings().autopilot().leaderPriority())
-                .set(
-                        "replica",
-                        view.learner() && env.settings().reconfiguration().replica())
-                .set("lag", Math.max(0, progress.committed() - machine.appliedIndex()))
-                .set("uptimeMillis", Math.max(1, env.clock().monotonicMillis() - startedMillis))
-                .set("keys", env.meters().keys().live())
-                .set("liveBytes", loaded == null ? 0 : loaded.liveBytes())
-                .set("inUseBytes", store == null ? 0 : store.sizeInUseBytes())
-                .set("stuckMillis", waits.stuckMillis())
-                .set("storeStuckMillis", waits.storeStuckMillis())
-                .set("leaderlessMillis", leaderlessMillis())
-                .set("slowWatchersMillis", waits.slowWatchersMillis())
-                .set("elections", elections.size())
-                .set("clientCertificateExpiry", expiryIfDue(PortMeters.Port.CLIENT))
-                .set("peerCertificateExpiry", expiryIfDue(PortMeters.Port.PEER))
-                .set("lastElectionTerm", last == null ? 0 : last.term())
-                .set("lastElectionAgeMillis", last == null ? 0 : nowMillis - last.atMillis())
-                .set("filesAside", env.meters().autopilot().hasFilesAside())
-                .set("lacksJoinCredentials", admissions.lacksCredentials())
-                .set("autopilotWaitMillis", wait.millis())
-                .set("autopilotWait", cut(wait.reason()))
-                .set("failedGuards", summary.failedGuards())
-                .set("roomBytes", roomBytes())
-                .set("heapBytes", env.heap().plan().heapBytes())
-                .set("heapDataBytes", env.heap().dataBytes())
-                .set("enforcesHeap", loaded != null && heapRoom.isEnforced(loaded))
-                .set(
-                        "fullBudget",
-                        cut(summary.fullBudget().map(env.heap()::describe).orElse("")))
-                .toReport();
-    }
-
-    private ReportFields ofClients(Load load) {
-        return new ReportFields()
-                .set("mailbox", load.mailbox())
-                .set("readsPerSecond", load.perSecond(Totals::reads))
-                .set("callsPerSecond", load.perSecond(totals -> totals.calls().ended()))
-                .set("errorsPerSecond", load.perSecond(totals -> totals.calls().failed()))
-                .set("latencyMicros", load.latencyMicros())
-                .set("medianMicros", load.percentileMicros(50))
-                .set("p99Micros", load.percentileMicros(99))
-                .set("watchers", member.env().meters().watches().watchers.sum())
-                .set(
-                        "slowWatchers",
-                        member.env().meters().watches().slowWatchers.sum())
-                .set("loginWaitMillis", loginWait.getAsLong());
+        AutopilotLog.Wait wait = meters.autopilot().longestWait(env.clock().wallMillis());
+        return new MemberReport(
+                /* role= */ summary.role(),
+                /* term= */ view.term(),
+                /* leader= */ summary.leader(),
+                /* committed= */ view.committed(),
+                /* applied= */ machine.appliedIndex(),
+                /* durable= */ tail.durable(),
+                /* lastIndex= */ tail.lastIndex(),
+                /* lastTerms= */ tail.lastTerms(),
+                /* revision= */ member.opening().isOpen() ? machine.revision() : 0,
+                /* sizeBytes= */ store == null ? 0 : store.sizeBytes(),
+                /* quotaBytes= */ env.settings().limits().quotaBytes(),
+                /* diskFull= */ summary.diskFull(),
+                /* syncMicros= */ TimeUnit.NANOSECONDS.toMicros(
+                        meters.raft().recentSyncs.percentile99(now)),
+                /* mailbox= */ load.mailbox(),
+                /* slowWatchers= */ meters.watches().slowWatchers.sum(),
+                /* heard= */ summary.heard(),
+                /* stalls= */ cut(meters.pauses().during(now, STALLS_NANOS)),
+                /* pageUrl= */ summary.pageUrl(),
+                /* version= */ Build.VERSION,
+                /* priority= */ env.settings().autopilot().leaderPriority(),
+                /* replica= */ view.learner()
+                        && env.settings().reconfiguration().replica(),
+                /* lag= */ Math.max(0, progress.committed() - machine.appliedIndex()),
+                /* readsPerSecond= */ load.perSecond(Totals::reads),
+                /* watchers= */ meters.watches().watchers.sum(),
+                /* uptimeMillis= */ Math.max(1, env.clock().monotonicMillis() - startedMillis),
+                /* callsPerSecond= */ load.perSecond(totals -> totals.calls().ended()),
+                /* errorsPerSecond= */ load.perSecond(totals -> totals.calls().failed()),
+                /* latencyMicros= */ load.latencyMicros(),
+                /* keys= */ meters.keys().live(),
+                /* liveBytes= */ loaded == null ? 0 : loaded.liveBytes(),
+                /* inUseBytes= */ store == null ? 0 : store.sizeInUseBytes(),
+                /* stuckMillis= */ waits.stuckMillis(),
+                /* storeStuckMillis= */ waits.storeStuckMillis(),
+                /* leaderlessMillis= */ leaderlessMillis(),
+                /* slowWatchersMillis= */ waits.slowWatchersMillis(),
+                /* elections= */ elections.size(),
+                /* clientCertificateExpiry= */ expiryIfDue(PortMeters.Port.CLIENT),
+                /* peerCertificateExpiry= */ expiryIfDue(PortMeters.Port.PEER),
+                /* lastElectionTerm= */ last == null ? 0 : last.term(),
+                /* lastElectionAgeMillis= */ last == null ? 0 : nowMillis - last.atMillis(),
+                /* filesAside= */ meters.autopilot().hasFilesAside(),
+                /* lacksJoinCredentials= */ admissions.lacksCredentials(),
+                /* autopilotWaitMillis= */ wait.millis(),
+                /* autopilotWait= */ cut(wait.reason()),
+                /* failedGuards= */ summary.failedGuards(),
+                /* roomBytes= */ roomBytes(),
+                /* medianMicros= */ load.percentileMicros(50),
+                /* p99Micros= */ load.percentileMicros(99),
+                /* heapBytes= */ env.heap().plan().heapBytes(),
+                /* heapDataBytes= */ env.heap().dataBytes(),
+                /* enforcesHeap= */ loaded != null && heapRoom.isEnforced(loaded),
+                /* loginWaitMillis= */ loginWait.getAsLong(),
+                /* fullBudget= */ cut(
+                        summary.fullBudget().map(env.heap()::describe).orElse("")));
     }
 
     private long expiryIfDue(PortMeters.Port port) {

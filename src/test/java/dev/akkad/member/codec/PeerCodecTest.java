@@ -293,6 +293,13 @@ class PeerCodecTest {
     }
 
     @Test
+    void aFullReportHasItsGoldenBytesWithoutJackson() {
+        MemberReport full = report("v", 13, true, 14, 15, 16, 1);
+
+        assertThat(PeerCodec.encodeReport(full)).isEqualTo(bytes(GOLDEN.get(new PeerMessage.ReportResponse(full))));
+    }
+
+    @Test
     void reportsOfOlderAndNewerReleasesAreReadByBothDecoders() throws Exception {
         PeerMessage expected = new PeerMessage.ReportResponse(report("", 0, false, 0, 0, 0, 0));
         String ofSecondRelease = "6000f4" + "00".repeat(19) + "f4f40060" + "00000000" + "0000f400";

@@ -14,7 +14,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.codec.SampleReports;
+import dev.akkad.member.codec.SampleReport;
 import dev.akkad.member.meter.ActorMeters;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.protocol.CheckCommand;
@@ -37,7 +37,6 @@ import dev.akkad.store.memory.DiskListener;
 import dev.akkad.wire.EntryCodec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A keyspace whose hash reader and store writer work only when the test lets them. */
@@ -196,7 +195,7 @@ final class StoreMaintenanceTest {
         long now = clock.monotonicMillis();
         member.peerState().protocols.told(2, Protocol.CURRENT.number());
         member.peerState().connections.heard(2, now);
-        member.peerState().reports.told(2, SampleReports.of(Map.of("heapBytes", small.heapBytes())), now);
+        member.peerState().reports.told(2, SampleReport.of(report -> report.heapBytes = small.heapBytes()), now);
         keyspace.run(StoreMaintenance.CompactSome.INSTANCE);
         assertThat(pin.isHeld()).isFalse();
     }

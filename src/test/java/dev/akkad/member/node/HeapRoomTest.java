@@ -13,11 +13,10 @@ import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.codec.SampleReports;
+import dev.akkad.member.codec.SampleReport;
 import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.time.Clock;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -56,17 +55,21 @@ final class HeapRoomTest {
                 .mapToObj(
                         id -> new MemberRecord(id, "m" + id, List.of("http://m" + id), List.of(), isLearner && id == 2))
                 .toList());
-        report(Map.of("heapBytes", SMALL.heapBytes()));
+        reportSmallHeap(0, /* stuckMillis= */ 0);
         for (int i = 0; kit.machine.heap().bytes() < dataBytes; i++) {
             kit.done(MachineKit.put("%06d".formatted(i) + "x".repeat(100), ""));
         }
     }
 
-    private void report(Map<String, Object> fields) {
+    private void reportSmallHeap(long dataBytes, long stuckMillis) {
+        SampleReport report = new SampleReport();
+        report.heapBytes = SMALL.heapBytes();
+        report.heapDataBytes = dataBytes;
+        report.stuckMillis = stuckMillis;
         nowMillis += 1000;
         member.peerState().protocols.told(2, Protocol.CURRENT.number());
         member.peerState().connections.heard(2, nowMillis);
-        member.peerState().reports.told(2, SampleReports.of(fields), nowMillis);
+        member.peerState().reports.told(2, report.toReport(), nowMillis);
     }
 
     /** Applies the request unless it is refused. */
@@ -114,10 +117,10 @@ final class HeapRoomTest {
     @Test
     void aPeersOwnAccountCountsUnlessItIsStuck() {
         found(false, 0);
-        report(Map.of("heapBytes", SMALL.heapBytes(), "heapDataBytes", SMALL.limitBytes()));
+        reportSmallHeap(SMALL.limitBytes(), /* stuckMillis= */ 0);
         assertThat(submit(PUT)).isEqualTo(EtcdError.NO_SPACE);
 
-        report(Map.of("heapBytes", SMALL.heapBytes(), "heapDataBytes", SMALL.limitBytes(), "stuckMillis", 60_000));
+        reportSmallHeap(SMALL.limitBytes(), /* stuckMillis= */ 60_000);
         assertThat(submit(PUT)).isNull();
     }
 

@@ -2,10 +2,9 @@ package dev.akkad.member.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.member.codec.SampleReports;
+import dev.akkad.member.codec.SampleReport;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What member 2 says about member 3. */
@@ -13,7 +12,7 @@ final class PeerReportsTest {
     private final PeerReports reports = new PeerReports();
 
     private void hears(long nowMillis, Long... heard) {
-        reports.told(2, SampleReports.of(Map.of("heard", List.of(heard))), nowMillis);
+        reports.told(2, SampleReport.of(report -> report.heard = List.of(heard)), nowMillis);
     }
 
     private boolean wasReached(long nowMillis) {

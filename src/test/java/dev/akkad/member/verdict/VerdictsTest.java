@@ -8,13 +8,11 @@ import dev.akkad.machine.request.LastBackup;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyState;
-import dev.akkad.member.codec.SampleReports;
+import dev.akkad.member.codec.SampleReport;
 import dev.akkad.member.state.PeerReports;
 import dev.akkad.member.verdict.Finding.Kind;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -38,9 +36,8 @@ final class VerdictsTest {
     private final SortedMap<Long, Long> otherHistories = new TreeMap<>();
     private long compactRevision;
 
-    private static final class Seen {
+    private static final class Seen extends SampleReport {
         final long id;
-        final Map<String, Object> report = new HashMap<>();
         boolean isVoter = true;
         long heardAt = NOW;
         long reportAge;
@@ -48,13 +45,15 @@ final class VerdictsTest {
 
         Seen(long id) {
             this.id = id;
-            List.of("durable", "committed", "applied", "lastIndex", "revision").forEach(index -> set(index, 10));
-            set("leader", 2).set("uptimeMillis", 1).set("quotaBytes", 1000).set("heard", List.of(1L, 2L, 3L));
-        }
-
-        Seen set(String field, Object value) {
-            report.put(field, value);
-            return this;
+            durable = 10;
+            committed = 10;
+            applied = 10;
+            lastIndex = 10;
+            revision = 10;
+            leader = 2;
+            uptimeMillis = 1;
+            quotaBytes = 1000;
+            heard = List.of(1L, 2L, 3L);
         }
 
         MemberView memberView() {
@@ -68,7 +67,7 @@ final class VerdictsTest {
                     heardAt,
                     false,
                     1,
-                    SampleReports.of(report),
+                    toReport(),
                     reportAge,
                     isHeard && reportAge <= PeerReports.CURRENT_MILLIS,
                     behind,
@@ -120,16 +119,17 @@ final class VerdictsTest {
     @Test
     void allThatHoldsIsListedWithTheWorstFirst() {
         says(Kind.HEALTHY, "3 of 3 voting members; tolerates 1 failure.", "m2 is the leader");
-        m2.set("slowWatchers", 1).set("slowWatchersMillis", 6000);
+        m2.slowWatchers = 1;
+        m2.slowWatchersMillis = 6000;
         says(Kind.SLOW_WATCHER, "1 watcher is behind on m2");
-        m2.set("sizeBytes", 900);
+        m2.sizeBytes = 900;
         assertThat(commands()).containsExactly("here akkadctl defrag --cluster");
-        m2.set("inUseBytes", 900);
+        m2.inUseBytes = 900;
         says(Kind.NEAR_QUOTA, "compaction 10");
-        m2.set("syncMicros", 250_000);
+        m2.syncMicros = 250_000;
         says(Kind.SLOW_DISK, "m2 took up to 250 ms");
         assertThat(commands()).containsExactly("http://m2 akkadctl move-leader 1");
-        m2.set("elections", 3);
+        m2.elections = 3;
         elections.add(new ClusterView.Election(NOW - 5000, 2, "a pause"));
         says(Kind.RESTLESS, "3 times", "on m1: a pause");
         m1.behind = 5000;
@@ -145,11 +145,13 @@ final class VerdictsTest {
                         Kind.SLOW_DISK,
                         Kind.NEAR_QUOTA,
                         Kind.SLOW_WATCHER);
-        m2.set("stuckMillis", 4000).set("durable", 9);
+        m2.stuckMillis = 4000;
+        m2.durable = 9;
         says(Kind.STUCK, "The disk of m2");
         alarms.add(new Response.AlarmMember(3, Request.AlarmType.NOSPACE));
         says(Kind.NO_SPACE, "m3 raised", "alarm disarm");
-        m1.set("leader", 0).set("leaderlessMillis", 2000);
+        m1.leader = 0;
+        m1.leaderlessMillis = 2000;
         says(Kind.NO_LEADER, "2 of the 3", "Others follow m2");
         m2.heardAt = NOW - 42_500;
         says(Kind.NO_MAJORITY, "m1 hears nobody", "look at the network of m1");
@@ -177,7 +179,7 @@ final class VerdictsTest {
 
     @Test
     void aVerdictOnAPeerHoldsBetweenItsReports() {
-        m2.set("syncMicros", 250_000);
+        m2.syncMicros = 250_000;
         m2.reportAge = 16_000;
         says(Kind.SLOW_DISK, "m2 took");
         m2.reportAge = 30_000;
@@ -186,13 +188,14 @@ final class VerdictsTest {
 
     @Test
     void anOlderReleaseIsNotCalledHealthy() {
-        m3.set("uptimeMillis", 0);
+        m3.uptimeMillis = 0;
         says(Kind.NOT_JUDGED, "m3 runs an older release", "Finish the upgrade");
     }
 
     @Test
     void anElectionWithinItsTimeOutIsNoTrouble() {
-        m1.set("leader", 0).set("leaderlessMillis", 500);
+        m1.leader = 0;
+        m1.leaderlessMillis = 500;
         says(Kind.HEALTHY, "being elected");
     }
 
@@ -207,25 +210,29 @@ final class VerdictsTest {
     @Test
     void aMemberThatStillJoinsIsNotHealthy() {
         hasAutopilot = true;
-        m3.set("role", "learner");
+        m3.role = "learner";
         says(Kind.NOT_SERVING, "m3 takes no writes", "until autopilot promotes it");
-        m3.set("replica", true);
+        m3.replica = true;
         says(Kind.HEALTHY, "m2 is the leader");
     }
 
     @Test
     void writesThatHangAreTracedToTheStepThatStands() {
-        m2.set("stuckMillis", 4000).set("applied", 9);
+        m2.stuckMillis = 4000;
+        m2.applied = 9;
         says(Kind.STUCK, "m2 does not apply");
-        m2.set("committed", 9);
+        m2.committed = 9;
         says(Kind.STUCK, "Too few members confirm");
-        m1.set("stuckMillis", 4000);
+        m1.stuckMillis = 4000;
         says(Kind.STUCK, "m1 takes no new entries");
     }
 
     @Test
     void nobodyIsToBeRestartedForARequestThatAllAreApplying() {
-        List.of(m1, m2, m3).forEach(member -> member.set("stuckMillis", 4000).set("applied", 9));
+        for (Seen member : List.of(m1, m2, m3)) {
+            member.stuckMillis = 4000;
+            member.applied = 9;
+        }
 
         Finding finding = says(Kind.STUCK, "All voters are still applying", "A restart would only begin it again");
 
@@ -241,38 +248,46 @@ final class VerdictsTest {
     @Test
     void aLearnerThatKnowsNoVoterYetIsJudgedToo() {
         List.of(m1, m2, m3).forEach(member -> member.isVoter = false);
-        m1.set("leader", 0).set("leaderlessMillis", 2000);
+        m1.leader = 0;
+        m1.leaderlessMillis = 2000;
         says(Kind.NO_LEADER, "knows no leader");
     }
 
     @Test
     void adviceOnSpaceFollowsWhatTakesIt() {
         alarms.add(new Response.AlarmMember(1, Request.AlarmType.NOSPACE));
-        m1.set("sizeBytes", 1000).set("inUseBytes", 1000).set("liveBytes", 950);
+        m1.sizeBytes = 1000;
+        m1.inUseBytes = 1000;
+        m1.liveBytes = 950;
         says(Kind.NO_SPACE, "Delete keys", "--quota-backend-bytes");
         assertThat(commands()).isEmpty();
 
-        m1.set("liveBytes", 810);
+        m1.liveBytes = 810;
         says(Kind.NO_SPACE, "delete keys", "compaction 10", "alarm disarm");
 
-        m1.set("liveBytes", 50);
+        m1.liveBytes = 50;
         says(Kind.NO_SPACE, "History: 950 bytes (95 %)", "--auto-compaction-retention");
         assertThat(commands())
                 .containsExactly(
                         "here akkadctl compaction 10", "here akkadctl defrag --cluster", "here akkadctl alarm disarm");
 
         compactRevision = 10;
-        m1.set("inUseBytes", 50).isVoter = false;
+        m1.inUseBytes = 50;
+        m1.isVoter = false;
         assertThat(commands())
                 .containsExactly("http://m2,http://m3 akkadctl defrag", "http://m2,http://m3 akkadctl alarm disarm");
 
-        m1.set("sizeBytes", 50).isVoter = true;
+        m1.sizeBytes = 50;
+        m1.isVoter = true;
         assertThat(commands()).containsExactly("here akkadctl alarm disarm");
     }
 
     @Test
     void adviceOnSpaceEndsNoCorruptionAlarmAndCompactsForNoReplica() {
-        m3.set("replica", true).set("sizeBytes", 900).set("inUseBytes", 900).isVoter = false;
+        m3.replica = true;
+        m3.sizeBytes = 900;
+        m3.inUseBytes = 900;
+        m3.isVoter = false;
         says(Kind.NEAR_QUOTA, "Give m3 the voters' --quota-backend-bytes");
         assertThat(commands()).isEmpty();
 
@@ -299,9 +314,10 @@ final class VerdictsTest {
 
     @Test
     void aCertificateIsAnnouncedAndLaterExplainsASilence() {
-        m3.set("peerCertificateExpiry", NOW + TimeUnit.DAYS.toMillis(9));
+        m3.peerCertificateExpiry = NOW + TimeUnit.DAYS.toMillis(9);
         says(Kind.CERTIFICATE_EXPIRING, "peer port of m3 expires in 9 days");
-        m3.set("peerCertificateExpiry", NOW - 9000).heardAt = NOW - 5000;
+        m3.peerCertificateExpiry = NOW - 9000;
+        m3.heardAt = NOW - 5000;
         says(Kind.CERTIFICATE_EXPIRED, "expired 9 s ago");
         m3.isVoter = false;
         says(Kind.LEARNER_GONE, "m3");
@@ -338,14 +354,14 @@ final class VerdictsTest {
     void whatHoldsUpAutopilotIsAFinding() {
         isPaused = true;
         says(Kind.AUTOPILOT_PAUSED, "autopilot resume");
-        m3.set("lacksJoinCredentials", true);
+        m3.lacksJoinCredentials = true;
         says(Kind.NO_JOIN_CREDENTIALS, "m3", "--autopilot-secret-file", "--peer-client-cert-auth");
-        m2.set("filesAside", true);
+        m2.filesAside = true;
         says(Kind.FILES_ASIDE, "m2 holds member.damaged");
-        m2.set("autopilotWait", "m4 asks to join: no room");
-        m2.set("autopilotWaitMillis", 20_000);
+        m2.autopilotWait = "m4 asks to join: no room";
+        m2.autopilotWaitMillis = 20_000;
         says(Kind.FILES_ASIDE, "cannot rebuild it again");
-        m2.set("autopilotWaitMillis", 30_000);
+        m2.autopilotWaitMillis = 30_000;
         says(Kind.AUTOPILOT_WAITS, "On m2: m4 asks to join: no room.");
         otherHistories.put(3L, 0xb2L);
         says(Kind.OTHER_HISTORY, "m1 has history a1", "m3 has history b2");
@@ -353,66 +369,75 @@ final class VerdictsTest {
 
     @Test
     void aFullDiskIsFreedByWhatTakesItsSpace() {
-        m1.set("diskFull", true).set("quotaBytes", 1 << 30).set("sizeBytes", 1000);
+        m1.diskFull = true;
+        m1.quotaBytes = 1 << 30;
+        m1.sizeBytes = 1000;
         assertThat(commands()).as("another program").isEmpty();
 
-        m1.set("sizeBytes", 90 << 20).set("inUseBytes", 90 << 20).set("liveBytes", 90 << 20);
+        m1.sizeBytes = 90 << 20;
+        m1.inUseBytes = 90 << 20;
+        m1.liveBytes = 90 << 20;
         says(Kind.NO_SPACE, "Or delete keys");
 
-        m1.set("liveBytes", 0);
+        m1.liveBytes = 0;
         assertThat(commands()).containsExactly("here akkadctl compaction 10", "here akkadctl defrag --cluster");
     }
 
     @Test
     void aMemberThatRefusesForTheSakeOfASmallerHeapIsNamed() {
         long limit = new HeapPlan(64 << 20).limitBytes();
-        m1.set("enforcesHeap", true).set("heapBytes", 256 << 20).set("heapDataBytes", limit / 2);
-        m2.set("heapBytes", 64 << 20).set("heapDataBytes", limit / 10);
+        m1.enforcesHeap = true;
+        m1.heapBytes = 256 << 20;
+        m1.heapDataBytes = limit / 2;
+        m2.heapBytes = 64 << 20;
+        m2.heapDataBytes = limit / 10;
         says(Kind.HEALTHY, "3 of 3");
 
-        m1.set("heapDataBytes", limit);
+        m1.heapDataBytes = limit;
         says(Kind.HEAP_FULL, "m1 refuses puts", "heap of m2", "Restart m2 with -Xmx");
 
-        m2.set("heapDataBytes", limit);
+        m2.heapDataBytes = limit;
         assertThat(findings()).containsExactly(says(Kind.HEAP_FULL, "The heap of m2 is full"));
 
-        m2.set("heapDataBytes", limit / 10).isVoter = false;
+        m2.heapDataBytes = limit / 10;
+        m2.isVoter = false;
         says(Kind.HEALTHY, "m2 is the leader");
     }
 
     @Test
     void aFillingHeapNamesTheOptionThatWouldDo() {
         long limit = new HeapPlan(256 << 20).limitBytes();
-        m1.set("enforcesHeap", true);
-        m2.set("heapBytes", 256 << 20).set("heapDataBytes", limit / 4 * 3);
+        m1.enforcesHeap = true;
+        m2.heapBytes = 256 << 20;
+        m2.heapDataBytes = limit / 4 * 3;
         says(Kind.HEALTHY, "3 of 3");
-        m2.set("heapDataBytes", limit / 10 * 9);
+        m2.heapDataBytes = limit / 10 * 9;
         says(Kind.HEAP_NEARLY_FULL, "The heap of m2", "Puts will be refused", "Restart m2 with -Xmx384m");
-        m2.set("heapDataBytes", limit - 1000);
+        m2.heapDataBytes = limit - 1000;
         assertThat(commands()).isEmpty();
-        m1.set("inUseBytes", limit);
+        m1.inUseBytes = limit;
         says(Kind.HEAP_FULL, "Puts are refused", "compaction 10");
         compactRevision = 10;
         says(Kind.HEAP_FULL, "put any small key, and ask again");
 
-        m1.set("enforcesHeap", false);
+        m1.enforcesHeap = false;
         says(Kind.HEAP_NEARLY_FULL, "No write is refused");
-        m1.set("enforcesHeap", true);
+        m1.enforcesHeap = true;
         m2.isVoter = false;
         says(Kind.HEAP_NEARLY_FULL, "No write is refused");
     }
 
     @Test
     void loginsThatWaitAreNamed() {
-        m2.set("loginWaitMillis", 4000);
+        m2.loginWaitMillis = 4000;
         says(Kind.HEALTHY, "3 of 3");
-        m2.set("loginWaitMillis", 7000);
+        m2.loginWaitMillis = 7000;
         says(Kind.LOGINS_WAIT, "The oldest at m2 has waited 7 s");
     }
 
     @Test
     void aFullBudgetIsNamedWithItsHolder() {
-        m2.set("fullBudget", "watches take 20 MiB of 20 MiB. The client 10.0.0.7 holds the most");
+        m2.fullBudget = "watches take 20 MiB of 20 MiB. The client 10.0.0.7 holds the most";
 
         says(Kind.BUDGET_FULL, "the heap of m2", "On m2, watches take 20 MiB", "10.0.0.7");
     }
