@@ -1,5 +1,6 @@
 package dev.akkad.member;
 
+import dev.akkad.member.settings.MemberIds;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import dev.akkad.base.Bytes;
@@ -61,7 +62,7 @@ public final class MemberContexts {
         return settings(memberId, List.of(), autoCompaction, reconfiguration, MemberSettings.Maintenance.DEFAULT);
     }
 
-    private static MemberSettings settings(
+    static MemberSettings settings(
             long memberId,
             List<MemberInfo> founders,
             AutoCompaction autoCompaction,
@@ -70,7 +71,7 @@ public final class MemberContexts {
         return new MemberSettings(
                 "m",
                 Path.of("unused"),
-                1,
+                founders.size() == 1 ? MemberIds.cluster(List.of(founders.get(0).id())) : 1,
                 memberId,
                 founders,
                 List.of(),
@@ -135,7 +136,7 @@ public final class MemberContexts {
                 STANDING);
     }
 
-    private static MemberContext of(MemberSettings settings, List<PeerMessage> sent, Clock clock) {
+    static MemberContext of(MemberSettings settings, List<PeerMessage> sent, Clock clock) {
         AtomicLong ids = new AtomicLong();
         MemberContext made =
                 MemberContext.create(settings, () -> false, clock, ids::incrementAndGet, new SplittableRandom(1));
