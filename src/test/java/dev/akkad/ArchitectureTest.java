@@ -117,6 +117,13 @@ final class ArchitectureTest {
             .because("the core must run anywhere, the simulation above all");
 
     @ArchTest
+    static final ArchRule THE_RULES_OF_BELONGING_HAVE_NO_EFFECTS = noClasses()
+            .that(resideInAnyPackage(tree("member.belonging")))
+            .should()
+            .dependOnClassesThat(resideInAnyPackage("akka..", "org.slf4j..", "java.io..", tree("member.meter")))
+            .because("their callers send, record and log");
+
+    @ArchTest
     static final ArchRule AKKA_STAYS_WITH_THE_ACTORS = only(
             List.of("member", "sim", "lab", "server", "engine"),
             "Apache Pekko is the way out if Akka closes",

@@ -65,6 +65,11 @@ public record Lineage(
         return new Lineage(id, Kind.UNKNOWN, snapshot, 0, 0, 0, 0, 0, null);
     }
 
+    /** As much as a message that names a history says of it. */
+    public static Lineage ofId(long id) {
+        return id == 0 ? UNKNOWN : of(id, 0);
+    }
+
     /** @param revision the snapshot's, before any bump */
     public static Lineage restored(long snapshot, long revision, Lineage parent) {
         return new Lineage(0, Kind.RESTORED, snapshot, revision, 0, 0, 0, 0, parent.asAncestor(ANCESTORS_MAX));
@@ -130,13 +135,22 @@ public record Lineage(
                 : Optional.of(this).filter(own -> kind == Kind.PROMOTED);
     }
 
+    public boolean hasId() {
+        return id != 0;
+    }
+
+    /** Whether it is known what its log began with, be it a snapshot or nothing. */
+    public boolean knowsSnapshot() {
+        return snapshot != 0;
+    }
+
     public boolean isFromSnapshot() {
-        return snapshot != 0 && snapshot != NO_SNAPSHOT;
+        return knowsSnapshot() && snapshot != NO_SNAPSHOT;
     }
 
     /** Whether both know what their logs began with, and that differs. */
     public boolean hasOtherSnapshotThan(Lineage other) {
-        return snapshot != 0 && other.snapshot != 0 && snapshot != other.snapshot;
+        return knowsSnapshot() && other.knowsSnapshot() && snapshot != other.snapshot;
     }
 
     /** For an operator. */

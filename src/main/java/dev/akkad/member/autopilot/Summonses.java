@@ -1,17 +1,17 @@
 package dev.akkad.member.autopilot;
 
 import dev.akkad.lineage.Lineage;
-import dev.akkad.lineage.Position;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.join.JoinRequest;
+import dev.akkad.member.belonging.FounderRules;
+import dev.akkad.member.belonging.FounderRules.Answer;
+import dev.akkad.member.belonging.JoinRequest;
+import dev.akkad.member.belonging.Summons;
 import dev.akkad.member.join.JoinTransport;
-import dev.akkad.member.join.Summons;
 import dev.akkad.member.settings.MemberIds;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.PeerHistories;
 import dev.akkad.store.directory.Supersession;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,14 +24,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends and judges each {@link Summons}. The flags of a cluster's first member may name only itself, so without its
- * data it founds that cluster again, and asks nobody. Thread-safe.
- */
+/** Sends and obeys each {@link Summons}, as {@link FounderRules} decide. Thread-safe. */
 public final class Summonses {
-    /** What a lone founder has taken by then is set aside without asking an operator. */
-    private static final long YOUNG_MILLIS = Duration.ofMinutes(5).toMillis();
-
     private final RuleContext context;
     private final MemberSettings settings;
     private final PeerHistories histories;
@@ -60,37 +54,36 @@ public final class Summonses {
         host.set(stop);
     }
 
-    /** Whether it was founded empty, and has never had another member. */
     public static boolean isLoneFounder(Machine machine) {
-        return machine.lineage().kind() == Lineage.Kind.FOUNDED
-                && machine.members().size() == 1
-                && machine.removedMembers().isEmpty();
+        return FounderRules.isLone(
+                machine.lineage(),
+                machine.members().size(),
+                machine.removedMembers().size());
     }
 
-    /** The member, present or removed, from whose id alone the cluster id derives; 0 = there were several founders. */
-    long founder(Machine machine) {
+    /** The member, present or removed, from whose id alone the cluster id derives; empty if several have founded. */
+    OptionalLong founder(Machine machine) {
         return Stream.concat(machine.members().stream().map(MemberRecord::id), machine.removedMembers().stream())
+                .mapToLong(id -> id)
                 .filter(id -> MemberIds.cluster(List.of(id)) == settings.clusterId())
-                .findFirst()
-                .orElse(0L);
+                .findFirst();
     }
 
     /** Call once a second. */
     public void send() {
         Machine machine = context.machine();
-        if (machine == null || !context.raftState().leads() || histories.own() == 0) {
+        Lineage own = histories.lineage();
+        if (machine == null || !context.raftState().leads() || !own.hasId()) {
             return;
         }
         for (MemberRecord member : machine.members()) {
             OptionalLong announced = histories.of(member.id());
-            if (member.id() != context.self() && announced.orElse(0) != histories.own()) {
-                long founder = founder(machine);
-                // The links do not reach a removed founder at its successor's URL, so the successor seems silent.
-                if (announced.isPresent()
-                        ? founder == member.id()
-                        : machine.removedMembers().contains(founder)) {
-                    summon(founder, member, machine);
-                }
+            if (member.id() != context.self() && !announced.equals(OptionalLong.of(own.id()))) {
+                founder(machine).ifPresent(founder -> {
+                    if (FounderRules.summons(founder, machine.removedMembers(), member.id(), announced)) {
+                        summon(founder, member, machine);
+                    }
+                });
             }
         }
     }
@@ -118,27 +111,32 @@ public final class Summonses {
                         .secret()
                         .map(secret -> secret.hasSigned(summons.claim(), signature))
                         .orElse(true);
-        if (machine == null
-                || !isAuthentic
-                || !isLoneFounder(machine)
-                || summons.memberId() != context.self()
-                || histories.isDismissed(summons.history())) {
+        if (machine == null) {
             return;
         }
-        // The journal may hold its id, or other members.
+        Answer answer = FounderRules.answer(self(machine), summons, isAuthentic);
+        if (answer == Answer.REJOIN || answer == Answer.AWAIT_OPERATOR) {
+            Optional.ofNullable(host.getAndSet(null))
+                    .ifPresent(stop ->
+                            stop.accept(new Supersession(summons.history(), answer == Answer.REJOIN, summons.peers())));
+        }
+    }
+
+    private FounderRules.Summoned self(Machine machine) {
+        // Read before the members and the lineage, or those might predate the entries that make it current.
         boolean isCurrent = histories.isReplayed() && machine.appliedIndex() >= histories.replayedIndex();
         Lineage own = machine.lineage();
-        long age = histories.replayedIndex() == 0
+        boolean isFirstProcess = histories.replayedIndex() == 0;
+        long ageMillis = isFirstProcess
                 ? context.nowMillis() - startedMillis
                 : context.env().clock().wallMillis() - own.timeMillis();
-        boolean isOther = Position.of(own).isOfOtherHistoryThan(Position.of(Lineage.of(summons.history(), 0)));
-        Consumer<Supersession> stop =
-                isCurrent && isOther && summons.isOlderThan(own.timeMillis(), age) ? host.getAndSet(null) : null;
-        if (stop != null) {
-            boolean rejoins = age >= 0
-                    && age < YOUNG_MILLIS
-                    && !settings.reconfiguration().alone();
-            stop.accept(new Supersession(summons.history(), rejoins, summons.peers()));
-        }
+        return new FounderRules.Summoned(
+                context.self(),
+                own,
+                isLoneFounder(machine),
+                isCurrent,
+                ageMillis,
+                histories.dismissed(),
+                settings.reconfiguration().alone());
     }
 }

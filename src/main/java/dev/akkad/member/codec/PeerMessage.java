@@ -207,7 +207,15 @@ public sealed interface PeerMessage {
 
             @LaterField @JsonSerialize(using = ValueCodecs.UnlessZeroWriter.class)
             long history)
-            implements PeerMessage {}
+            implements PeerMessage {
+        /** The {@code sentNanos} of one that only announces, and measures no round trip. */
+        public static final long UNTIMED = 0;
+
+        /** Such an echo is sent unasked before {@link YouAreRemoved}, to say which history removes the receiver. */
+        public boolean mayPrecedeRemoval() {
+            return echo && sentNanos == UNTIMED;
+        }
+    }
 
     /** Asks for a report now: somebody looks at the sender's page, or one is overdue. Needs the protocol REPORTS. */
     record ReportRequest() implements PeerMessage {}

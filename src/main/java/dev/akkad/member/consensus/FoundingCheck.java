@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
+import dev.akkad.member.belonging.FounderRules;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.RaftCommand;
@@ -26,12 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Before a member with an empty log participates, asks the other founding members whether it has run before. If so, it
- * has lost its data, and could vote twice or forget entries that it acknowledged. As in etcd, it then exits.
- *
- * <p>In a new cluster some members may not be running yet, so each gets one election timeout to answer. But the check
- * waits indefinitely for a majority of the founders, itself included: no leader could exist without them, and the slow
- * one may be the only one that knows this member.
+ * Before a member with an empty log participates, asks the other founders whether it has run before. If so, it exits,
+ * as in etcd. {@link FounderRules} has the reasons.
  */
 final class FoundingCheck extends AbstractBehavior<RaftCommand> {
     private static final Logger LOG = LoggerFactory.getLogger(FoundingCheck.class);
@@ -44,7 +41,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
     private final TimerScheduler<RaftCommand> timers;
     private final Supplier<Behavior<RaftCommand>> next;
     private final Set<Long> silent = new TreeSet<>();
-    private final int silentMax;
+    private final int founders;
     private long asksLeft;
 
     /** @param next the behavior to switch to if the check passes */
@@ -78,8 +75,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
                 .map(MemberInfo::id)
                 .filter(id -> id != settings.memberId())
                 .forEach(silent::add);
-        int founders = settings.founding().size();
-        silentMax = founders - (founders / 2 + 1);
+        founders = settings.founding().size();
         asksLeft = Durations.ratio(settings.timing().electionTimeout(), REPEAT);
         timers.startTimerWithFixedDelay(RaftMember.AskAgain.INSTANCE, REPEAT);
     }
@@ -103,7 +99,7 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
             timers.cancelAll();
             return next.get();
         }
-        if (!peerState.holdsPayloads() && --asksLeft == 0 && silent.size() > silentMax) {
+        if (!peerState.holdsPayloads() && --asksLeft == 0 && !hasEnoughAnswers()) {
             LOG.warn(
                     "waiting for a majority of the founding members before taking part; no answer from {}",
                     silent.stream().map(Long::toHexString).toList());
@@ -115,10 +111,11 @@ final class FoundingCheck extends AbstractBehavior<RaftCommand> {
     }
 
     private boolean isAnswered() {
-        if (raftState.isRemoved()) {
-            return false; // the guardian ends the member
-        }
-        return silent.isEmpty() || asksLeft <= 0 && silent.size() <= silentMax;
+        return !raftState.isRemoved() && hasEnoughAnswers(); // the guardian ends a removed member
+    }
+
+    private boolean hasEnoughAnswers() {
+        return FounderRules.hasEnoughAnswers(founders, silent.size(), asksLeft <= 0);
     }
 
     private Behavior<RaftCommand> onPeerKnows(RaftCommand.PeerKnows answer) {

@@ -1,5 +1,7 @@
 package dev.akkad.member.join;
 
+import dev.akkad.member.belonging.JoinAnswer;
+import dev.akkad.member.belonging.JoinRequest;
 import java.util.function.Consumer;
 
 /** Answers the {@link JoinRequest}s that reach a peer port. Called on any thread. */

@@ -1,5 +1,7 @@
 package dev.akkad.member.join;
 
+import dev.akkad.member.belonging.JoinAnswer;
+import dev.akkad.member.belonging.JoinRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

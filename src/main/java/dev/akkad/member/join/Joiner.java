@@ -1,7 +1,10 @@
 package dev.akkad.member.join;
 
-import dev.akkad.member.join.JoinAnswer.Kind;
-import dev.akkad.member.join.JoinRequest.State;
+import dev.akkad.member.belonging.FounderRules;
+import dev.akkad.member.belonging.JoinAnswer;
+import dev.akkad.member.belonging.JoinAnswer.Kind;
+import dev.akkad.member.belonging.JoinRequest;
+import dev.akkad.member.belonging.JoinRequest.State;
 import dev.akkad.member.settings.AutopilotSettings;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +17,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Decides whether a process without usable data founds a cluster or joins one. {@link Pilot} sends its
- * {@link #requests}, passes the answers to {@link #decide}, and repeats that.
- *
- * <p>It founds only if every other founder was new at some time since this process began. Then no earlier disk of this
- * member can have taken part in an election that any disk remembers. A majority is not enough: two emptied members
- * would found an empty cluster while the third is away. Thread-safe.
+ * Collects what the peers answer a process without usable data, for {@link FounderRules#next}. {@link Pilot} sends its
+ * {@link #requests}, passes the answers to {@link #decide}, and repeats that. Thread-safe.
  */
 final class Joiner implements JoinHandler {
     private static final String LEADER = "the leader";
@@ -31,10 +30,8 @@ final class Joiner implements JoinHandler {
 
     record Wait(String reason) implements Decision {}
 
-    /** Before the next round, note on disk that a cluster has run. */
     record Remember() implements Decision {}
 
-    /** Only the backup stands in the way of a founding. */
     record ConsultBackup(String reason) implements Decision {}
 
     /** Start as a founder, and pass these to the member's {@link Witness}. */
@@ -161,19 +158,28 @@ final class Joiner implements JoinHandler {
             }
         }
         hasFoundCluster |= hasRun;
-        if (mayFound() && veto.isEmpty() && unconfirmed.isEmpty()) {
-            return new Found(witness.nonces());
-        }
-        if ((hasRun || lateRounds > LATE_ROUNDS_MAX) && !isNoted) {
-            isNoted = true;
-            state = State.EMPTY;
-            return new Remember();
+        boolean isNews = (hasRun || lateRounds > LATE_ROUNDS_MAX) && !isNoted;
+        return switch (FounderRules.next(new FounderRules.Round(mayFound(), veto.isPresent(), others(), isNews))) {
+            case FOUND -> new Found(witness.nonces());
+            case REMEMBER -> remember();
+            case CONSULT_BACKUP -> new ConsultBackup(veto.orElseThrow());
+            case WAIT -> new Wait(reason(answers));
+        };
+    }
+
+    private FounderRules.Others others() {
+        if (unconfirmed.isEmpty()) {
+            return FounderRules.Others.ALL_NEW;
         }
         // Founders without data answer with their nonce, also those that have a veto of their own.
-        boolean areAllEmpty = unconfirmed.stream().allMatch(witness.nonces()::containsKey);
-        return mayFound() && veto.isPresent() && areAllEmpty
-                ? new ConsultBackup(veto.get())
-                : new Wait(reason(answers));
+        boolean areAllEmpty = witness.nonces().keySet().containsAll(unconfirmed);
+        return areAllEmpty ? FounderRules.Others.ALL_EMPTY : FounderRules.Others.SOME_UNKNOWN;
+    }
+
+    private Remember remember() {
+        isNoted = true;
+        state = State.EMPTY;
+        return new Remember();
     }
 
     private void hear(String founder, JoinAnswer answer) {
@@ -185,7 +191,9 @@ final class Joiner implements JoinHandler {
         }
         if (answer.kind() != Kind.UNDECIDED) {
             unconfirmed.remove(founder);
-            lateRounds += answer.kind() == Kind.WAS_NEW ? 1 : 0;
+        }
+        if (answer.kind() == Kind.WAS_NEW) {
+            lateRounds++;
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.akkad.member.join;
 
-import dev.akkad.member.join.JoinRequest.State;
+import dev.akkad.member.belonging.JoinAnswer;
+import dev.akkad.member.belonging.JoinRequest;
+import dev.akkad.member.belonging.JoinRequest.State;
 import dev.akkad.member.meter.AutopilotLog;
 import dev.akkad.member.settings.AutopilotSettings;
 import dev.akkad.member.time.Clock;

@@ -1,5 +1,7 @@
 package dev.akkad.member.join;
 
+import dev.akkad.member.belonging.JoinAnswer;
+import dev.akkad.member.belonging.JoinRequest;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;

@@ -1,13 +1,15 @@
 package dev.akkad.member.node;
 
 import dev.akkad.lineage.Lineage;
-import dev.akkad.lineage.Position;
-import dev.akkad.lineage.Relation;
 import dev.akkad.machine.Machine;
+import dev.akkad.member.belonging.ForcingRules;
+import dev.akkad.member.belonging.ForcingRules.Data;
+import dev.akkad.member.belonging.ForcingRules.Leader;
 import dev.akkad.member.state.PeerHistories;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** What a member does when a peer has gone on without it, by {@code --force-new-cluster}. For the guardian's thread. */
+/** Carries out the {@link ForcingRules} when a peer has gone on without this member. For the guardian's thread. */
 final class ForcedRemoval {
     /** Far longer than an election. */
     private static final long LEADERLESS_MILLIS = 60_000;
@@ -15,8 +17,15 @@ final class ForcedRemoval {
     /** Enough for members that have just started to elect a leader. */
     private static final int FIRST_ELECTIONS = 10;
 
+    private static final String REFUSAL = "member %x has removed this member with --force-new-cluster, after revision"
+            + " %d. This member has revision %d and %d later log entries, so it may have writes that the new cluster"
+            + " lacks. Its files are unchanged. If they are the right ones, stop the forced cluster and start this"
+            + " member again; if not, move them aside and add it as a new member";
+
     private final MemberContext member;
-    private long ledUntilMillis = Long.MIN_VALUE;
+
+    /** Empty until a notice has left this member running. */
+    private OptionalLong leaderDueMillis = OptionalLong.empty();
 
     ForcedRemoval(MemberContext member) {
         this.member = member;
@@ -35,32 +44,34 @@ final class ForcedRemoval {
         if (machine == null || forcing == null || !histories.isReplayed()) {
             return;
         }
-        // Each entry after the branch that is not applied yet may be a write, however far the store is behind.
         long lastIndex =
                 Math.max(histories.replayedIndex(), member.raftState().tail().lastIndex());
-        long unapplied = Math.max(0, lastIndex - Math.max(machine.appliedIndex(), forcing.index()));
-        long revision =
-                unapplied == 0 ? machine.revision() : Math.max(machine.revision(), forcing.revision()) + unapplied;
-        Position own = new Position(0, histories.lineage(), revision);
+        Data own = new Data(histories.lineage(), machine.revision(), machine.appliedIndex(), lastIndex);
         long now = member.env().clock().monotonicMillis();
-        if (own.relationTo(new Position(0, theirs, theirs.revision())) == Relation.BEHIND) {
-            leave.run();
-        } else if (member.raftState().view().leader() != 0) {
-            ledUntilMillis = now + LEADERLESS_MILLIS;
-        } else if (ledUntilMillis == Long.MIN_VALUE) {
-            ledUntilMillis = now
-                    + FIRST_ELECTIONS
-                            * member.env().settings().timing().electionTimeout().toMillis();
-        } else if (now >= ledUntilMillis) {
-            refuse.accept(
-                    ("member %x has removed this member with --force-new-cluster, after revision %d. This member has"
-                                    + " revision %d and %d later log entries, so it may"
-                                    + " have writes that the new cluster lacks."
-                                    + " Its files are unchanged. If they are the right"
-                                    + " ones, stop the forced cluster and start"
-                                    + " this member again; if not, move them aside and add it as a new member")
-                            .formatted(
-                                    from, forcing.revision(), machine.revision(), lastIndex - machine.appliedIndex()));
+        Leader leader = leader(now);
+        switch (ForcingRules.fate(own, theirs, forcing, leader)) {
+            case LEAVE -> leave.run();
+            case GO_ON -> awaitLeader(leader, now);
+            case REFUSE ->
+                refuse.accept(REFUSAL.formatted(
+                        from, forcing.revision(), own.revision(), own.lastIndex() - own.appliedIndex()));
+        }
+    }
+
+    private Leader leader(long nowMillis) {
+        if (member.raftState().view().leader() != 0) {
+            return Leader.PRESENT;
+        }
+        return nowMillis >= leaderDueMillis.orElse(Long.MAX_VALUE) ? Leader.LOST : Leader.AWAITED;
+    }
+
+    private void awaitLeader(Leader leader, long nowMillis) {
+        if (leader == Leader.PRESENT) {
+            leaderDueMillis = OptionalLong.of(nowMillis + LEADERLESS_MILLIS);
+        } else if (leaderDueMillis.isEmpty()) {
+            long electionMillis =
+                    member.env().settings().timing().electionTimeout().toMillis();
+            leaderDueMillis = OptionalLong.of(nowMillis + FIRST_ELECTIONS * electionMillis);
         }
     }
 }

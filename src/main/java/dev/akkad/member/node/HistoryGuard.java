@@ -1,12 +1,17 @@
 package dev.akkad.member.node;
 
+import static dev.akkad.member.codec.PeerMessage.RoundTrip.UNTIMED;
+
 import akka.actor.typed.ActorRef;
 import dev.akkad.lineage.Lineage;
-import dev.akkad.lineage.Position;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.autopilot.Summonses;
+import dev.akkad.member.belonging.PeerRules;
+import dev.akkad.member.belonging.PeerRules.Admission;
+import dev.akkad.member.belonging.PeerRules.Peer;
+import dev.akkad.member.belonging.PeerRules.Topic;
+import dev.akkad.member.belonging.Self;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -25,25 +30,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps members of different histories apart. They have the same cluster id and member ids if they were founded or
- * restored with the same flags, and Raft would take their logs for one. Thread-safe.
- */
+/** Keeps members of different histories apart: gathers the facts for the {@link PeerRules}, and acts. Thread-safe. */
 final class HistoryGuard {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGuard.class);
-    private static final String OTHER_SNAPSHOT =
-            "this member was restored from another snapshot than the majority, or only one side was;"
-                    + " restore all members from one file";
-
-    private enum Verdict {
-        ADMITTED,
-        /** The peer must first say whether this member has served in its history. */
-        UNCONFIRMED,
-        /** Nobody has announced what its history began with, and one who knows may be away. */
-        UNPROVEN,
-        OTHER_SNAPSHOT,
-        OTHER_HISTORY
-    }
 
     private final MemberEnvironment env;
     private final RaftState raftState;
@@ -52,7 +41,7 @@ final class HistoryGuard {
     private final PeerHistories histories;
     private final ActorRef<GuardianCommand> guardian;
 
-    /** For a member that started as it was restored: by history, whether an earlier disk of it has served there. */
+    /** See {@link Self.Restored}. */
     private final Map<Long, Boolean> hasServedIn = new ConcurrentHashMap<>();
 
     /** The peers whose last ping was the one that precedes {@code YouAreRemoved}. */
@@ -70,148 +59,85 @@ final class HistoryGuard {
     /** Takes note of a ping, and ends this member if that shows it to be outnumbered. */
     boolean admitsPing(long from, PeerMessage.RoundTrip trip) {
         Lineage theirs = Lineage.of(trip.history(), trip.source());
-        boolean isNews = !histories.announcedBy(from).equals(Optional.of(theirs));
-        noteFirstId(from, theirs.id());
+        Optional<Lineage> before = histories.announcedBy(from);
         histories.told(from, theirs, env.clock().monotonicMillis());
-        if (trip.echo() && trip.sentNanos() == 0) {
+        if (trip.mayPrecedeRemoval()) {
             turningAway.add(from);
         } else {
             turningAway.remove(from);
         }
-        Verdict verdict = judge(theirs);
-        histories.admit(from, verdict == Verdict.ADMITTED);
-        if (verdict == Verdict.UNCONFIRMED && !trip.echo()) {
+        Self self = self(before, theirs);
+        histories.admit(from, PeerRules.mayAddress(self, new Peer(Optional.of(theirs), theirs)));
+        Admission admission = PeerRules.ofHistory(self, theirs);
+        if (admission == Admission.UNCONFIRMED && !trip.echo()) {
             peerState.send(from, new PeerMessage.AmIKnown());
         }
-        if (verdict == Verdict.ADMITTED || verdict == Verdict.UNCONFIRMED) {
+        if (admission == Admission.ADMITTED || admission == Admission.UNCONFIRMED) {
             return true;
         }
-        if (isNews && verdict != Verdict.OTHER_HISTORY) {
+        if (admission != Admission.OTHER_HISTORY && !before.equals(Optional.of(theirs))) {
             LOG.error(
                     "ignoring member {}: it {} restored from another snapshot, or only one of the two was restored",
                     Long.toHexString(from),
-                    verdict == Verdict.UNPROVEN ? "may be" : "was");
+                    admission == Admission.UNPROVEN ? "may be" : "was");
         }
-        if (verdict != Verdict.UNPROVEN && isOutnumberedBy(theirs)) {
-            guardian.tell(new GuardianCommand.Fatal(ExitReason.REFUSED, reason(verdict, theirs), null));
+        if (admission != Admission.UNPROVEN) {
+            exitIfOutnumbered(self.lineage(), theirs);
         }
-        return drop(from, verdict);
+        countDrop(from, admission);
+        return false;
     }
 
-    /** Judges a message by the history that it names, and by its sender's last ping. */
     boolean admits(long from, PeerMessage message) {
         if (!histories.isReplayed()) {
             return message instanceof PeerMessage.AmIKnown; // the journal may begin another history
         }
-        Optional<Lineage> announced = histories.announcedBy(from);
-        Lineage theirs = announced.orElse(Lineage.UNKNOWN);
-        long named = historyIn(message);
-        if (named != 0 && named != theirs.id()) {
-            noteFirstId(from, named);
-            theirs = Lineage.of(named, theirs.id() == 0 ? theirs.snapshot() : 0);
+        Peer peer = new Peer(histories.announcedBy(from), historyIn(message));
+        Lineage theirs = peer.lineage();
+        Self self = self(peer.announced(), theirs);
+        histories.admit(from, PeerRules.mayAddress(self, peer));
+        Admission admission = PeerRules.ofMessage(self, peer, topic(from, message));
+        switch (admission) {
+            case ADMITTED, UNPROVEN_REMOVAL -> {}
+            case OTHER_HISTORY, OTHER_SNAPSHOT, UNPROVEN -> contestIfAddressed(message, theirs);
+            case UNCONFIRMED -> peerState.send(from, new PeerMessage.AmIKnown());
+            case HAS_NOT_SERVED -> hasServedIn.putIfAbsent(theirs.id(), false);
+            case HAS_SERVED, WAS_REMOVED -> hasServedIn.putIfAbsent(theirs.id(), true);
+            case UNANNOUNCED -> peerState.send(from, PeerProbe.roundTrip(env, raftState, peerState, UNTIMED, false));
         }
-        Verdict verdict = judge(theirs);
-        histories.admit(from, verdict == Verdict.ADMITTED && announced.isPresent());
-        if (message instanceof PeerMessage.YouAreKnown known && verdict == Verdict.UNCONFIRMED) {
-            Machine machine = machineState.opened();
-            hasServedIn.putIfAbsent(
-                    theirs.id(),
-                    known.started()
-                            && (machine == null
-                                    || !machine.isPublished(env.settings().memberId())));
-            return false;
-        } else if (message instanceof PeerMessage.YouAreRemoved) {
-            return believesRemoval(from, verdict, announced);
-        } else if (message instanceof PeerMessage.AmIKnown || message instanceof PeerMessage.YouAreKnown) {
-            return verdict != Verdict.OTHER_HISTORY || drop(from, verdict); // a wiped founder must learn what it is
-        } else if (announced.isEmpty() && own().isFromSnapshot() && (named == 0 || histories.own() == 0)) {
-            peerState.send(from, PeerProbe.roundTrip(env, raftState, peerState, 0, false));
-            return drop(from, Verdict.UNPROVEN);
-        } else if (verdict == Verdict.UNCONFIRMED) {
-            peerState.send(from, new PeerMessage.AmIKnown());
-        } else if (verdict != Verdict.ADMITTED
-                && isHeartbeat(message)
-                && isLoneFounder()
-                && !histories.isDismissed(theirs.id())) {
-            contest(theirs.id());
-        }
-        return verdict == Verdict.ADMITTED || drop(from, verdict);
+        countDrop(from, admission);
+        return admission == Admission.ADMITTED;
     }
 
-    /** A peer that was restored alike and had no id a moment ago has it from this restore. */
-    private void noteFirstId(long peer, long id) {
-        if (id != 0 && histories.own() == 0 && histories.announcedBy(peer).equals(Optional.of(own()))) {
-            hasServedIn.putIfAbsent(id, false);
+    private void countDrop(long from, Admission admission) {
+        switch (admission) {
+            case OTHER_HISTORY -> env.dropped(Reason.OTHER_HISTORY, from);
+            case OTHER_SNAPSHOT, UNPROVEN, UNCONFIRMED, UNANNOUNCED, WAS_REMOVED ->
+                env.dropped(Reason.OTHER_SNAPSHOT, from);
+            case ADMITTED, HAS_SERVED, HAS_NOT_SERVED, UNPROVEN_REMOVAL -> {}
         }
     }
 
-    /** A ping precedes that message, except from a release without ids. */
-    private boolean believesRemoval(long from, Verdict verdict, Optional<Lineage> announced) {
-        if (announced.isEmpty()) {
-            return histories.own() == 0 && histories.lineage().kind() != Lineage.Kind.RESTORED;
+    /** What this member knows of itself, now that a peer which had announced {@code before} shows {@code theirs}. */
+    private Self self(Optional<Lineage> before, Lineage theirs) {
+        Lineage recorded = histories.lineage();
+        Lineage own = Lineage.of(recorded.id(), histories.snapshot());
+        if (own.hasId()) {
+            return new Self.Named(own);
         }
-        if (histories.own() != 0 && announced.get().id() != 0 && !turningAway.contains(from)) {
-            return drop(from, Verdict.OTHER_HISTORY); // an earlier ping may predate a forcing
+        if (PeerRules.isOfThisRestore(own, before, theirs)) {
+            hasServedIn.putIfAbsent(theirs.id(), false);
         }
-        if (verdict == Verdict.UNCONFIRMED) {
-            hasServedIn.putIfAbsent(announced.get().id(), true);
+        if (recorded.kind() != Lineage.Kind.RESTORED) {
+            return isLoneFounder() ? new Self.LoneFounder(own) : new Self.Newcomer(own);
         }
-        return verdict == Verdict.ADMITTED || drop(from, verdict);
-    }
-
-    private void contest(long history) {
-        long now = env.clock().monotonicMillis();
-        if (!histories.isContested(now)) {
-            LOG.error(
-                    "this member founded a cluster alone, but the leader of history"
-                            + " {} lists it, so it does not begin to serve."
-                            + " If this lasts, replace it in that cluster, or stop that cluster's members",
-                    Long.toHexString(history));
-        }
-        histories.contest(now);
-    }
-
-    private static long historyIn(PeerMessage message) {
-        if (message instanceof PeerMessage.RaftBatch batch) {
-            return batch.history();
-        }
-        return message instanceof PeerMessage.HashAnswer answer ? answer.history() : 0;
-    }
-
-    private static boolean isHeartbeat(PeerMessage message) {
-        return message instanceof PeerMessage.RaftBatch batch
-                && batch.messages().stream().anyMatch(Message.Heartbeat.class::isInstance);
-    }
-
-    private boolean drop(long from, Verdict verdict) {
-        env.dropped(verdict == Verdict.OTHER_HISTORY ? Reason.OTHER_HISTORY : Reason.OTHER_SNAPSHOT, from);
-        return false;
-    }
-
-    private Lineage own() {
-        return Lineage.of(histories.own(), histories.snapshot());
-    }
-
-    private Verdict judge(Lineage theirs) {
-        Lineage own = own();
-        if (Position.of(own).isOfOtherHistoryThan(Position.of(theirs))) {
-            return own.hasOtherSnapshotThan(theirs) ? Verdict.OTHER_SNAPSHOT : Verdict.OTHER_HISTORY;
-        }
-        return own.id() == 0 && theirs.id() != 0 ? judgeWithoutId(theirs) : Verdict.ADMITTED;
-    }
-
-    /** Any other member without an id is new, behind, or of an older release, and has to trust its peers. */
-    private Verdict judgeWithoutId(Lineage theirs) {
-        if (histories.lineage().kind() != Lineage.Kind.RESTORED) {
-            return isLoneFounder() ? Verdict.OTHER_HISTORY : Verdict.ADMITTED;
-        } else if (theirs.snapshot() == 0 && !histories.isAnnounced(Lineage.of(theirs.id(), histories.snapshot()))) {
-            return Verdict.UNPROVEN;
-        }
-        Boolean hasServed = hasServedIn.get(theirs.id());
-        if (hasServed != null) {
-            return hasServed ? Verdict.OTHER_HISTORY : Verdict.ADMITTED;
-        }
-        return histories.replayedIndex() <= RestoreArea.INDEX ? Verdict.UNCONFIRMED : Verdict.ADMITTED;
+        Machine machine = machineState.opened();
+        return new Self.Restored(
+                own,
+                histories.replayedIndex() > RestoreArea.INDEX,
+                machine != null && machine.isPublished(env.settings().memberId()),
+                histories.announcedWith(own.snapshot()),
+                Map.copyOf(hasServedIn));
     }
 
     private boolean isLoneFounder() {
@@ -221,35 +147,51 @@ final class HistoryGuard {
                 : Summonses.isLoneFounder(machine);
     }
 
-    /** It can then never serve. Until a forcing is applied, the state machine still lists the removed voters. */
-    private boolean isOutnumberedBy(Lineage theirs) {
-        Machine machine = machineState.opened();
-        if (machine == null || !histories.isReplayed() || machine.lineage().id() != histories.own()) {
-            return false;
+    private static Lineage historyIn(PeerMessage message) {
+        if (message instanceof PeerMessage.RaftBatch batch) {
+            return Lineage.ofId(batch.history());
         }
-        List<MemberRecord> voters =
-                machine.members().stream().filter(member -> !member.learner()).toList();
-        long alike = voters.stream()
-                .flatMap(voter -> histories.announcedBy(voter.id()).stream())
-                .filter(other -> theirs.id() == 0 ? other.equals(theirs) : other.id() == theirs.id())
-                .count();
-        return 2 * alike > voters.size();
+        return message instanceof PeerMessage.HashAnswer answer ? Lineage.ofId(answer.history()) : Lineage.UNKNOWN;
     }
 
-    private String reason(Verdict verdict, Lineage theirs) {
-        if (verdict == Verdict.OTHER_SNAPSHOT) {
-            return OTHER_SNAPSHOT;
-        } else if (histories.own() == 0) {
-            return ("this member has served in history %x before, which the"
-                            + " majority still runs, and was restored since."
-                            + " Its files are unchanged. Stop the other members and"
-                            + " restore them too, or replace this member"
-                            + " with an empty one")
-                    .formatted(theirs.id());
+    private Topic topic(long from, PeerMessage message) {
+        if (message instanceof PeerMessage.YouAreKnown known) {
+            return known.started() ? Topic.KNOWN_AS_STARTED : Topic.KNOWN_AS_NEW;
         }
-        return ("this member has history %x, but the majority has history %x, of another founding or restore."
-                        + " Its files are unchanged. If they are the right ones, stop the other members and start them"
-                        + " on their own data of history %1$x; if not, replace this member with an empty one")
-                .formatted(histories.own(), theirs.id());
+        if (message instanceof PeerMessage.YouAreRemoved) {
+            return turningAway.contains(from) ? Topic.REMOVAL : Topic.BARE_REMOVAL;
+        }
+        return message instanceof PeerMessage.AmIKnown ? Topic.QUESTION : Topic.OTHER;
+    }
+
+    /** A lone founder does not begin to serve while the leader of another history addresses it. */
+    private void contestIfAddressed(PeerMessage message, Lineage theirs) {
+        boolean isFromLeader = message instanceof PeerMessage.RaftBatch batch
+                && batch.messages().stream().anyMatch(Message.Heartbeat.class::isInstance);
+        if (!isFromLeader || !isLoneFounder() || histories.dismissed().contains(theirs.id())) {
+            return;
+        }
+        long now = env.clock().monotonicMillis();
+        if (!histories.isContested(now)) {
+            LOG.error(
+                    "this member founded a cluster alone, but the leader of history {} lists it, so it does not begin"
+                            + " to serve. If this lasts, replace it in that cluster, or stop that cluster's members",
+                    Long.toHexString(theirs.id()));
+        }
+        histories.contest(now);
+    }
+
+    private void exitIfOutnumbered(Lineage own, Lineage theirs) {
+        Machine machine = machineState.opened();
+        // Until a forcing is applied, the state machine still lists the removed voters.
+        if (machine == null || !histories.isReplayed() || machine.lineage().id() != own.id()) {
+            return;
+        }
+        List<Optional<Lineage>> voters = machine.members().stream()
+                .filter(member -> !member.learner())
+                .map(voter -> histories.announcedBy(voter.id()))
+                .toList();
+        PeerRules.exitReason(own, theirs, voters)
+                .ifPresent(reason -> guardian.tell(new GuardianCommand.Fatal(ExitReason.REFUSED, reason, null)));
     }
 }

@@ -111,7 +111,7 @@ final class PeerProbe {
         if (machineState.machine() != null && unheard.isEmpty() || now - startedMillis > Connections.MEETING_MILLIS) {
             timers.cancel(Probe.GREET);
         } else {
-            unheard.forEach(peer -> ping(peer, 0));
+            unheard.forEach(peer -> ping(peer, PeerMessage.RoundTrip.UNTIMED));
         }
         return Behaviors.same();
     }

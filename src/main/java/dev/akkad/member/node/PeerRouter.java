@@ -104,7 +104,7 @@ final class PeerRouter implements PeerTransport.Receiver {
     /** A member that was removed while it was down learns this from any peer that it contacts. */
     @Override
     public void turnedAway(long from) {
-        echo(from, 0); // first, so that a member of another history does not believe it
+        echo(from, PeerMessage.RoundTrip.UNTIMED); // first, so that a member of another history does not believe it
         peerState.send(from, new PeerMessage.YouAreRemoved());
         Machine machine = machineState.opened();
         if (machine != null && machine.lineage().kind() == Lineage.Kind.FORCED) {

@@ -1,7 +1,7 @@
 package dev.akkad.member.port;
 
-import dev.akkad.member.join.JoinAnswer;
-import dev.akkad.member.join.JoinRequest;
+import dev.akkad.member.belonging.JoinAnswer;
+import dev.akkad.member.belonging.JoinRequest;
 import dev.akkad.member.join.JoinTransport;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.remote.ClusterInfo;

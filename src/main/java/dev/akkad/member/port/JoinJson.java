@@ -2,9 +2,9 @@ package dev.akkad.member.port;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.akkad.member.join.JoinAnswer;
-import dev.akkad.member.join.JoinRequest;
-import dev.akkad.member.join.Summons;
+import dev.akkad.member.belonging.JoinAnswer;
+import dev.akkad.member.belonging.JoinRequest;
+import dev.akkad.member.belonging.Summons;
 import dev.akkad.member.remote.PeerUrls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.base.EtcdVersion;
 import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.member.belonging.JoinRequest;
 import dev.akkad.member.join.JoinHandler;
-import dev.akkad.member.join.JoinRequest;
 import dev.akkad.member.remote.PeerUrls;
 import dev.akkad.net.http.HeadObserver;
 import dev.akkad.net.http.HttpLimits;

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** This member's lineage, and what its peers have announced of theirs lately. Thread-safe. */
 public final class PeerHistories {
@@ -102,8 +103,13 @@ public final class PeerHistories {
         return Optional.ofNullable(announcements.get(peer)).map(Announcement::lineage);
     }
 
-    public boolean isAnnounced(Lineage lineage) {
-        return announcements.values().stream().anyMatch(last -> last.lineage().equals(lineage));
+    /** The ids of which some peer announces that their history began with this snapshot. */
+    public Set<Long> announcedWith(long snapshot) {
+        return announcements.values().stream()
+                .map(Announcement::lineage)
+                .filter(lineage -> lineage.snapshot() == snapshot)
+                .map(Lineage::id)
+                .collect(Collectors.toSet());
     }
 
     /** The id that a peer announces; empty if it is silent. */
@@ -123,9 +129,9 @@ public final class PeerHistories {
         return foreign;
     }
 
-    /** The guard's last verdict on a peer. */
+    /** Sets the last result of {@code PeerRules.mayAddress}. */
     public void admit(long peer, boolean isAdmitted) {
-        if (isAdmitted && own() == 0) {
+        if (isAdmitted) {
             admitted.add(peer);
         } else {
             admitted.remove(peer);
@@ -135,7 +141,7 @@ public final class PeerHistories {
     /** Until a restored member has its id, an old member cannot tell its messages from those of its own history. */
     public boolean mayAddress(long peer) {
         Lineage own = lineage();
-        return own.id() != 0 || own.kind() != Lineage.Kind.RESTORED || admitted.contains(peer);
+        return own.hasId() || own.kind() != Lineage.Kind.RESTORED || admitted.contains(peer);
     }
 
     /** @param histories those against which an operator has decided */
@@ -143,8 +149,8 @@ public final class PeerHistories {
         dismissed = histories;
     }
 
-    public boolean isDismissed(long history) {
-        return dismissed.contains(history);
+    public Set<Long> dismissed() {
+        return dismissed;
     }
 
     /** The leader of another history has addressed this lone founder. */

@@ -1,7 +1,7 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.member.join.JoinAnswer;
-import dev.akkad.member.join.JoinRequest;
+import dev.akkad.member.belonging.JoinAnswer;
+import dev.akkad.member.belonging.JoinRequest;
 import dev.akkad.member.join.JoinTransport;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.network.Network;

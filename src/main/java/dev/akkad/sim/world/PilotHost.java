@@ -1,9 +1,9 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.member.join.JoinAnswer;
+import dev.akkad.member.belonging.JoinAnswer;
+import dev.akkad.member.belonging.JoinRequest;
 import dev.akkad.member.join.JoinFiles;
 import dev.akkad.member.join.JoinHandler;
-import dev.akkad.member.join.JoinRequest;
 import dev.akkad.member.join.JoinTransport;
 import dev.akkad.member.join.Pilot;
 import dev.akkad.member.settings.AutopilotSettings;

@@ -8,7 +8,7 @@ import static dev.akkad.member.DrawnMember.SELF;
 import dev.akkad.DecisionRecord;
 import dev.akkad.api.FakeMember;
 import dev.akkad.member.DrawnMember;
-import dev.akkad.member.join.Summons;
+import dev.akkad.member.belonging.Summons;
 import dev.akkad.member.node.MemberContext;
 import java.io.IOException;
 import java.util.ArrayList;

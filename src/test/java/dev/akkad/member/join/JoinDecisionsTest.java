@@ -1,12 +1,16 @@
 package dev.akkad.member.join;
 
+import java.util.OptionalLong;
 import static dev.akkad.DecisionRecord.oneOf;
 
 import dev.akkad.DecisionRecord;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.join.JoinAnswer.Kind;
-import dev.akkad.member.join.JoinRequest.State;
+import dev.akkad.member.belonging.JoinAnswer;
+import dev.akkad.member.belonging.JoinAnswer.Kind;
+import dev.akkad.member.belonging.JoinRequest;
+import dev.akkad.member.belonging.JoinRequest.State;
+import dev.akkad.member.belonging.JoinRules;
 import dev.akkad.member.settings.AutopilotSettings;
 import dev.akkad.member.settings.JoinSecret;
 import java.io.IOException;
@@ -93,7 +97,7 @@ final class JoinDecisionsTest {
         Lineage founded = Lineage.FOUNDED.named(HISTORY, 1);
         return new JoinRules.Cluster(
                 oneOf(random, founded, founded, founded.forced(0xb, 5, 5, 2), Lineage.restored(0x51, 5, founded)),
-                oneOf(random, 0, 3),
+                oneOf(random, OptionalLong.empty(), OptionalLong.of(3)),
                 members,
                 Set.of(9L),
                 oneOf(random, Map.of(), Map.of(9L, urls("c")), Map.of(9L, urls("x"))),

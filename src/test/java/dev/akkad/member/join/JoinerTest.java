@@ -2,8 +2,10 @@ package dev.akkad.member.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.member.join.JoinAnswer.Kind;
-import dev.akkad.member.join.JoinRequest.State;
+import dev.akkad.member.belonging.JoinAnswer;
+import dev.akkad.member.belonging.JoinAnswer.Kind;
+import dev.akkad.member.belonging.JoinRequest;
+import dev.akkad.member.belonging.JoinRequest.State;
 import dev.akkad.member.settings.AutopilotSettings;
 import dev.akkad.member.settings.JoinSecret;
 import java.time.Duration;

@@ -1,10 +1,11 @@
-package dev.akkad.member.join;
+package dev.akkad.member.belonging;
 
+import java.util.OptionalLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.join.JoinRequest.State;
+import dev.akkad.member.belonging.JoinRequest.State;
 import dev.akkad.member.settings.AutopilotSettings;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -197,7 +198,7 @@ final class JoinRulesTest implements JoinRules.Leader {
                         verifiesCertificates),
                 new JoinRules.Cluster(
                         Lineage.of(HISTORY, 0),
-                        0,
+                        OptionalLong.empty(),
                         members,
                         removed,
                         replaced,

@@ -1,9 +1,8 @@
-package dev.akkad.member.join;
+package dev.akkad.member.belonging;
 
 import dev.akkad.lineage.Lineage;
-import dev.akkad.lineage.Position;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.join.JoinRequest.State;
+import dev.akkad.member.belonging.JoinRequest.State;
 import dev.akkad.member.settings.AutopilotSettings;
 import dev.akkad.member.settings.MemberIds;
 import java.time.Duration;
@@ -11,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,14 +28,14 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
     private static final Duration SILENCE = Duration.ofSeconds(2);
 
     /**
-     * @param loneFounder the member that founded it alone; 0 = there were several
+     * @param loneFounder the member that founded it alone; empty if there were several
      * @param replaced as in {@code MetaRecords}
      * @param corrupt the ids with a CORRUPT alarm; 0 = no majority agrees
      * @param dataBytes the size of a copy
      */
     public record Cluster(
             Lineage lineage,
-            long loneFounder,
+            OptionalLong loneFounder,
             List<MemberRecord> members,
             Set<Long> removed,
             Map<Long, List<String>> replaced,
@@ -79,7 +79,7 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
     /** @param hasCredential whether the asker has a peer certificate for its URLs, or the shared secret */
     public Step next(JoinRequest request, boolean hasCredential) {
         JoinRequest.Disk disk = request.disk();
-        if (!maySetAside(disk.history())) {
+        if (!ForcingRules.maySetAside(Lineage.ofId(disk.history()), cluster.lineage())) {
             return new Wait(("its files are of history %x, but the cluster's is %x; if the cluster's is the right one,"
                             + " start it on an empty data directory")
                     .formatted(disk.history(), cluster.lineage().id()));
@@ -96,7 +96,8 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
                 return new Wait("its member has moved to " + String.join(",", successor) + "; stop this process");
             }
         }
-        if (places.size() > 1 || old != null && old.isStarted() && !old.name().equals(request.name())) {
+        boolean hasOtherName = old != null && old.isStarted() && !old.name().equals(request.name());
+        if (places.size() > 1 || hasOtherName) {
             return new Wait("its peer URL is that of a member with another name");
         }
         // A voter may have voted before it could publish itself, so autopilot replaces even one that seems vacant.
@@ -104,16 +105,6 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
             return admit(old, request);
         }
         return refusal(request, old, hasCredential).<Step>map(Wait::new).orElseGet(() -> change(request, old));
-    }
-
-    /** Who forces a cluster has given up the other members' files. After a restore, they may be the right ones. */
-    private boolean maySetAside(long history) {
-        return switch (Position.of(Lineage.of(history, 0)).relationTo(Position.of(cluster.lineage()))) {
-            case SAME -> true;
-            case BEHIND -> cluster.lineage().forcingOf(history).isPresent();
-            case UNKNOWN -> history == 0;
-            case DESCENDED, DIVERGED, UNRELATED -> false;
-        };
     }
 
     /** For the voter that an operator has added to a single member. Until it starts there is no leader to ask. */
@@ -131,10 +122,9 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
      * never vacant.
      */
     private boolean isVacant(MemberRecord member, JoinRequest request) {
+        boolean hasRun = member.isStarted() || leader.wasEverHeard(member.id()) || member.id() == request.lostId();
         return hasSameUrls(member, request)
-                && !member.isStarted()
-                && !leader.wasEverHeard(member.id())
-                && member.id() != request.lostId()
+                && !hasRun
                 && (!MemberIds.isAddedByAutopilot(member.id()) || member.id() == idFor(request));
     }
 
@@ -160,13 +150,14 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
     private Optional<String> refusal(JoinRequest request, @Nullable MemberRecord old, boolean hasCredential) {
         // Where nothing is guarded, anybody could also call member add. Elsewhere a name alone proves nothing.
         boolean isOpen = !cluster.hasAuth() && settings.secret().isEmpty() && !settings.verifiesCertificates();
-        boolean isKnown = old != null && (isOpen || hasSameUrls(old, request))
-                || request.peerUrls().equals(settings.founders().get(request.name()))
-                || cluster.replaced().containsValue(request.peerUrls());
-        boolean isSummoned = request.disk().state() == State.SUPERSEDED
-                && cluster.loneFounder() != 0
-                && (old != null && hasSameUrls(old, request) && request.lostId() == cluster.loneFounder()
-                        || cluster.replaced().containsValue(request.peerUrls()));
+        boolean isAtOldUrls = old != null && hasSameUrls(old, request);
+        boolean isSuccessor = cluster.replaced().containsValue(request.peerUrls());
+        boolean isFounder = request.peerUrls().equals(settings.founders().get(request.name()));
+        boolean hasKnownUrls = isAtOldUrls || isSuccessor || isFounder;
+        boolean isKnown = hasKnownUrls || (isOpen && old != null);
+        boolean wasLoneFounder = isAtOldUrls && cluster.loneFounder().equals(OptionalLong.of(request.lostId()));
+        boolean mayBeLoneFounder = wasLoneFounder || (isSuccessor && cluster.loneFounder().isPresent());
+        boolean isSummoned = request.disk().state() == State.SUPERSEDED && mayBeLoneFounder;
         if (!settings.enabled() && !isSummoned) {
             return Optional.of("it runs without --autopilot; use akkadctl member replace, or member add");
         } else if (request.fromOlderRelease()) {

@@ -1,4 +1,4 @@
-package dev.akkad.member.join;
+package dev.akkad.member.belonging;
 
 import dev.akkad.member.settings.AutopilotSettings;
 import java.util.Collections;
@@ -7,7 +7,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Joiner} asks each peer, in every round. An older release sends only the first six fields.
+ * What a {@code Joiner} asks each peer, in every round. An older release sends only the first six fields.
  *
  * @param token as in {@code AutopilotSettings}
  * @param clusterId the one that its flags would found
@@ -100,7 +100,7 @@ public record JoinRequest(
     }
 
     /** A leader of an older release would add a removed member again, so it must not recognize that one's token. */
-    static long tokenFor(State state, long token) {
+    public static long tokenFor(State state, long token) {
         return state == State.REMOVED ? ~token : token;
     }
 
@@ -114,7 +114,7 @@ public record JoinRequest(
         return claim(name, peerUrls, nonce);
     }
 
-    static String claim(String name, List<String> peerUrls, long nonce) {
+    public static String claim(String name, List<String> peerUrls, long nonce) {
         return nonce + " " + peerUrls.stream().sorted().toList() + " " + name;
     }
 }

@@ -1,4 +1,4 @@
-package dev.akkad.member.join;
+package dev.akkad.member.belonging;
 
 import java.util.List;
 import java.util.Map;
