@@ -87,6 +87,8 @@ import org.jspecify.annotations.Nullable;
  *                 ├─ reader-N, snapshots, publisher, compactor, timeouts, space, scrubber, index-cache
  *                 ├─ reclaimer              retries
  *                 ├─ checks                 repeats the comparison
+ *                 ├─ autopilot              decides again from the replicated state
+ *                 ├─ peer-probe             pings the peers again
  *                 └─ membership             forwards its changes again
  * </pre>
  *
