@@ -26,6 +26,7 @@ record ArchitecturePage(String codeMap, String text) {
             "heap",
             "network",
             "lineage",
+            "backup-ownership",
             "mixed-releases",
             "libraries");
 

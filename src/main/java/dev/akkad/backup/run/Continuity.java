@@ -48,9 +48,6 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
      */
     record Tail(long generation, Instant began, Origin origin, Change last, ChangeFeed feed) {}
 
-    /** The target and the cluster, as one attempt has found them. */
-    private record Found(Catalog catalog, TargetRecord record, Origin cluster) {}
-
     Tail find() throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
         Optional<Tail> tail = tryOnce();
         while (tail.isEmpty()) {
@@ -69,14 +66,14 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
             throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
         Origin origin = identify();
         Catalog catalog = repository().catalog();
-        Found found = new Found(catalog, TargetRecord.read(repository().storage(), catalog), origin);
+        Ownership found = new Ownership(catalog, TargetRecord.read(repository().storage(), catalog), origin);
         long generation = catalog.newestGeneration();
         Optional<Name> snapshot = catalog.newest(Kind.SNAPSHOT);
         if (snapshot.isPresent()) {
             run.requireNoDowngrade(
                     header(snapshot.get()).map(Header::getRecipients).orElse(0L));
         }
-        if (!succession.permitsRecipients(found.record(), catalog)) {
+        if (!succession.permitsRecipients(found)) {
             return Optional.empty();
         }
         if (generation == 0) {
@@ -90,10 +87,7 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
         }
         Header last = stored.header();
         run.requireNoDowngrade(last.getRecipients());
-        boolean isRecordCurrent = found.record().content().getGeneration() >= generation;
-        if (!origin.differsFrom(Origin.of(last))
-                && !(isRecordCurrent
-                        && found.record().owner().filter(origin::differsFrom).isPresent())) {
+        if (found.mayContinue(Origin.of(last))) {
             return compareEnd(found, stored);
         }
         Optional<Tail> tail = begin(found, "the cluster id was " + Origin.of(last), false);
@@ -118,7 +112,7 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
     }
 
     /** For a cluster that may be the newest generation's. Only its content can show that. */
-    private Optional<Tail> compareEnd(Found found, Comparison stored)
+    private Optional<Tail> compareEnd(Ownership found, Comparison stored)
             throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
         Catalog catalog = found.catalog();
         long generation = catalog.newestGeneration();
@@ -212,26 +206,20 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
         return header(catalog.newest(Kind.CHANGES, generation).orElse(Name.start(generation)));
     }
 
-    /** An older release ignores the record, and may have begun later generations for another cluster. */
-    private boolean mayBegin(Found found) throws IOException, RpcException, Failure, InterruptedException {
+    private boolean mayBegin(Ownership found) throws IOException, RpcException, Failure, InterruptedException {
         Catalog catalog = found.catalog();
         List<Origin> former = formerOrigins(catalog);
-        boolean isRecordCurrent = found.record().content().getGeneration() >= catalog.newestGeneration();
-        Optional<Origin> owner = found.record()
-                .owner()
-                .filter(recorded -> isRecordCurrent || recorded.hasIdsOf(found.cluster()))
-                .or(() -> former.stream().findFirst());
         Instant written = lastHeader(catalog, catalog.newestGeneration())
                 .map(Continuity::timeOf)
                 .orElse(Instant.EPOCH);
-        return owner.isEmpty() || succession.permits(found.cluster(), owner.get(), former, catalog, written);
+        return succession.permits(found, former, written);
     }
 
     /**
      * For a cluster with the same id and other content. If it continues an earlier generation, it may have been
      * restored from that one; if that happens twice in a row, two clusters take turns.
      */
-    private Optional<Tail> beginOtherHistory(Found found, String reason)
+    private Optional<Tail> beginOtherHistory(Ownership found, String reason)
             throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
         Catalog catalog = found.catalog();
         long newest = catalog.newestGeneration();
@@ -307,7 +295,7 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
         return events.subList(0, revisions);
     }
 
-    private Optional<Tail> begin(Found found, String reason, boolean returns)
+    private Optional<Tail> begin(Ownership found, String reason, boolean returns)
             throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
         long generation = found.catalog().newestGeneration() + 1;
         Origin origin = found.cluster();

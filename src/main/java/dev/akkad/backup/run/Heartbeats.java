@@ -35,8 +35,8 @@ final class Heartbeats {
         this.run = run;
     }
 
-    boolean isOwn(Heartbeat beat) {
-        return beat.process() == process;
+    long process() {
+        return process;
     }
 
     /** Learns from its previous run how often a job runs. */

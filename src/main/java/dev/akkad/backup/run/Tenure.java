@@ -86,9 +86,10 @@ final class Tenure {
         if (held == null || !held.record().isOutdated(storage)) {
             return;
         }
-        TargetRecord found = TargetRecord.read(storage, run.listing().refresh());
+        Catalog catalog = run.listing().refresh();
+        TargetRecord found = TargetRecord.read(storage, catalog);
         requireOwnRecipients(found);
-        Optional<Origin> other = found.owner().filter(held.owner()::differsFrom);
+        Optional<Origin> other = new Ownership(catalog, found, held.owner()).otherOwner();
         if (other.isPresent()) {
             throw new IOException(storage + " now belongs to cluster " + other.get());
         }
