@@ -107,14 +107,12 @@ record Ownership(Catalog catalog, TargetRecord record, Origin cluster) {
         boolean mayReturn = wasOwner && !isFoundedEmpty(owner);
         boolean descends = former.stream().anyMatch(other -> relationTo(other) == Relation.DESCENDED);
         boolean isKin = relation != Relation.UNRELATED || mayReturn || descends;
+        if (!isKin && (isFoundedEmpty(cluster) || keys == Keys.OTHER)) {
+            return Refused.STRANGER;
+        }
         // etcd, and a cluster that was restored from a snapshot file, name no parent.
-        if (!isKin && attempt.awaited().isEmpty()) {
-            if (isFoundedEmpty(cluster) || keys == Keys.OTHER) {
-                return Refused.STRANGER;
-            }
-            if (keys == Keys.NOT_COMPARED) {
-                return new CompareKeys();
-            }
+        if (!isKin && keys == Keys.NOT_COMPARED) {
+            return new CompareKeys();
         }
         if (catalog.heartbeats(catalog.newestGeneration()).isEmpty() && !attempt.wasGranted()) {
             return await(new Wait(written, SILENCE_WITHOUT_HEARTBEAT), attempt);

@@ -27,6 +27,7 @@ final class Succession {
 
     private final Run run;
     private final Source source;
+    private Keys keys = Keys.NOT_COMPARED;
     private Optional<Wait> awaited = Optional.empty();
     private Deadline timer = Deadline.NEVER;
 
@@ -38,10 +39,11 @@ final class Succession {
     /** Returns false if it has waited for the owner to stop, and all must be checked again. */
     boolean permits(Ownership found, List<Origin> former, Instant written)
             throws IOException, RpcException, Failure, InterruptedException {
-        Decision decision = found.mayBegin(former, written, Keys.NOT_COMPARED, attempt());
+        Decision decision = found.mayBegin(former, written, keys, attempt());
         if (decision instanceof Ownership.CompareKeys) {
             boolean isRestored = new RestoredKeys(run.repository(), found.catalog(), source).exist();
-            decision = found.mayBegin(former, written, isRestored ? Keys.FROM_THE_BACKUP : Keys.OTHER, attempt());
+            keys = isRestored ? Keys.FROM_THE_BACKUP : Keys.OTHER;
+            decision = found.mayBegin(former, written, keys, attempt());
         }
         if (decision instanceof Refused refused) {
             throw refusal(refused, found.cluster(), found.owner(former).orElseThrow());

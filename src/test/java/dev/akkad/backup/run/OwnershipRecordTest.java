@@ -20,6 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -32,9 +34,13 @@ import org.junit.jupiter.api.Test;
  * b  begins a generation         a  the owner is alive     o  its recipients are outdated
  * s  is refused as a stranger
  * </pre>
+ *
+ * <p>The record is wrong in one respect: after a wait for recipients, that commit no longer asked whether the cluster
+ * is a stranger.
  */
 class OwnershipRecordTest {
     private static final long OWN_RECIPIENTS = 7;
+    private static final Pattern STRANGER_CHECK_AFTER_RECIPIENTS = Pattern.compile("(r+)[sSBWA].*");
 
     private final Set<Decision> decisions = new HashSet<>();
 
@@ -42,11 +48,19 @@ class OwnershipRecordTest {
     void decidesAsRecorded() throws IOException {
         List<String> recorded = record();
         Random random = new Random(92);
+        int corrected = 0;
         for (int i = 0; i < recorded.size(); i++) {
             DrawnTarget target = DrawnTarget.draw(random);
             String word = new Connection(target).word();
-            assertThat(word).as("case %d: %s", i, target).isEqualTo(recorded.get(i));
+            Matcher late = STRANGER_CHECK_AFTER_RECIPIENTS.matcher(word);
+            if (late.matches()) {
+                assertThat(recorded.get(i)).as("case %d: %s", i, target).matches(late.group(1) + "[bwa].*");
+                corrected++;
+            } else {
+                assertThat(word).as("case %d: %s", i, target).isEqualTo(recorded.get(i));
+            }
         }
+        assertThat(corrected).isEqualTo(89);
         assertThat(recorded).hasSize(5000);
         assertThat(String.join("", recorded)).contains("c", "b", "w", "a", "s", "r", "o", "B", "W", "A", "S");
         assertThat(decisions).contains(Granted.values()).contains(Refused.values());
@@ -63,6 +77,7 @@ class OwnershipRecordTest {
     private final class Connection {
         private final DrawnTarget target;
         private final List<Origin> former = new ArrayList<>();
+        private Keys keys = Keys.NOT_COMPARED;
         private Optional<Wait> awaited = Optional.empty();
         private Instant timer = Instant.MAX;
 
@@ -102,12 +117,12 @@ class OwnershipRecordTest {
                 return 'c';
             }
             Instant written = former.isEmpty() ? Instant.EPOCH : target.written();
-            Decision decision = found.mayBegin(former, written, Keys.NOT_COMPARED, attempt);
+            Decision decision = found.mayBegin(former, written, keys, attempt);
             if (!(decision instanceof Ownership.CompareKeys)) {
                 return letter(follow(decision, now));
             }
             // An empty target has no changes with which keys could agree.
-            Keys keys = target.keysMatch() && !former.isEmpty() ? Keys.FROM_THE_BACKUP : Keys.OTHER;
+            keys = target.keysMatch() && !former.isEmpty() ? Keys.FROM_THE_BACKUP : Keys.OTHER;
             return Character.toUpperCase(letter(follow(found.mayBegin(former, written, keys, attempt), now)));
         }
 

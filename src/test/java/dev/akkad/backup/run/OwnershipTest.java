@@ -55,6 +55,7 @@ class OwnershipTest {
                 row("the first cluster", of(EMPTY).after(), NO_OWNER),
                 row("the owner", of(PRODUCTION).service(0), SAME_HISTORY),
                 row("a cluster that came back empty", of(EMPTY), STRANGER),
+                row("one that has waited for recipients", of(EMPTY).awaiting(61, 60), STRANGER),
                 row("one that names the owner", of(EMPTY).service(0).takingOver("A"), NAMED_BY_OPERATOR),
                 row("one that names another", of(EMPTY).takingOver("b"), STRANGER),
                 row("a restore", of(RESTORED).service(101), OTHERS_STOPPED),
