@@ -135,7 +135,7 @@ public final class Preparation {
             } else {
                 // An operator may have emptied the directory under a running pod, whose member then joined again.
                 if (decision.doubt().isEmpty() && data.epoch() < state.epoch()) {
-                    Volume.setEpoch(volume.data(), state.epoch());
+                    volume.setEpoch(state.epoch());
                 }
                 return report(
                         !decision.doubt().isEmpty(),
@@ -144,7 +144,7 @@ public final class Preparation {
             }
         }
         if (state.isAdmitted(pod, uid)) {
-            Volume.setEpoch(volume.data(), state.epoch());
+            volume.setEpoch(state.epoch());
             log.say("the cluster serves, so this member joins it");
         }
         return report(!state.isAdmitted(pod, uid), "", Report.NOT_BEHIND);

@@ -75,7 +75,7 @@ final class Seeding {
             case BACKUP -> restore(order, state, directory);
             case SURVIVOR -> force(order);
         }
-        Volume.setEpoch(directory, order.epoch());
+        new Volume(directory).setEpoch(order.epoch());
     }
 
     private void force(Order order) throws IOException, InterruptedException {

@@ -32,7 +32,12 @@ import java.util.stream.Stream;
  * data.before-EPOCH/  the data from before a recovery; never deleted
  * </pre>
  */
-record Volume(Path data) {
+class Volume {
+    private final Path data;
+
+    Volume(Path data) {
+        this.data = data;
+    }
 
     /** Damaged files count, because they may hold what no backup has. */
     boolean hasData() {
@@ -47,11 +52,7 @@ record Volume(Path data) {
     }
 
     long epoch() throws IOException {
-        return epochOf(data);
-    }
-
-    private static long epochOf(Path directory) throws IOException {
-        Path file = directory.resolve(RebuildFiles.EPOCH);
+        Path file = data.resolve(RebuildFiles.EPOCH);
         try {
             return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
         } catch (NumberFormatException e) {
@@ -59,9 +60,9 @@ record Volume(Path data) {
         }
     }
 
-    static void setEpoch(Path directory, long epoch) throws IOException {
-        Directories.createPrivate(directory);
-        Directories.replace(directory.resolve(RebuildFiles.EPOCH), (epoch + "\n").getBytes(StandardCharsets.US_ASCII));
+    void setEpoch(long epoch) throws IOException {
+        Directories.createPrivate(data);
+        Directories.replace(data.resolve(RebuildFiles.EPOCH), (epoch + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Returns where the data are now. */
@@ -90,7 +91,7 @@ record Volume(Path data) {
 
     /** Makes what the seed has built the data directory, if the cluster has begun its epoch. */
     void adoptNext(long epoch) throws IOException {
-        if (epoch == 0 || epochOf(beside("next")) != epoch) {
+        if (epoch == 0 || new Volume(beside("next")).epoch() != epoch) {
             return;
         }
         if (Files.exists(data)) {
@@ -156,7 +157,7 @@ record Volume(Path data) {
     void bringBack(String directory, long epoch) throws IOException {
         Path aside = pathOf(directory);
         if (!aside.equals(data) && new Volume(aside).hasData()) {
-            setEpoch(aside, epoch);
+            new Volume(aside).setEpoch(epoch);
             if (Files.exists(data)) {
                 keepFromBefore(epoch);
             }

@@ -71,14 +71,14 @@ final class PreparationTest {
         state.admit(pod("a-0", "uid", Pod.Phase.PREPARING));
         assertThat(next()).isEqualTo(Next.START);
 
-        found(volume().data(), MEMBER);
+        found(directory.resolve("data"), MEMBER);
         assertThat(next()).isEqualTo(Next.START);
         assertThat(volume().memberId()).isEqualTo(MEMBER);
     }
 
     @Test
     void dataStayUntilTheRecoveryHasSucceededAndThenNeverStartAgain() throws IOException {
-        found(volume().data(), MEMBER);
+        found(directory.resolve("data"), MEMBER);
         assertThat(next()).isEqualTo(Next.START);
 
         state.place(ELSEWHERE, List.of());
@@ -100,15 +100,15 @@ final class PreparationTest {
 
     @Test
     void dataStartAlsoWhenTheStateWasLost() throws IOException {
-        found(volume().data(), MEMBER);
-        Volume.setEpoch(volume().data(), 50);
+        found(directory.resolve("data"), MEMBER);
+        volume().setEpoch(50);
 
         assertThat(next()).isEqualTo(Next.START);
     }
 
     @Test
     void onlyTheDataOfTheRemovedMemberAreSetAside() throws IOException {
-        found(volume().data(), MEMBER);
+        found(directory.resolve("data"), MEMBER);
         recordMembers(Map.of("a-0", MEMBER + 1), Map.of("a-0", MEMBER));
         assertThat(next()).isEqualTo(Next.START);
 
@@ -124,14 +124,14 @@ final class PreparationTest {
 
     @Test
     void whatASeedHasBuiltIsUsedOnlyOnceItsEpochHasBegun() throws IOException {
-        found(volume().data(), MEMBER);
+        found(directory.resolve("data"), MEMBER);
         state.place(RESTORE, List.of());
         assertThat(next()).as("the others may still run").isEqualTo(Next.WAIT);
         state.setStopping(List.of());
         assertThat(next()).isEqualTo(Next.SEED);
         Path built = volume().newNext();
         found(built, MEMBER + 1);
-        Volume.setEpoch(built, RESTORE.epoch());
+        new Volume(built).setEpoch(RESTORE.epoch());
 
         state.dropOrder();
         assertThat(next()).isEqualTo(Next.START);
@@ -145,7 +145,7 @@ final class PreparationTest {
 
     @Test
     void dataThatLieAsideAreReportedAndCanBeBroughtBackTwice() throws IOException {
-        found(volume().data(), MEMBER);
+        found(directory.resolve("data"), MEMBER);
         found(directory.resolve("data.before-9"), MEMBER + 1);
         found(volume().newNext(), MEMBER + 2);
         assertThat(volume().holdings())
