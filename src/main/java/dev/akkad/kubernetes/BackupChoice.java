@@ -10,29 +10,30 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** What a seed restores. Without an operator's order, that is only the recent state of the cluster that was lost. */
+/** What a founder restores. Unless an operator chooses, that is only the recent state of the lost cluster. */
 record BackupChoice(long generation, long revision, long bump) {
     /** More revisions than a cluster writes after it was last seen. */
     static final long BUMP = 1_000_000_000;
 
     /** @throws IOException with the reason if there is nothing, or no clear choice */
-    static BackupChoice of(Repository repository, Order order, ClusterState state) throws IOException {
+    static BackupChoice of(Repository repository, Bootstrap bootstrap, ClusterState state) throws IOException {
         Catalog catalog = repository.restorableCatalog();
-        long generation = order.isAutomatic() ? generationOf(state.history(), repository, catalog) : order.generation();
+        long generation =
+                bootstrap.isAutomatic() ? generationOf(state.history(), repository, catalog) : bootstrap.generation();
         Points points = new Points(repository, catalog, generation);
-        Points.Point point = order.revision() == 0 ? points.newest() : points.at(order.revision());
+        Points.Point point = bootstrap.revision() == 0 ? points.newest() : points.at(bootstrap.revision());
         if (point.revision() == Long.MAX_VALUE) {
             throw new IOException("the backup's last object is damaged; akkadutl backup verify tells what is left");
         }
-        if (order.isAutomatic() && state.hasServedUnseen()) {
+        if (bootstrap.isAutomatic() && state.hasServedUnseen()) {
             throw new IOException(
                     "the controller could not read the cluster, so it cannot tell if the backup is current");
         }
-        if (order.isAutomatic() && point.revision() < state.settledRevision()) {
+        if (bootstrap.isAutomatic() && point.revision() < state.settledRevision()) {
             throw new IOException("the backup ends with revision %d, and the cluster had reached %d"
                     .formatted(point.revision(), state.latestRevision()));
         }
-        if (order.isAutomatic()) {
+        if (bootstrap.isAutomatic()) {
             requireNoRival(Origin.of(repository.header(point.snapshot())).at(point.revision()), points.ends(), state);
         }
         long highest = Math.max(new Points(repository, catalog, 0).highest(), state.latestRevision());
@@ -40,7 +41,7 @@ record BackupChoice(long generation, long revision, long bump) {
     }
 
     private static void requireNoRival(Position chosen, List<Points.End> ends, ClusterState state) throws IOException {
-        Optional<Points.End> rival = new DataRule(state, new BackupView(ends, "")).rivalOf(chosen);
+        Optional<Points.End> rival = new BackupView(ends, "").rivalOf(chosen, state);
         if (rival.isPresent()) {
             throw new IOException("the backup's generation %d has other data: %s"
                     .formatted(rival.get().generation(), BackupView.describe(rival.get())));

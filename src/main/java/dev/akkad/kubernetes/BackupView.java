@@ -1,6 +1,8 @@
 package dev.akkad.kubernetes;
 
 import dev.akkad.backup.Points;
+import dev.akkad.lineage.Position;
+import dev.akkad.lineage.Relation;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +18,36 @@ record BackupView(List<Points.End> ends, String problem) {
 
     Optional<Points.End> newest() {
         return ends.stream().reduce((older, newer) -> newer);
+    }
+
+    boolean isReadable() {
+        return problem.isEmpty();
+    }
+
+    /** Whether the newest generation has all that these data have. */
+    boolean contains(DataDirectory data) {
+        return data.isRead()
+                && newest().filter(end -> isContained(data.relationTo(end.position())))
+                        .isPresent();
+    }
+
+    /** A generation that has all that these data have, and more. */
+    Optional<Points.End> newerThan(DataDirectory data) {
+        return ends.stream()
+                .filter(end -> data.isRead() && data.relationTo(end.position()) == Relation.BEHIND)
+                .reduce((older, newer) -> newer);
+    }
+
+    /** A generation since the last bootstrap that has something which the chosen one lacks. */
+    Optional<Points.End> rivalOf(Position chosen, ClusterState state) {
+        return ends.stream()
+                .filter(end -> end.time().getEpochSecond() > state.bootstrappedAt())
+                .filter(end -> !isContained(end.position().relationTo(chosen)))
+                .findFirst();
+    }
+
+    private static boolean isContained(Relation relation) {
+        return relation == Relation.SAME || relation == Relation.BEHIND;
     }
 
     static String describe(Points.End end) {

@@ -6,25 +6,23 @@ import java.util.List;
 import java.util.Map;
 
 /** The data with which the cluster could go on, each with its command. Pure. */
-record Choices(Volumes volumes, DataRule rule, boolean isServing) {
+record Choices(Volumes volumes, ClusterState state, BackupView backup, boolean isServing) {
     private static final int GENERATIONS_MAX = 10;
 
-    /** @param holdings by pod */
-    String text(Map<String, List<Holding>> holdings) {
+    /** @param directories by pod */
+    String text(Map<String, List<DataDirectory>> directories) {
         List<String> lines = new ArrayList<>();
-        if (rule.state().history() != 0) {
-            lines.add(
-                    "The cluster last served history %x.".formatted(rule.state().history()));
+        if (state.hasHistory()) {
+            lines.add("The cluster last served history %x.".formatted(state.history()));
         }
-        holdings.forEach((pod, held) -> held.forEach(holding -> lines.add(ofVolume(pod, holding))));
-        List<Points.End> ends = rule.backup().ends();
+        directories.forEach((pod, held) -> held.forEach(directory -> lines.add(ofVolume(pod, directory))));
+        List<Points.End> ends = backup.ends();
         for (Points.End end : ends.subList(Math.max(0, ends.size() - GENERATIONS_MAX), ends.size())) {
             lines.add("the backup's generation " + end.generation() + ": " + BackupView.describe(end)
                     + recover("backup --generation " + end.generation()));
         }
-        if (!rule.backup().problem().isEmpty()) {
-            lines.add("the backup cannot be read here: " + rule.backup().problem()
-                    + (isServing ? "" : recover("backup")));
+        if (!backup.isReadable()) {
+            lines.add("the backup cannot be read here: " + backup.problem() + (isServing ? "" : recover("backup")));
         }
         if (!isServing) {
             lines.add("no keys at all" + recover("empty"));
@@ -32,28 +30,26 @@ record Choices(Volumes volumes, DataRule rule, boolean isServing) {
         return String.join("\n", lines) + "\n";
     }
 
-    private String ofVolume(String pod, Holding holding) {
-        boolean isBehind = rule.newerThan(holding).isPresent();
-        String line = pod + (holding.isInPlace() ? "" : ", " + holding.directory()) + ": " + holding.describe()
+    private String ofVolume(String pod, DataDirectory directory) {
+        boolean isBehind = backup.newerThan(directory).isPresent();
+        String line = pod + (directory.isInPlace() ? "" : ", " + directory.name()) + ": " + directory.describe()
                 + (isBehind ? "; the backup has more" : "")
-                + (rule.state().isDismissed(holding) ? "; decided against" : "");
-        boolean isWaiting = volumes.pods().stream()
-                .anyMatch(
-                        each -> each.name().equals(pod) && volumes.waiting(each).isPresent());
-        if (isServing && holding.isInPlace() && !isWaiting) {
+                + (state.isDismissed(directory) ? "; decided against" : "");
+        boolean isWaiting = volumes.pod(pod).flatMap(volumes::waiting).isPresent();
+        if (isServing && directory.isInPlace() && !isWaiting) {
             return line;
         }
-        if (!volumes.scale().isVoter(pod) && !isWaiting && holding.isInPlace()) {
+        if (!volumes.scale().isVoter(pod) && !isWaiting && directory.isInPlace()) {
             return line + "; the chart forces no replica, but you can save its keys\n  "
                     + volumes.exec(pod, "snapshot save /var/lib/akkad/replica.db");
         }
         // The name comes from a member, and an operator will paste the command.
-        if (volumes.scale().isVoter(pod) && holding.directory().matches("[\\w.-]+")) {
+        if (volumes.scale().isVoter(pod) && directory.name().matches("[\\w.-]+")) {
             line += recover(pod
-                    + (holding.isInPlace() ? "" : " --directory " + holding.directory())
+                    + (directory.isInPlace() ? "" : " --directory " + directory.name())
                     + (isBehind ? " --discard-newer" : ""));
         }
-        return isServing && holding.isInPlace()
+        return isServing && directory.isInPlace()
                 ? line + "\n  or, to keep these data aside and join the serving cluster:\n  "
                         + volumes.command("dismiss " + pod + " --yes")
                 : line;

@@ -6,7 +6,6 @@ import dev.akkad.lineage.Position;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,8 +21,8 @@ import java.util.stream.Stream;
  *
  * <pre>
  * status, choices  for people
- * epoch            of the last order that was carried out
- * begun, seed      when that was, and the uid of the seed's pod
+ * epoch            the incarnation, which is that of the last bootstrap that was completed
+ * begun, seed      when it was completed, and the uid of its founder's pod
  * has-run          present once a member was ready, or a volume had data
  * history*         the history's id and lineage, when the cluster last served
  * uid              of this ConfigMap at that time; a restored copy has another
@@ -32,10 +31,10 @@ import java.util.stream.Stream;
  * member.POD       the id of its member, when the cluster last served
  * removed.POD      the id of its last member that was removed
  * admitted.POD     the uid of a pod that may join empty, until it is ready
- * dismissed        the histories and epochs that an operator has decided against
- * order.*          an {@link Order}, the uids of the pods that must stop before it, and why it has failed
+ * dismissed        the histories and incarnations that an operator has decided against
+ * order.*          a {@link Bootstrap}, the uids of the pods that must stop before it, and why it has failed
  * forcing          a pod whose data a forcing may have changed
- * withdrawn        present while the controller must give no order
+ * withdrawn        present while the controller must request no bootstrap
  * </pre>
  */
 final class ClusterState {
@@ -46,7 +45,7 @@ final class ClusterState {
     static final Duration UNSEEN_MAX = Duration.ofMinutes(2);
 
     private static final String STATUS = "status";
-    private static final String EPOCH = "epoch";
+    private static final String INCARNATION = "epoch";
     private static final String HISTORY = "history";
     private static final String HAS_RUN = "has-run";
     private static final String UNSEEN = "unseen";
@@ -57,20 +56,20 @@ final class ClusterState {
     private static final String MEMBER = "member.";
     private static final String REMOVED = "removed.";
     private static final String CHOICES = "choices";
-    private static final String BEGUN = "begun";
-    private static final String SEED = "seed";
+    private static final String BOOTSTRAPPED_AT = "begun";
+    private static final String FOUNDER = "seed";
     private static final String UID = "uid";
     private static final String DISMISSED = "dismissed";
     private static final String FORCING = "forcing";
     private static final String WITHDRAWN = "withdrawn";
     private static final String LINEAGE = HISTORY + "-lineage";
     private static final String ADMITTED = "admitted.";
-    private static final String ORDER = "order.";
-    private static final String STOPPING = ORDER + "stopping";
-    private static final String PROBLEM = ORDER + "problem";
-    private static final String PROBLEM_UID = ORDER + "problem-uid";
-    private static final String PROBLEM_SINCE = ORDER + "problem-since";
-    private static final String DISMISSES = ORDER + "dismisses";
+    private static final String BOOTSTRAP = "order.";
+    private static final String STOPPING = BOOTSTRAP + "stopping";
+    private static final String PROBLEM = BOOTSTRAP + "problem";
+    private static final String PROBLEM_UID = BOOTSTRAP + "problem-uid";
+    private static final String PROBLEM_SINCE = BOOTSTRAP + "problem-since";
+    private static final String DISMISSES = BOOTSTRAP + "dismisses";
     private static final int DISMISSED_MAX = 1_000;
 
     private final SortedMap<String, String> data;
@@ -113,18 +112,26 @@ final class ClusterState {
         return !data.getOrDefault(UID, uid).equals(uid);
     }
 
-    /** In seconds. An epoch is the time of its order. */
-    long begun() {
-        return Math.max(number(BEGUN), epoch());
+    /** When the last bootstrap was completed, in seconds. It was not before its request, which is the incarnation. */
+    long bootstrappedAt() {
+        return Math.max(number(BOOTSTRAPPED_AT), incarnation());
     }
 
     /** Whether this pod has just begun the cluster. */
-    boolean isSeed(String podUid) {
-        return podUid.equals(text(SEED));
+    boolean isFounder(String podUid) {
+        return podUid.equals(text(FOUNDER));
     }
 
-    long epoch() {
-        return number(EPOCH);
+    long incarnation() {
+        return number(INCARNATION);
+    }
+
+    boolean wasBootstrapped() {
+        return incarnation() > 0;
+    }
+
+    boolean hasHistory() {
+        return history() != 0;
     }
 
     /** 0 = unknown. */
@@ -133,7 +140,7 @@ final class ClusterState {
     }
 
     boolean hasRun() {
-        return epoch() > 0 || data.containsKey(HAS_RUN) || !members().isEmpty();
+        return wasBootstrapped() || data.containsKey(HAS_RUN) || !members().isEmpty();
     }
 
     void markAsRun() {
@@ -172,7 +179,7 @@ final class ClusterState {
                 }
             });
         }
-        forget(MEMBER, UNSEEN, SEED, WITHDRAWN);
+        forget(MEMBER, UNSEEN, FOUNDER, WITHDRAWN);
         members.forEach((pod, id) -> data.put(MEMBER + pod, Long.toHexString(id)));
 
         // An idle cluster causes no write.
@@ -210,9 +217,26 @@ final class ClusterState {
         return members;
     }
 
-    /** 0 = none. */
-    long removedMember(String pod) {
-        return id(text(REMOVED + pod));
+    List<String> voters(Scale scale) {
+        return members().keySet().stream().filter(scale::isVoter).toList();
+    }
+
+    boolean isMember(String pod, DataDirectory data) {
+        return namesMember(MEMBER + pod, data);
+    }
+
+    /** Founders of different clusters may have one member id, so the data must also be of this cluster. */
+    boolean wasRemoved(String pod, DataDirectory data) {
+        return namesMember(REMOVED + pod, data)
+                && (data.hasHistory() ? data.history() == history() : data.incarnation() == incarnation());
+    }
+
+    boolean hasLostItsMember(String pod) {
+        return !text(REMOVED + pod).isEmpty() && !data.containsKey(MEMBER + pod);
+    }
+
+    private boolean namesMember(String key, DataDirectory directory) {
+        return directory.member() != 0 && id(text(key)) == directory.member();
     }
 
     // Pods without data.
@@ -222,27 +246,25 @@ final class ClusterState {
     }
 
     void admit(Pod pod) {
-
         data.put(ADMITTED + pod.name(), pod.uid());
     }
 
     /** Forgets the admissions of all other pods. */
-    void retainAdmissionsOf(Collection<String> uids) {
-
-        under(ADMITTED).values().retainAll(uids);
+    void retainAdmissionsOf(List<Pod> pods) {
+        under(ADMITTED).values().retainAll(pods.stream().map(Pod::uid).toList());
     }
 
     // Data that an operator has decided against.
 
     /** A sole voter keeps its history's id when it is forced, so the id alone does not tell. */
-    boolean isDismissed(Holding holding) {
-        return holding.epoch() != epoch()
-                && words(DISMISSED).contains(tag(holding))
-                && (holding.history() != history() || holding.epoch() < epoch());
+    boolean isDismissed(DataDirectory directory) {
+        return directory.incarnation() != incarnation()
+                && words(DISMISSED).contains(tag(directory))
+                && (directory.history() != history() || directory.incarnation() < incarnation());
     }
 
-    void dismiss(Holding holding) {
-        dismiss(List.of(tag(holding)));
+    void dismiss(DataDirectory directory) {
+        dismiss(List.of(tag(directory)));
     }
 
     private void dismiss(List<String> tags) {
@@ -254,61 +276,61 @@ final class ClusterState {
                         .collect(Collectors.joining(",")));
     }
 
-    private static String tag(Holding holding) {
-        return tag(holding.history(), holding.epoch());
+    private static String tag(DataDirectory directory) {
+        return tag(directory.history(), directory.incarnation());
     }
 
-    private static String tag(long history, long epoch) {
-        return history == 0 ? "epoch-" + epoch : Long.toHexString(history);
+    private static String tag(long history, long incarnation) {
+        return history == 0 ? "epoch-" + incarnation : Long.toHexString(history);
     }
 
-    // The order.
+    // The bootstrap.
 
-    Optional<Order> order() {
-        return text(ORDER + "seed").isEmpty()
+    Optional<Bootstrap> bootstrap() {
+        return text(BOOTSTRAP + FOUNDER).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Order(
-                        number(ORDER + EPOCH),
-                        text(ORDER + "seed"),
-                        Order.Source.valueOf(text(ORDER + "source").toUpperCase(Locale.ROOT)),
-                        Boolean.parseBoolean(text(ORDER + "automatic")),
-                        number(ORDER + "generation"),
-                        number(ORDER + REVISION),
-                        data.getOrDefault(ORDER + "directory", Holding.IN_PLACE),
-                        Boolean.parseBoolean(text(ORDER + "replaces")),
-                        Boolean.parseBoolean(text(ORDER + "discards-newer"))));
+                : Optional.of(new Bootstrap(
+                        number(BOOTSTRAP + INCARNATION),
+                        text(BOOTSTRAP + FOUNDER),
+                        Bootstrap.Source.valueOf(text(BOOTSTRAP + "source").toUpperCase(Locale.ROOT)),
+                        Boolean.parseBoolean(text(BOOTSTRAP + "automatic")),
+                        number(BOOTSTRAP + "generation"),
+                        number(BOOTSTRAP + REVISION),
+                        data.getOrDefault(BOOTSTRAP + "directory", DataDirectory.IN_PLACE),
+                        Boolean.parseBoolean(text(BOOTSTRAP + "replaces")),
+                        Boolean.parseBoolean(text(BOOTSTRAP + "discards-newer"))));
     }
 
-    /** By the clock, so that epochs still ascend if this ConfigMap was lost. */
-    long nextEpoch(Instant now) {
-        return Math.max(now.getEpochSecond(), Math.max(epoch(), number(ORDER + EPOCH)) + 1);
+    /** By the clock, so that incarnations still ascend if this ConfigMap was lost. */
+    long nextIncarnation(Instant now) {
+        return Math.max(now.getEpochSecond(), Math.max(incarnation(), number(BOOTSTRAP + INCARNATION)) + 1);
     }
 
     /**
-     * Replaces any other order.
+     * Replaces any other bootstrap.
      *
      * @param known the data that it decides against, once it is carried out
      */
-    void place(Order order, List<Holding> known) {
-        forget(ORDER, WITHDRAWN);
+    void request(Bootstrap bootstrap, List<DataDirectory> known) {
+        forget(BOOTSTRAP, WITHDRAWN);
         data.put(DISMISSES, known.stream().map(ClusterState::tag).distinct().collect(Collectors.joining(",")));
-        data.put(ORDER + "directory", order.directory());
-        data.put(ORDER + "replaces", Boolean.toString(order.replaces()));
-        data.put(ORDER + "discards-newer", Boolean.toString(order.discardsNewer()));
-        data.put(ORDER + EPOCH, Long.toString(order.epoch()));
-        data.put(ORDER + "seed", order.seed());
-        data.put(ORDER + "source", order.source().word());
-        data.put(ORDER + "automatic", Boolean.toString(order.isAutomatic()));
-        data.put(ORDER + "generation", Long.toString(order.generation()));
-        data.put(ORDER + REVISION, Long.toString(order.revision()));
+        data.put(BOOTSTRAP + "directory", bootstrap.directory());
+        data.put(BOOTSTRAP + "replaces", Boolean.toString(bootstrap.replaces()));
+        data.put(BOOTSTRAP + "discards-newer", Boolean.toString(bootstrap.discardsNewer()));
+        data.put(BOOTSTRAP + INCARNATION, Long.toString(bootstrap.incarnation()));
+        data.put(BOOTSTRAP + FOUNDER, bootstrap.founder());
+        data.put(BOOTSTRAP + "source", bootstrap.source().word());
+        data.put(BOOTSTRAP + "automatic", Boolean.toString(bootstrap.isAutomatic()));
+        data.put(BOOTSTRAP + "generation", Long.toString(bootstrap.generation()));
+        data.put(BOOTSTRAP + REVISION, Long.toString(bootstrap.revision()));
     }
 
-    void dropOrder() {
-        forget(ORDER);
+    void cancelBootstrap() {
+        forget(BOOTSTRAP);
     }
 
-    void withdrawOrder() {
-        dropOrder();
+    void withdrawBootstrap() {
+        cancelBootstrap();
         data.put(WITHDRAWN, "true");
     }
 
@@ -316,22 +338,26 @@ final class ClusterState {
         return data.containsKey(WITHDRAWN);
     }
 
-    /** Empty if there is none. Such a pod could serve alone, so an order must be carried out before any starts. */
-    String forcing() {
-        return text(FORCING);
+    /** A pod that may have been forced could serve alone, so a bootstrap must complete before any member starts. */
+    Optional<String> forcing() {
+        return Optional.of(text(FORCING)).filter(pod -> !pod.isEmpty());
+    }
+
+    boolean awaitsForcingPermit(Bootstrap bootstrap) {
+        return bootstrap.source() == Bootstrap.Source.SURVIVOR && !text(FORCING).equals(bootstrap.founder());
     }
 
     void permitForcing(String pod) {
         data.put(FORCING, pod);
     }
 
-    /** The uids of the pods that may still run a member; absent until the controller has seen the order. */
+    /** The uids of the pods that may still run a member; absent until the controller has seen the bootstrap. */
     Optional<List<String>> stopping() {
         return Optional.ofNullable(data.get(STOPPING)).map(present -> words(STOPPING));
     }
 
-    void setStopping(List<String> uids) {
-        data.put(STOPPING, String.join(",", uids));
+    void setStopping(List<Pod> pods) {
+        data.put(STOPPING, pods.stream().map(Pod::uid).collect(Collectors.joining(",")));
     }
 
     /** Empty if there is none. */
@@ -339,7 +365,7 @@ final class ClusterState {
         return text(PROBLEM);
     }
 
-    /** @param uid of the seed's pod */
+    /** @param uid of the founder's pod */
     void setProblem(String problem, String uid, Instant now) {
         data.put(PROBLEM, problem);
         if (!uid.equals(data.put(PROBLEM_UID, uid))) {
@@ -347,25 +373,25 @@ final class ClusterState {
         }
     }
 
-    /** The seed tries again. */
+    /** The founder tries again. */
     void clearProblem() {
         data.remove(PROBLEM);
     }
 
-    boolean hasFailedBefore(Pod seed, Instant time) {
-        return seed.uid().equals(text(PROBLEM_UID)) && number(PROBLEM_SINCE) <= time.getEpochSecond();
+    boolean hasFailedBefore(Pod founder, Instant time) {
+        return founder.uid().equals(text(PROBLEM_UID)) && number(PROBLEM_SINCE) <= time.getEpochSecond();
     }
 
-    /** The seed has carried out the order. */
-    void begin(Order order, String seedUid, Instant now) {
-        if (!order.isAutomatic()) {
+    /** The founder has carried out the bootstrap. */
+    void completeBootstrap(Bootstrap bootstrap, String founderUid, Instant now) {
+        if (!bootstrap.isAutomatic()) {
             dismiss(words(DISMISSES));
-            dismiss(List.of(tag(history(), epoch()), tag(0, epoch())));
+            dismiss(List.of(tag(history(), incarnation()), tag(0, incarnation())));
         }
-        forget(ORDER, MEMBER, REMOVED, ADMITTED, HISTORY, UNSEEN, FORCING, UID);
-        data.put(EPOCH, Long.toString(order.epoch()));
-        data.put(BEGUN, Long.toString(now.getEpochSecond()));
-        data.put(SEED, seedUid);
+        forget(BOOTSTRAP, MEMBER, REMOVED, ADMITTED, HISTORY, UNSEEN, FORCING, UID);
+        data.put(INCARNATION, Long.toString(bootstrap.incarnation()));
+        data.put(BOOTSTRAPPED_AT, Long.toString(now.getEpochSecond()));
+        data.put(FOUNDER, founderUid);
     }
 
     private List<String> words(String key) {

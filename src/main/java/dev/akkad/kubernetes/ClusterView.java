@@ -2,10 +2,25 @@ package dev.akkad.kubernetes;
 
 import dev.akkad.lineage.Position;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** What a linearizable read of the cluster has found. */
 sealed interface ClusterView {
-    record Serving(Position position, List<Member> members) implements ClusterView {}
+    record Serving(Position position, List<Member> members) implements ClusterView {
+        List<String> voters() {
+            return members.stream().filter(Member::isVoter).map(Member::pod).toList();
+        }
+
+        /** The ids of the members that belong to the release, by pod. */
+        Map<String, Long> idsIn(Scale scale) {
+            Map<String, Long> ids = new TreeMap<>();
+            members.stream()
+                    .filter(member -> Scale.isPodOf(scale.name(), member.pod()))
+                    .forEach(member -> ids.put(member.pod(), member.id()));
+            return ids;
+        }
+    }
 
     /** No majority has answered. */
     record Silent(String reason) implements ClusterView {}

@@ -11,9 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/** {@code akkadctl kubernetes control}: observes the release, and takes the steps of {@link Rules}. */
+/** {@code akkadctl kubernetes control}: observes the release, and takes the steps of {@link Reconciler}. */
 public final class Controller {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration HEALTHY_PAUSE = Duration.ofSeconds(3);
@@ -24,8 +23,8 @@ public final class Controller {
     private final BackupAccess backup;
     private final boolean wantsAuthentication;
 
-    /** The epoch in which this process has found or turned authentication on. */
-    private long authenticatedEpoch = -1;
+    /** The incarnation in which this process has found or turned authentication on. */
+    private long authenticatedIncarnation = -1;
 
     private String published = "";
 
@@ -68,17 +67,17 @@ public final class Controller {
         List<Pod> pods = volumes.pods();
         boolean mayServe = state.stopping().isEmpty() && pods.stream().anyMatch(Pod::isRunning);
         ClusterView view = mayServe ? members.look() : new ClusterView.Silent("no member runs");
-        Rules.Step step = new Rules(state, volumes, backup::look, Instant.now()).next(view);
-        Updates updates = new Updates(state, volumes.scale(), pods, release.peers()::isReady);
+        Reconciler.Step step = new Reconciler(state, volumes, backup::look, Instant.now()).next(view);
+        UpdateRule updates = new UpdateRule(state, volumes.scale(), pods, release.peers()::isReady);
         boolean isUpdating = pods.stream().anyMatch(pod -> pod.isOutdated() && !pod.isLost());
         boolean delaysAuthentication =
                 isUpdating && wantsAuthentication && view instanceof ClusterView.Serving && isKnownToBeOpen();
         state.setStatus(step.status()
                 + updates.progress()
                 + (delaysAuthentication ? "; authentication is off until then" : ""));
-        String choices = step.condition() == Rules.Condition.WAITING
-                ? new Choices(volumes, new DataRule(state, backup.glance()), view instanceof ClusterView.Serving)
-                        .text(volumes.holdings(state, release.peers()::revision))
+        String choices = step.condition() == Reconciler.Condition.WAITING
+                ? new Choices(volumes, state, backup.glance(), view instanceof ClusterView.Serving)
+                        .text(volumes.directories(state, release.peers()::revision))
                 : "";
         state.setChoices(choices);
         if (!stored.save(state)) {
@@ -92,23 +91,22 @@ public final class Controller {
                 update();
             } else if (view instanceof ClusterView.Serving) {
                 // Not sooner: an upgrade that fails may be rolled back, and authentication would stay on.
-                authenticate(state.epoch());
+                authenticate(state.incarnation());
             }
         } finally {
             publish(step.condition(), state.status());
         }
-        return step.condition() == Rules.Condition.HEALTHY && step.remove().isEmpty() && !isUpdating;
+        return step.condition() == Reconciler.Condition.HEALTHY && step.remove().isEmpty() && !isUpdating;
     }
 
     /** Looks again, because the look at the cluster may have taken long. */
     private void update() throws IOException {
         ClusterState state = release.read().state();
         Volumes volumes = release.volumes();
-        Optional<Pod> next = new Updates(state, volumes.scale(), volumes.pods(), release.peers()::isReady)
-                .next(release.statefulSets().isUpdatedByController());
-        if (next.isPresent()) {
-            release.replace(next.get());
-            log.say("deleted the pod " + next.get().name() + ", to update it");
+        UpdateRule rule = new UpdateRule(state, volumes.scale(), volumes.pods(), release.peers()::isReady);
+        if (rule.decide(release.statefulSets().isUpdatedByController()) instanceof UpdateRule.Replace next) {
+            release.replace(next.pod());
+            log.say("deleted the pod " + next.pod().name() + ", to update it");
         }
     }
 
@@ -120,16 +118,16 @@ public final class Controller {
         }
     }
 
-    private void authenticate(long epoch) throws RpcException, InterruptedException {
-        if (wantsAuthentication && authenticatedEpoch != epoch) {
+    private void authenticate(long incarnation) throws RpcException, InterruptedException {
+        if (wantsAuthentication && authenticatedIncarnation != incarnation) {
             if (members.enableAuthentication()) {
                 log.say("turned authentication on");
             }
-            authenticatedEpoch = epoch;
+            authenticatedIncarnation = incarnation;
         }
     }
 
-    private void take(Rules.Step step) throws IOException, RpcException, InterruptedException {
+    private void take(Reconciler.Step step) throws IOException, RpcException, InterruptedException {
         for (Pod pod : step.restart()) {
             release.restart(pod);
             log.say("deleted the pod " + pod.name() + ", so that its volume is examined again");
@@ -141,7 +139,7 @@ public final class Controller {
         }
     }
 
-    private void publish(Rules.Condition condition, String status) throws IOException {
+    private void publish(Reconciler.Condition condition, String status) throws IOException {
         if (!status.equals(published)) {
             published = status;
             log.say(status);

@@ -15,16 +15,16 @@ public final class Decisions {
     }
 
     static void withdrawFrom(ClusterState state) throws Failure {
-        if (state.order().isEmpty()) {
+        if (state.bootstrap().isEmpty()) {
             throw new Failure(Failure.ERROR, "there is no order, or it has been carried out");
         }
-        if (!state.forcing().isEmpty()) {
+        if (state.forcing().isPresent()) {
             throw new Failure(
                             Failure.ERROR,
-                            state.forcing() + " may have been forced already, and would serve beside the others")
+                            state.forcing().get() + " may have been forced already, and would serve beside the others")
                     .withHint("akkadctl: recover from another pod, or from the backup");
         }
-        state.withdrawOrder();
+        state.withdrawBootstrap();
     }
 
     public static void dismiss(Session session) throws Failure, IOException {
@@ -32,11 +32,8 @@ public final class Decisions {
         Release release = Release.ofThisPod();
         Volumes volumes = release.volumes();
         String name = session.word(0);
-        Pod pod = volumes.pods().stream()
-                .filter(each -> each.name().equals(name))
-                .findAny()
-                .orElseThrow(() -> Failure.arguments("there is no pod " + name));
-        Holding data = volumes.waiting(pod)
+        Pod pod = volumes.pod(name).orElseThrow(() -> Failure.arguments("there is no pod " + name));
+        DataDirectory data = volumes.waiting(pod)
                 .flatMap(Report::inPlace)
                 .orElseThrow(() -> new Failure(Failure.ERROR, name + " does not wait with data"));
         if (release.peers().around(name, 0) != Peers.Presence.SERVING) {

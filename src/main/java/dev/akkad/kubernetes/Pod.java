@@ -2,6 +2,7 @@ package dev.akkad.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.List;
 
 /**
  * A member's pod.
@@ -42,6 +43,10 @@ record Pod(String name, String uid, Phase phase, boolean isDeleted, boolean hasE
     /** Ready, and not about to stop. */
     boolean isAvailable() {
         return isReady() && !isDeleted;
+    }
+
+    static List<String> names(List<Pod> pods) {
+        return pods.stream().map(Pod::name).toList();
     }
 
     static Pod of(JsonNode pod, boolean isOutdated) {

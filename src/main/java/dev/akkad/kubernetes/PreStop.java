@@ -74,14 +74,14 @@ public final class PreStop {
     }
 
     /** False during a recovery, and for a pod that is no longer wanted. True in doubt. */
-    private static boolean holds(Release release, String pod, BiPredicate<Updates, Pod> condition) {
+    private static boolean holds(Release release, String pod, BiPredicate<UpdateRule, Pod> condition) {
         try {
             ClusterState state = release.read().state();
             StatefulSets sets = release.statefulSets();
             List<Pod> pods = release.voters(sets);
-            Updates updates = new Updates(state, sets.scale(), pods, release.peers()::isReady);
+            UpdateRule updates = new UpdateRule(state, sets.scale(), pods, release.peers()::isReady);
 
-            return state.order().isEmpty()
+            return state.bootstrap().isEmpty()
                     && pods.stream().anyMatch(own -> own.name().equals(pod) && condition.test(updates, own));
         } catch (IOException e) {
             return isTransient(e);

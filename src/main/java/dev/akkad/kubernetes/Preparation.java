@@ -21,24 +21,19 @@ public final class Preparation {
     private static final Duration PAUSE_AFTER_PROBLEM = Duration.ofSeconds(20);
 
     private final Volume volume;
-    private final String pod;
-    private final String uid;
-    private final String host;
+    private final StartRule.Candidate pod;
     private final PodLog log;
 
     /** What was read of each directory, for as long as that stays unchanged. */
-    private final Map<Holding, Holding> read = new HashMap<>();
+    private final Map<DataDirectory, DataDirectory> read = new HashMap<>();
 
     private boolean hasSeenState;
     private Report.Attempt attempt = Report.Attempt.NONE;
     private Deadline nextAttempt = Deadline.NEVER;
 
-    /** @param host of the member's peer URL */
-    Preparation(Volume volume, String pod, String uid, String host, PodLog log) {
+    Preparation(Volume volume, StartRule.Candidate pod, PodLog log) {
         this.volume = volume;
         this.pod = pod;
-        this.uid = uid;
-        this.host = host;
         this.log = log;
     }
 
@@ -46,16 +41,13 @@ public final class Preparation {
         Release release = Release.ofThisPod();
         PodLog log = new PodLog(session.io());
         BackupAccess backup = new BackupAccess(session.flags(), log);
-        Seeding seeding = new Seeding(session, backup, log);
-        Preparation preparation = new Preparation(
-                seeding.volume(),
-                Namespace.variable("POD_NAME"),
-                Namespace.variable("POD_UID"),
-                Peers.hostOf(seeding.peerUrl()),
-                log);
+        Founder founder = new Founder(session, backup, log);
+        StartRule.Candidate pod = new StartRule.Candidate(
+                Namespace.variable("POD_NAME"), Namespace.variable("POD_UID"), Peers.hostOf(founder.peerUrl()));
+        Preparation preparation = new Preparation(founder.volume(), pod, log);
         while (true) {
             try {
-                if (preparation.step(release, seeding, backup)) {
+                if (preparation.step(release, founder, backup)) {
                     return;
                 }
             } catch (IOException | UncheckedIOException e) {
@@ -66,7 +58,7 @@ public final class Preparation {
     }
 
     /** Returns whether the member may start. */
-    private boolean step(Release release, Seeding seeding, BackupAccess backup)
+    private boolean step(Release release, Founder founder, BackupAccess backup)
             throws IOException, InterruptedException {
         ConfigMap stored = release.read();
         if (hasSeenState && !stored.exists()) {
@@ -74,8 +66,8 @@ public final class Preparation {
         }
         hasSeenState = stored.exists();
         ClusterState state = stored.state();
-        Peers.Presence others = volume.hasData() && state.order().isEmpty() && !state.isSeed(uid)
-                ? release.peers().around(pod, state.settledRevision())
+        Peers.Presence others = volume.hasData() && state.bootstrap().isEmpty() && !state.isFounder(pod.uid())
+                ? release.peers().around(pod.name(), state.settledRevision())
                 : Peers.Presence.NONE;
         if (nextAttempt.isOver()) {
             attempt = Report.Attempt.NONE;
@@ -85,7 +77,7 @@ public final class Preparation {
         Map<String, String> data = reports.data();
         Report report =
                 next(new StartRule(state, release.statefulSets().scale(), Report.allIn(data), others, backup::look));
-        report.writeTo(data, pod);
+        report.writeTo(data, pod.name());
         if (!reports.exists() && !report.isWaiting() && report.behindAt() == Report.NOT_BEHIND) {
             return true;
         }
@@ -95,8 +87,8 @@ public final class Preparation {
         if (!reports.save(data)) {
             return false;
         }
-        if (isToSeed(state)) {
-            seed(seeding, state);
+        if (isToBootstrap(state)) {
+            bootstrap(founder, state);
         } else if (report.isWaiting()) {
             log.say((volume.hasData() ? "waiting: " : "this volume has no data; waiting: ") + reason(report, state));
         }
@@ -104,98 +96,90 @@ public final class Preparation {
     }
 
     private String reason(Report report, ClusterState state) {
-        if (!report.doubt().isEmpty()) {
-            return pod + " " + report.doubt();
+        if (report.isRefused()) {
+            return pod.name() + " " + report.refusal();
         }
         return state.status().isEmpty() ? "the controller has not started" : state.status();
     }
 
-    /** Changes the volume as the state requires, and says what it holds. */
+    /** Changes the volume as the rule decides, and says what it holds. */
     Report next(StartRule rule) throws IOException {
         ClusterState state = rule.state();
-        volume.adoptNext(state.epoch());
-        if (state.order().isPresent()) {
+        volume.adoptNext(state.incarnation());
+        Optional<DataDirectory> found = volume.inPlace();
+        StartRule.Decision decision = rule.decide(pod, found, this::read);
+        if (decision instanceof StartRule.SetAside reason) {
+            log.say(
+                    switch (reason) {
+                        case MEMBER_REMOVED ->
+                            "this volume's member was removed; kept its data as " + volume.keepAsRemoved();
+                        case CLUSTER_WENT_ON ->
+                            "the cluster goes on without these data; kept them as "
+                                    + volume.keepFromBefore(state.incarnation());
+                    });
+            decision = rule.decide(pod, Optional.empty(), this::read);
+        }
+        if (decision instanceof StartRule.Wait) {
             return report(true, "", Report.NOT_BEHIND);
-        }
-        Optional<Holding> found =
-                volume.holdings().stream().filter(Holding::isInPlace).findAny();
-        if (found.isPresent()) {
-            if (rule.rejoins(pod, found.get())
-                    || state.isSeed(uid) && found.get().epoch() == state.epoch()) {
-                return report(false, "", Report.NOT_BEHIND);
-            }
-            Holding data = read(found.get());
-            StartRule.Decision decision = rule.decide(pod, host, data);
-            if (rule.wasRemoved(pod, data)) {
-                log.say("this volume's member was removed; kept its data as " + volume.keepAsRemoved());
-            } else if (!decision.doubt().isEmpty()
-                    && state.isAdmitted(pod, uid)
-                    && rule.others() == Peers.Presence.SERVING) {
-                log.say("the cluster goes on without these data; kept them as " + volume.keepFromBefore(state.epoch()));
-            } else {
-                // An operator may have emptied the directory under a running pod, whose member then joined again.
-                if (decision.doubt().isEmpty() && data.epoch() < state.epoch()) {
-                    volume.setEpoch(state.epoch());
-                }
-                return report(
-                        !decision.doubt().isEmpty(),
-                        decision.doubt(),
-                        decision.isBehind() ? state.sampled() : Report.NOT_BEHIND);
-            }
-        }
-        if (state.isAdmitted(pod, uid)) {
-            volume.setEpoch(state.epoch());
+        } else if (decision instanceof StartRule.Refuse refuse) {
+            return report(true, refuse.text(), refuse.isBehind() ? state.sampled() : Report.NOT_BEHIND);
+        } else if (decision == StartRule.Start.JOINS_EMPTY) {
+            volume.setIncarnation(state.incarnation());
             log.say("the cluster serves, so this member joins it");
+        } else if (found.orElseThrow().incarnation() < state.incarnation()) {
+            // An operator may have emptied the directory under a running pod, whose member then joined again.
+            volume.setIncarnation(state.incarnation());
         }
-        return report(!state.isAdmitted(pod, uid), "", Report.NOT_BEHIND);
+        return report(
+                false, "", decision == StartRule.Start.CATCHES_UP_AS_MINORITY ? state.sampled() : Report.NOT_BEHIND);
     }
 
-    private Report report(boolean isWaiting, String doubt, long behindAt) throws IOException {
-        List<Holding> found = volume.holdings();
+    private Report report(boolean isWaiting, String refusal, long behindAt) throws IOException {
+        List<DataDirectory> found = volume.directories();
         read.keySet().retainAll(found);
         return new Report(
-                uid,
+                pod.uid(),
                 isWaiting,
                 found.stream()
-                        .filter(holding -> isWaiting || !holding.isInPlace())
+                        .filter(directory -> isWaiting || !directory.isInPlace())
                         .map(this::read)
                         .toList(),
-                doubt,
+                refusal,
                 behindAt,
                 attempt);
     }
 
     /** Damaged data are left to the member, which says what to do or rebuilds itself. */
-    private Holding read(Holding holding) {
-        return read.computeIfAbsent(holding, unread -> {
+    private DataDirectory read(DataDirectory directory) {
+        return read.computeIfAbsent(directory, unread -> {
             try {
                 return volume.read(unread);
             } catch (IOException | RuntimeException e) {
-                log.say("cannot read " + unread.directory() + ": " + FileText.of(e));
+                log.say("cannot read " + unread.name() + ": " + FileText.of(e));
                 return unread;
             }
         });
     }
 
-    boolean isToSeed(ClusterState state) {
+    boolean isToBootstrap(ClusterState state) {
         return state.stopping().filter(List::isEmpty).isPresent()
-                && state.order()
-                        .filter(order -> order.seed().equals(pod) && order.epoch() != attempt.epoch())
-                        .filter(order -> order.source() != Order.Source.SURVIVOR
-                                || state.forcing().equals(pod))
+                && state.bootstrap()
+                        .filter(bootstrap -> bootstrap.founder().equals(pod.name())
+                                && bootstrap.incarnation() != attempt.incarnation())
+                        .filter(bootstrap -> !state.awaitsForcingPermit(bootstrap))
                         .isPresent();
     }
 
-    /** The order may be dropped or replaced meanwhile, and then its result is never used. */
-    private void seed(Seeding seeding, ClusterState state) throws InterruptedException {
-        Order order = state.order().orElseThrow();
+    /** The bootstrap may be cancelled or replaced meanwhile, and then its result is never used. */
+    private void bootstrap(Founder founder, ClusterState state) throws InterruptedException {
+        Bootstrap bootstrap = state.bootstrap().orElseThrow();
         try {
-            seeding.carryOut(order, state);
-            attempt = new Report.Attempt(order.epoch(), "");
+            founder.carryOut(bootstrap, state);
+            attempt = new Report.Attempt(bootstrap.incarnation(), "");
             nextAttempt = Deadline.NEVER;
         } catch (IOException | UncheckedIOException e) {
-            log.say(order.describe() + ", but " + FileText.of(e));
-            attempt = new Report.Attempt(order.epoch(), FileText.of(e));
+            log.say(bootstrap.describe() + ", but " + FileText.of(e));
+            attempt = new Report.Attempt(bootstrap.incarnation(), FileText.of(e));
             nextAttempt = Deadline.after(PAUSE_AFTER_PROBLEM);
         }
     }

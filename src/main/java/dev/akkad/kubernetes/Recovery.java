@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** {@code akkadctl kubernetes recover}: an operator's {@link Order}. */
+/** {@code akkadctl kubernetes recover}: an operator's {@link Bootstrap}. */
 public final class Recovery {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -52,89 +52,91 @@ public final class Recovery {
                 .anyMatch(pod -> pod.isReady() && release.peers().isReady(pod.name()));
         session.io()
                 .out()
-                .print(new Choices(volumes, new DataRule(state, backup.look()), isServing)
-                        .text(volumes.holdings(state, release.peers()::revision)));
+                .print(new Choices(volumes, state, backup.look(), isServing)
+                        .text(volumes.directories(state, release.peers()::revision)));
     }
 
     private void recover() throws Failure, IOException, InterruptedException {
-        Order order = order(session.word(0));
-        if (!order.replaces()
-                && state.order().isEmpty()
+        Bootstrap bootstrap = bootstrap(session.word(0));
+        if (!bootstrap.replaces()
+                && state.bootstrap().isEmpty()
                 && volumes.pods().stream().anyMatch(Pod::isRunning)) {
             requireNoMajority(new Members(session.newClient(session.client().copy())));
             requireNoneReady(release.volumes().pods());
         }
-        Map<String, List<Holding>> holdings = volumes.holdings(state, release.peers()::revision);
-        String plan = order.describe() + ". All members stop first; the others then keep their data aside, and join it."
-                + switch (order.source()) {
-                    case EMPTY -> "";
-                    case BACKUP -> checkBackup(order, holdings);
-                    case SURVIVOR -> checkSurvivor(order, holdings);
-                };
+        Map<String, List<DataDirectory>> directories = volumes.directories(state, release.peers()::revision);
+        String plan =
+                bootstrap.describe() + ". All members stop first; the others then keep their data aside, and join it."
+                        + switch (bootstrap.source()) {
+                            case EMPTY -> "";
+                            case BACKUP -> checkBackup(bootstrap, directories);
+                            case SURVIVOR -> checkSurvivor(bootstrap, directories);
+                        };
         if (!flags.isSet("yes")) {
             session.io().out().println(plan + "\nNothing was changed; to do it, add --yes");
             return;
         }
         release.update(current -> {
-            if (current.epoch() != state.epoch()) {
+            if (current.incarnation() != state.incarnation()) {
                 throw new Failure(Failure.ERROR, "the cluster was recovered just now; nothing was changed");
             }
-            current.place(
-                    order, holdings.values().stream().flatMap(List::stream).toList());
+            current.request(
+                    bootstrap,
+                    directories.values().stream().flatMap(List::stream).toList());
         });
         session.io().out().println(plan);
         session.flush();
-        await(order);
+        await(bootstrap);
     }
 
     /**
-     * The seed may be able to read what this pod cannot, as by a cloud role. A serving cluster is not stopped on that
-     * hope.
+     * The founder may be able to read what this pod cannot, as by a cloud role. A serving cluster is not stopped on
+     * that hope.
      */
-    private String checkBackup(Order order, Map<String, List<Holding>> holdings) throws Failure, IOException {
+    private String checkBackup(Bootstrap bootstrap, Map<String, List<DataDirectory>> directories)
+            throws Failure, IOException {
         String problem = backup.isConfigured() ? backup.look().problem() : "none is configured";
-        if (!problem.isEmpty() && order.replaces()) {
+        if (!problem.isEmpty() && bootstrap.replaces()) {
             throw new Failure(Failure.ERROR, "the backup cannot be read here: " + problem);
         } else if (!problem.isEmpty()) {
             return "\nThe backup cannot be read here: " + problem;
         }
         try (Storage storage = backup.open()) {
-            BackupChoice choice = BackupChoice.of(new Repository(storage), order, state);
+            BackupChoice choice = BackupChoice.of(new Repository(storage), bootstrap, state);
             return "\nThat is revision %d of generation %d.".formatted(choice.revision(), choice.generation())
-                    + beyond(choice.revision(), holdings, "");
+                    + beyond(choice.revision(), directories, "");
         }
     }
 
-    private String checkSurvivor(Order order, Map<String, List<Holding>> holdings) throws Failure {
-        if (!holdings.containsKey(order.seed()) && !order.replaces()) {
+    private String checkSurvivor(Bootstrap bootstrap, Map<String, List<DataDirectory>> directories) throws Failure {
+        if (!directories.containsKey(bootstrap.founder()) && !bootstrap.replaces()) {
             return "\nThat pod does not exist now, so its data cannot be compared with the backup.";
         }
-        Holding data = holdings.getOrDefault(order.seed(), List.of()).stream()
-                .filter(each -> each.directory().equals(order.directory()))
+        DataDirectory data = directories.getOrDefault(bootstrap.founder(), List.of()).stream()
+                .filter(each -> each.name().equals(bootstrap.directory()))
                 .findAny()
-                .orElseThrow(() -> new Failure(Failure.ERROR, order.seed() + " has no " + order.directory()));
-        if (order.replaces() && !data.isRead()) {
-            throw new Failure(Failure.ERROR, "those data of " + order.seed() + " could not be read");
+                .orElseThrow(
+                        () -> new Failure(Failure.ERROR, bootstrap.founder() + " has no " + bootstrap.directory()));
+        if (bootstrap.replaces() && !data.isRead()) {
+            throw new Failure(Failure.ERROR, "those data of " + bootstrap.founder() + " could not be read");
         }
         BackupView view = backup.look();
-        Optional<Points.End> newer = new DataRule(state, view).newerThan(data);
-        if (newer.isPresent() && !order.discardsNewer()) {
+        Optional<Points.End> newer = view.newerThan(data);
+        if (newer.isPresent() && !bootstrap.discardsNewer()) {
             throw new Failure(
                             Failure.ERROR,
                             "%s has %s, but the backup has %s"
-                                    .formatted(order.seed(), data.describe(), BackupView.describe(newer.get())))
+                                    .formatted(bootstrap.founder(), data.describe(), BackupView.describe(newer.get())))
                     .withHint("akkadctl: recover from the backup, or add --discard-newer");
         }
         return "\nIt has " + data.describe() + "."
-                + (view.problem().isEmpty()
-                        ? ""
-                        : "\nThe backup cannot be read here, and may have more: " + view.problem())
-                + beyond(data.position().revision() + data.unstored(), holdings, order.seed());
+                + (view.isReadable() ? "" : "\nThe backup cannot be read here, and may have more: " + view.problem())
+                + beyond(data.position().revision() + data.unstored(), directories, bootstrap.founder());
     }
 
-    private static String beyond(long revision, Map<String, List<Holding>> holdings, String survivor) {
+    private static String beyond(long revision, Map<String, List<DataDirectory>> directories, String survivor) {
         StringBuilder text = new StringBuilder();
-        holdings.forEach((pod, held) -> held.stream()
+        directories.forEach((pod, held) -> held.stream()
                 .filter(data -> !pod.equals(survivor)
                         && data.isInPlace()
                         && (!data.isRead() || data.position().revision() > revision))
@@ -143,21 +145,21 @@ public final class Recovery {
         return text.toString();
     }
 
-    private Order order(String word) throws Failure {
+    private Bootstrap bootstrap(String word) throws Failure {
         List<String> voters = volumes.scale().voterPods();
         if (voters.isEmpty()) {
             throw new Failure(Failure.ERROR, "the cluster is scaled to zero");
         }
-        Order.Source source = switch (word) {
-            case "backup" -> Order.Source.BACKUP;
-            case "empty" -> Order.Source.EMPTY;
-            default -> Order.Source.SURVIVOR;
+        Bootstrap.Source source = switch (word) {
+            case "backup" -> Bootstrap.Source.BACKUP;
+            case "empty" -> Bootstrap.Source.EMPTY;
+            default -> Bootstrap.Source.SURVIVOR;
         };
-        if (source != Order.Source.BACKUP && (flags.isGiven("generation") || flags.isGiven("rev"))) {
+        if (source != Bootstrap.Source.BACKUP && (flags.isGiven("generation") || flags.isGiven("rev"))) {
             throw Failure.arguments("--generation and --rev are for a recovery from the backup");
-        } else if (source != Order.Source.SURVIVOR && flags.isGiven("directory")) {
+        } else if (source != Bootstrap.Source.SURVIVOR && flags.isGiven("directory")) {
             throw Failure.arguments("--directory is for a recovery from a pod");
-        } else if (source == Order.Source.SURVIVOR && !voters.contains(word)) {
+        } else if (source == Bootstrap.Source.SURVIVOR && !voters.contains(word)) {
             throw Failure.arguments(word + " is neither backup, empty nor one of " + String.join(", ", voters));
         }
         // A pod whose node is gone would never begin. It may still seem to run, but will hardly have just reported.
@@ -167,9 +169,9 @@ public final class Recovery {
                 .min(Comparator.comparing((Pod pod) -> !volumes.isEmpty(pod)).thenComparing(Pod::name))
                 .map(Pod::name)
                 .orElse(voters.get(0));
-        return new Order(
-                state.nextEpoch(Instant.now()),
-                source == Order.Source.SURVIVOR ? word : first,
+        return new Bootstrap(
+                state.nextIncarnation(Instant.now()),
+                source == Bootstrap.Source.SURVIVOR ? word : first,
                 source,
                 false,
                 flags.number("generation"),
@@ -202,21 +204,22 @@ public final class Recovery {
         }
     }
 
-    private void await(Order order) throws Failure, IOException, InterruptedException {
+    private void await(Bootstrap bootstrap) throws Failure, IOException, InterruptedException {
         PodLog log = new PodLog(session.io());
         Deadline deadline = Deadline.after(session.flags().duration("timeout"));
         while (!deadline.isOver()) {
             Deadline.after(PAUSE).await();
             ClusterState current = release.read().state();
-            if (current.epoch() == order.epoch() && !current.members().isEmpty()) {
+            if (current.incarnation() == bootstrap.incarnation()
+                    && !current.members().isEmpty()) {
                 session.io().out().println("The cluster serves again: " + current.status());
                 return;
             } else if (!current.problem().isEmpty()) {
-                throw new Failure(Failure.ERROR, order.describe() + ", but " + current.problem())
+                throw new Failure(Failure.ERROR, bootstrap.describe() + ", but " + current.problem())
                         .withHint("akkadctl: the members wait until that is mended,"
                                 + " or you recover otherwise or withdraw");
-            } else if (current.epoch() != order.epoch()
-                    && current.order().filter(order::equals).isEmpty()) {
+            } else if (current.incarnation() != bootstrap.incarnation()
+                    && current.bootstrap().filter(bootstrap::equals).isEmpty()) {
                 throw new Failure(Failure.ERROR, "this order was withdrawn or replaced, or the majority has returned");
             }
             log.say(current.status());

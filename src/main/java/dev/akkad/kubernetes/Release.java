@@ -111,7 +111,7 @@ record Release(Namespace namespace, String name) {
     }
 
     /** Shown by {@code kubectl describe statefulset}. */
-    void publishEvent(Rules.Condition condition, String message) throws IOException {
+    void publishEvent(Reconciler.Condition condition, String message) throws IOException {
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         ObjectNode event = JSON.createObjectNode()
                 .put("type", condition.isWarning ? "Warning" : "Normal")

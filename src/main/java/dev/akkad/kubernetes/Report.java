@@ -21,43 +21,57 @@ import java.util.TreeMap;
  * so it orders nothing.
  *
  * @param uid of the pod
- * @param doubt why its data do not start; may be empty
+ * @param refusal why its data do not start; may be empty
  * @param behindAt the {@link ClusterState#sampled} at which its data were behind; {@link #NOT_BEHIND} otherwise
  */
-record Report(String uid, boolean isWaiting, List<Holding> holdings, String doubt, long behindAt, Attempt attempt) {
+record Report(
+        String uid,
+        boolean isWaiting,
+        List<DataDirectory> directories,
+        String refusal,
+        long behindAt,
+        Attempt attempt) {
     static final long NOT_BEHIND = -1;
 
     private static final String KEY = "volume.";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** How a seed has fared with the order of this epoch. Without a problem, it has carried it out. */
-    record Attempt(long epoch, String problem) {
+    /** How a founder has fared with the bootstrap of this incarnation. */
+    record Attempt(long incarnation, String problem) {
         static final Attempt NONE = new Attempt(0, "");
+
+        boolean hasSucceeded() {
+            return problem.isEmpty();
+        }
     }
 
-    Optional<Holding> inPlace() {
-        return holdings.stream().filter(Holding::isInPlace).findAny();
+    boolean isRefused() {
+        return !refusal.isEmpty();
+    }
+
+    Optional<DataDirectory> inPlace() {
+        return directories.stream().filter(DataDirectory::isInPlace).findAny();
     }
 
     void writeTo(Map<String, String> data, String pod) {
         ObjectNode json = JSON.createObjectNode()
                 .put("uid", uid)
                 .put("waiting", isWaiting)
-                .put("doubt", doubt)
+                .put("doubt", refusal)
                 .put("behindAt", behindAt)
-                .put("order", attempt.epoch())
+                .put("order", attempt.incarnation())
                 .put("problem", attempt.problem());
-        for (Holding holding : holdings) {
+        for (DataDirectory directory : directories) {
             json.withArray("/holdings")
                     .addObject()
-                    .put("directory", holding.directory())
-                    .put("epoch", holding.epoch())
-                    .put("member", holding.member())
-                    .put("host", holding.host())
-                    .put("lineage", holding.position().lineage().encode().unsafeArray())
-                    .put("revision", holding.position().revision())
-                    .put("unstored", holding.unstored())
-                    .put("time", holding.time().toString());
+                    .put("directory", directory.name())
+                    .put("epoch", directory.incarnation())
+                    .put("member", directory.member())
+                    .put("host", directory.host())
+                    .put("lineage", directory.position().lineage().encode().unsafeArray())
+                    .put("revision", directory.position().revision())
+                    .put("unstored", directory.unstored())
+                    .put("time", directory.time().toString());
         }
         data.put(KEY + pod, json.toString());
     }
@@ -76,14 +90,14 @@ record Report(String uid, boolean isWaiting, List<Holding> holdings, String doub
     private static Optional<Report> parse(String text) {
         try {
             JsonNode json = JSON.readTree(text);
-            List<Holding> holdings = new ArrayList<>();
+            List<DataDirectory> directories = new ArrayList<>();
             for (JsonNode each : json.path("holdings")) {
-                holdings.add(holding(each));
+                directories.add(directory(each));
             }
             return Optional.of(new Report(
                     json.path("uid").asText(),
                     json.path("waiting").asBoolean(),
-                    holdings,
+                    directories,
                     json.path("doubt").asText(),
                     json.path("behindAt").asLong(),
                     new Attempt(
@@ -93,10 +107,10 @@ record Report(String uid, boolean isWaiting, List<Holding> holdings, String doub
         }
     }
 
-    private static Holding holding(JsonNode json) {
+    private static DataDirectory directory(JsonNode json) {
         Lineage lineage = Lineage.decode(
                 Bytes.wrap(Base64.getDecoder().decode(json.path("lineage").asText())));
-        return new Holding(
+        return new DataDirectory(
                 json.path("directory").asText(),
                 json.path("epoch").asLong(),
                 json.path("member").asLong(),

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,8 +27,8 @@ import java.util.stream.Stream;
  *
  * <pre>
  * data/               the data directory
- * data/.epoch         the epoch that it belongs to; absent = 0
- * data.next/          what a seed is building
+ * data/.epoch         the incarnation that it belongs to; absent = 0
+ * data.next/          what a founder is building
  * data.removed/       the data of the last member here that was removed
  * data.before-EPOCH/  the data from before a recovery; never deleted
  * </pre>
@@ -51,7 +52,7 @@ class Volume {
         return new RebuildFiles(data).memberId();
     }
 
-    long epoch() throws IOException {
+    long incarnation() throws IOException {
         Path file = data.resolve(RebuildFiles.EPOCH);
         try {
             return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
@@ -60,16 +61,16 @@ class Volume {
         }
     }
 
-    void setEpoch(long epoch) throws IOException {
+    void setIncarnation(long incarnation) throws IOException {
         Directories.createPrivate(data);
-        Directories.replace(data.resolve(RebuildFiles.EPOCH), (epoch + "\n").getBytes(StandardCharsets.US_ASCII));
+        Directories.replace(data.resolve(RebuildFiles.EPOCH), (incarnation + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Returns where the data are now. */
-    Path keepFromBefore(long epoch) throws IOException {
-        Path kept = beside("before-" + epoch);
+    Path keepFromBefore(long incarnation) throws IOException {
+        Path kept = beside("before-" + incarnation);
         for (int number = 2; Files.exists(kept); number++) {
-            kept = beside("before-" + epoch + "-" + number);
+            kept = beside("before-" + incarnation + "-" + number);
         }
         Directories.rename(data, kept);
         return kept;
@@ -89,28 +90,29 @@ class Volume {
         return beside("next");
     }
 
-    /** Makes what the seed has built the data directory, if the cluster has begun its epoch. */
-    void adoptNext(long epoch) throws IOException {
-        if (epoch == 0 || new Volume(beside("next")).epoch() != epoch) {
+    /** Makes what the founder has built the data directory, if the cluster has begun its incarnation. */
+    void adoptNext(long incarnation) throws IOException {
+        if (incarnation == 0 || new Volume(beside("next")).incarnation() != incarnation) {
             return;
         }
         if (Files.exists(data)) {
-            keepFromBefore(epoch);
+            keepFromBefore(incarnation);
         }
         Directories.rename(beside("next"), data);
     }
 
     /** The data in place, and those aside, without reading their stores. */
-    List<Holding> holdings() throws IOException {
-        List<Holding> holdings = new ArrayList<>();
+    List<DataDirectory> directories() throws IOException {
+        List<DataDirectory> directories = new ArrayList<>();
         String name = data.getFileName().toString();
         for (Path directory :
                 Directories.named(data.resolveSibling("."), Pattern.quote(name) + "(?!\\.next$)([._-].*)?")) {
             Volume held = new Volume(directory);
             if (Files.isDirectory(directory) && held.hasData()) {
-                holdings.add(new Holding(
-                        Holding.IN_PLACE + directory.getFileName().toString().substring(name.length()),
-                        held.epoch(),
+                directories.add(new DataDirectory(
+                        DataDirectory.IN_PLACE
+                                + directory.getFileName().toString().substring(name.length()),
+                        held.incarnation(),
                         held.memberId(),
                         "",
                         Position.of(Lineage.UNKNOWN),
@@ -118,7 +120,11 @@ class Volume {
                         lastWrite(directory)));
             }
         }
-        return holdings;
+        return directories;
+    }
+
+    Optional<DataDirectory> inPlace() throws IOException {
+        return directories().stream().filter(DataDirectory::isInPlace).findAny();
     }
 
     private static Instant lastWrite(Path directory) throws IOException {
@@ -132,44 +138,44 @@ class Volume {
     }
 
     /** Adds what its store and its journal say. */
-    Holding read(Holding holding) throws IOException {
-        Path directory = pathOf(holding.directory());
+    DataDirectory read(DataDirectory unread) throws IOException {
+        Path directory = pathOf(unread.name());
         if (!DataDir.isFounded(directory)) {
             throw new IOException("it has no member's identity");
         }
         try (OfflineStore offline = new OfflineStore(directory)) {
             MachineStore store = offline.storeWithoutValues();
-            Bytes own = store.get(MachineStore.Bucket.MEMBERS, Bytes.utf8(Long.toHexString(holding.member())));
-            return new Holding(
-                    holding.directory(),
-                    holding.epoch(),
-                    holding.member(),
+            Bytes own = store.get(MachineStore.Bucket.MEMBERS, Bytes.utf8(Long.toHexString(unread.member())));
+            return new DataDirectory(
+                    unread.name(),
+                    unread.incarnation(),
+                    unread.member(),
                     own == null
                             ? ""
                             : Peers.hostOf(MemberRecord.decode(own).peerUrls().get(0)),
                     StoredData.positionOf(store),
                     StoredData.unstoredCommands(offline),
-                    holding.time());
+                    unread.time());
         }
     }
 
     /** Puts data that lie aside in place. After a crash, the next call goes on. */
-    void bringBack(String directory, long epoch) throws IOException {
+    void bringBack(String directory, long incarnation) throws IOException {
         Path aside = pathOf(directory);
         if (!aside.equals(data) && new Volume(aside).hasData()) {
-            new Volume(aside).setEpoch(epoch);
+            new Volume(aside).setIncarnation(incarnation);
             if (Files.exists(data)) {
-                keepFromBefore(epoch);
+                keepFromBefore(incarnation);
             }
             Directories.rename(aside, data);
         }
-        if (!hasData() || !aside.equals(data) && epoch() != epoch) {
+        if (!hasData() || !aside.equals(data) && incarnation() != incarnation) {
             throw new IOException("its volume has no " + directory);
         }
     }
 
     private Path pathOf(String directory) {
-        return data.resolveSibling(data.getFileName() + directory.substring(Holding.IN_PLACE.length()));
+        return data.resolveSibling(data.getFileName() + directory.substring(DataDirectory.IN_PLACE.length()));
     }
 
     private Path beside(String suffix) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -15,6 +16,25 @@ import java.util.function.ToLongFunction;
  * @param reports by pod
  */
 record Volumes(String namespace, Scale scale, List<Pod> pods, Map<String, Report> reports) {
+    List<Pod> where(Predicate<Pod> condition) {
+        return pods.stream().filter(condition).toList();
+    }
+
+    Optional<Pod> pod(String name) {
+        return pods.stream().filter(pod -> pod.name().equals(name)).findAny();
+    }
+
+    boolean isAnyAvailable() {
+        return pods.stream().anyMatch(Pod::isAvailable);
+    }
+
+    List<DataDirectory> waitingData() {
+        return pods.stream()
+                .flatMap(pod -> waiting(pod).stream())
+                .flatMap(report -> report.directories().stream())
+                .toList();
+    }
+
     /** A report counts only while the kubelet confirms that this pod's init container runs. */
     Optional<Report> waiting(Pod pod) {
         return own(pod).filter(report -> report.isWaiting() && pod.isPreparing() && !pod.isDeleted());
@@ -43,18 +63,19 @@ record Volumes(String namespace, Scale scale, List<Pod> pods, Map<String, Report
      *
      * @param revisions of running members; 0 = unknown
      */
-    Map<String, List<Holding>> holdings(ClusterState state, ToLongFunction<String> revisions) {
-        Map<String, List<Holding>> all = new TreeMap<>();
+    Map<String, List<DataDirectory>> directories(ClusterState state, ToLongFunction<String> revisions) {
+        Map<String, List<DataDirectory>> all = new TreeMap<>();
         for (Pod pod : pods) {
-            List<Holding> held = new ArrayList<>(own(pod).map(Report::holdings).orElse(List.of()));
+            List<DataDirectory> held =
+                    new ArrayList<>(own(pod).map(Report::directories).orElse(List.of()));
             if (waiting(pod).isEmpty()) {
-                held.removeIf(Holding::isInPlace);
+                held.removeIf(DataDirectory::isInPlace);
                 long revision = pod.isRunning() ? revisions.applyAsLong(pod.name()) : 0;
                 held.add(
                         0,
-                        new Holding(
-                                Holding.IN_PLACE,
-                                state.epoch(),
+                        new DataDirectory(
+                                DataDirectory.IN_PLACE,
+                                state.incarnation(),
                                 0,
                                 "",
                                 new Position(0, state.served().lineage(), revision),

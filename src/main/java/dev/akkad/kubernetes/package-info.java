@@ -1,7 +1,7 @@
 /**
- * {@code akkadctl kubernetes}: what the Helm chart's pods run beside the members. Start with {@code DataRule}, which
- * says what may start. The {@code Controller} acts by the pure {@code Rules} and {@code Updates}, and writes the
- * {@code ClusterState}. Each member's init container acts by the pure {@code StartRule}, and writes a {@code Report}.
+ * {@code akkadctl kubernetes}: what the Helm chart's pods run beside the members. Three pure rules decide. A member's
+ * init container acts by {@code StartRule}, and writes a {@code Report}. The {@code Controller} acts by
+ * {@code ClusterRule} and {@code UpdateRule}, and writes the {@code ClusterState}.
  */
 @NullMarked
 package dev.akkad.kubernetes;

@@ -4,7 +4,7 @@ import static dev.akkad.kubernetes.Examples.NOW;
 import static dev.akkad.kubernetes.Examples.OTHER;
 import static dev.akkad.kubernetes.Examples.OURS;
 import static dev.akkad.kubernetes.Examples.at;
-import static dev.akkad.kubernetes.Examples.order;
+import static dev.akkad.kubernetes.Examples.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class BackupChoiceTest {
 
-    private static final Order AUTOMATIC = Order.automatic(1, "a-0", Order.Source.BACKUP);
-    private static final Order OPERATORS = order("a-0", Order.Source.BACKUP);
+    private static final Bootstrap AUTOMATIC = Bootstrap.automatic(1, "a-0", Bootstrap.Source.BACKUP);
+    private static final Bootstrap OPERATORS = bootstrap("a-0", Bootstrap.Source.BACKUP);
 
     private final ClusterState state = new ClusterState(Map.of(), "uid");
 
@@ -59,7 +59,7 @@ final class BackupChoiceTest {
     void theClustersOwnHistoryIsRestoredPastEveryRevisionThatAClientMayHaveSeen() throws IOException {
         store(1, OURS, 100);
         store(2, OTHER, 5_000);
-        state.begin(OPERATORS, "seed", NOW);
+        state.completeBootstrap(OPERATORS, "seed", NOW);
         sawRevisions(90, 120);
 
         assertThat(BackupChoice.of(repository(), AUTOMATIC, state))

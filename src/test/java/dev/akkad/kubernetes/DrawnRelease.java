@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -37,6 +38,7 @@ final class DrawnRelease {
             Lineage.restored(5, 30, OURS).named(0x44, 0));
 
     private final Random random;
+    private final Set<Object> kinds;
     private final StringBuilder transcript = new StringBuilder();
     private final Map<String, Pod> pods = new TreeMap<>();
     private final Map<String, Report> reports = new TreeMap<>();
@@ -48,7 +50,9 @@ final class DrawnRelease {
     private int uids;
     private boolean wasBackupRead;
 
-    DrawnRelease(long seed) {
+    /** @param kinds collects the constant, or else the class, of each decision */
+    DrawnRelease(long seed, Set<Object> kinds) {
+        this.kinds = kinds;
         random = new Random(seed * 0x9E3779B97F4A7C15L);
         scale = new Scale("a", oneOf(1, 2, 3, 3, 3, 5), oneOf(0, 0, 1));
     }
@@ -69,8 +73,8 @@ final class DrawnRelease {
         if (chance(25)) {
             backup = drawBackup();
         }
-        if (state.order().isPresent() && chance(55)) {
-            attempt(state.order().get());
+        if (state.bootstrap().isPresent() && chance(55)) {
+            attempt(state.bootstrap().get());
             return;
         }
         switch (random.nextInt(16)) {
@@ -90,13 +94,14 @@ final class DrawnRelease {
         }
     }
 
-    private void attempt(Order order) {
-        Pod pod = pods.get(order.seed());
+    private void attempt(Bootstrap bootstrap) {
+        Pod pod = pods.get(bootstrap.founder());
         if (pod == null || !pod.isPreparing() || chance(15)) {
-            pod = start(order.seed(), Pod.Phase.PREPARING);
+            pod = start(bootstrap.founder(), Pod.Phase.PREPARING);
         }
-        Report.Attempt attempt = new Report.Attempt(order.epoch() - oneOf(0, 0, 0, 1), oneOf("", "", "it failed"));
-        List<Holding> held = drawDirectories(order.isAutomatic() ? 5 : 80);
+        Report.Attempt attempt =
+                new Report.Attempt(bootstrap.incarnation() - oneOf(0, 0, 0, 1), oneOf("", "", "it failed"));
+        List<DataDirectory> held = drawDirectories(bootstrap.isAutomatic() ? 5 : 80);
         reports.put(pod.name(), new Report(pod.uid(), true, held, "", Report.NOT_BEHIND, attempt));
     }
 
@@ -107,8 +112,8 @@ final class DrawnRelease {
 
     private void startWaiting(String name, int percentWithData) {
         String uid = start(name, Pod.Phase.PREPARING).uid();
-        List<Holding> held = drawDirectories(percentWithData);
-        String reason = held.stream().anyMatch(Holding::isInPlace) ? oneOf("", "has old data") : "";
+        List<DataDirectory> held = drawDirectories(percentWithData);
+        String reason = held.stream().anyMatch(DataDirectory::isInPlace) ? oneOf("", "has old data") : "";
         long behindAt = oneOf(Report.NOT_BEHIND, state.sampled());
         reports.put(name, new Report(uid, chance(97), held, reason, behindAt, Report.Attempt.NONE));
     }
@@ -122,17 +127,17 @@ final class DrawnRelease {
     }
 
     private void operate() {
-        if (state.order().isPresent() && chance(70)) {
-            state.withdrawOrder();
+        if (state.bootstrap().isPresent() && chance(70)) {
+            state.withdrawBootstrap();
         } else if (chance(25)) {
             state.dismiss(drawDirectory("data"));
             Optional.ofNullable(pods.get(drawName())).ifPresent(state::admit);
         } else {
-            state.place(
-                    new Order(
-                            state.nextEpoch(now),
+            state.request(
+                    new Bootstrap(
+                            state.nextIncarnation(now),
                             oneOf("a-0", "a-0", "a-1"),
-                            oneOf(Order.Source.values()),
+                            oneOf(Bootstrap.Source.values()),
                             false,
                             oneOf(0, 1),
                             oneOf(0, 20),
@@ -153,8 +158,11 @@ final class DrawnRelease {
     private void control() {
         Volumes volumes = new Volumes("shop", scale, List.copyOf(pods.values()), reports);
         ClusterView view = drawView();
+        ClusterRule rule = new ClusterRule(state, volumes, () -> backup);
+        count(rule.decide(view));
+        state.bootstrap().map(rule::progress).ifPresent(this::count);
         wasBackupRead = false;
-        Rules.Step step = new Rules(state, volumes, this::readBackup, now).next(view);
+        Reconciler.Step step = new Reconciler(state, volumes, this::readBackup, now).next(view);
         note(
                 step.condition().reason,
                 step.status(),
@@ -162,11 +170,11 @@ final class DrawnRelease {
                 step.remove().map(ClusterView.Member::id),
                 wasBackupRead,
                 state.data());
-        if (step.condition() == Rules.Condition.WAITING) {
-            note(new Choices(volumes, new DataRule(state, backup), view instanceof ClusterView.Serving)
-                    .text(volumes.holdings(state, pod -> 20)));
+        if (step.condition() == Reconciler.Condition.WAITING) {
+            note(new Choices(volumes, state, backup, view instanceof ClusterView.Serving)
+                    .text(volumes.directories(state, pod -> 20)));
         }
-        note(new DataRule(state, backup).rivalOf(state.served()).map(Points.End::generation));
+        note(backup.rivalOf(state.served(), state).map(Points.End::generation));
         step.restart().stream().filter(pod -> chance(85)).forEach(pod -> startWaiting(pod.name(), 50));
     }
 
@@ -195,20 +203,22 @@ final class DrawnRelease {
             seen.admit(Examples.pod(name, uid, Pod.Phase.PREPARING));
         }
         if (chance(70)) {
-            seen.dropOrder();
+            seen.cancelBootstrap();
         }
         DrawnVolume volume = new DrawnVolume(drawDirectories(90, oneOf(0L, 7L, memberOf(name), memberOf(name))));
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, UTF_8);
         PodLog log = new PodLog(new Io(InputStream.nullInputStream(), out, out, false));
-        Preparation preparation = new Preparation(volume, name, uid, "a.shop", log);
+        StartRule.Candidate pod = new StartRule.Candidate(name, uid, "a.shop");
+        Preparation preparation = new Preparation(volume, pod, log);
         StartRule rule = new StartRule(seen, scale, reports, oneOf(Peers.Presence.values()), this::readBackup);
+        count(rule.decide(pod, volume.inPlace(), unread -> volume.held.get(0)));
         wasBackupRead = false;
         Map<String, String> stored = new TreeMap<>();
         preparation.next(rule).writeTo(stored, name);
         String lines = said.toString(UTF_8).replaceAll("(?m)^\\S+ ", "").replace(System.lineSeparator(), ";");
         // The backup has no say about a removed member, so it does not matter whether it is read for one.
-        note(stored, lines, preparation.isToSeed(seen), wasBackupRead && !lines.contains("was removed"));
+        note(stored, lines, preparation.isToBootstrap(seen), wasBackupRead && !lines.contains("was removed"));
     }
 
     private void update() {
@@ -224,65 +234,69 @@ final class DrawnRelease {
                 answering.add(name);
             }
         }
-        Updates updates = new Updates(state, scale, drawn, answering::contains);
+        UpdateRule updates = new UpdateRule(state, scale, drawn, answering::contains);
+        UpdateRule.Decision decision = updates.decide(chance(85));
+        count(decision);
         note(
-                updates.next(chance(85)).map(Pod::name),
+                decision instanceof UpdateRule.Replace next
+                        ? Optional.of(next.pod().name())
+                        : Optional.empty(),
                 drawn.stream().map(updates::isSpare).toList(),
                 updates.progress());
     }
 
     /** It notes each change, and each read of a store, in place of making it. */
     private final class DrawnVolume extends Volume {
-        private final List<Holding> held;
+        private final List<DataDirectory> held;
 
-        DrawnVolume(List<Holding> held) {
+        DrawnVolume(List<DataDirectory> held) {
             super(Path.of("data"));
             this.held = held;
         }
 
         @Override
-        List<Holding> holdings() {
+        List<DataDirectory> directories() {
             return held.stream()
-                    .map(data -> new Holding(
-                            data.directory(), data.epoch(), data.member(), "", Position.of(Lineage.UNKNOWN), 0, now))
+                    .map(data -> new DataDirectory(
+                            data.name(), data.incarnation(), data.member(), "", Position.of(Lineage.UNKNOWN), 0, now))
                     .toList();
         }
 
         @Override
-        Holding read(Holding unread) {
-            note("read", unread.directory());
-            return held.get(holdings().indexOf(unread));
+        DataDirectory read(DataDirectory unread) {
+            note("read", unread.name());
+            return held.get(directories().indexOf(unread));
         }
 
         @Override
-        void adoptNext(long epoch) {
-            note("adopt", epoch);
+        void adoptNext(long incarnation) {
+            note("adopt", incarnation);
         }
 
         @Override
-        void setEpoch(long epoch) {
-            note("mark", epoch);
+        void setIncarnation(long incarnation) {
+            note("mark", incarnation);
         }
 
         @Override
-        Path keepFromBefore(long epoch) {
-            held.removeIf(Holding::isInPlace);
-            return Path.of("data.before-" + epoch);
+        Path keepFromBefore(long incarnation) {
+            held.removeIf(DataDirectory::isInPlace);
+            return Path.of("data.before-" + incarnation);
         }
 
         @Override
         Path keepAsRemoved() {
-            held.removeIf(Holding::isInPlace);
+            held.removeIf(DataDirectory::isInPlace);
             return Path.of("data.removed");
         }
     }
 
-    private List<Holding> drawDirectories(int percentInPlace) {
+    private List<DataDirectory> drawDirectories(int percentInPlace) {
         return drawDirectories(percentInPlace, 7);
     }
 
-    private List<Holding> drawDirectories(int percentInPlace, long member) {
-        List<Holding> held = new ArrayList<>();
+    private List<DataDirectory> drawDirectories(int percentInPlace, long member) {
+        List<DataDirectory> held = new ArrayList<>();
         if (chance(percentInPlace)) {
             held.add(drawDirectory("data", member));
         }
@@ -292,14 +306,14 @@ final class DrawnRelease {
         return held;
     }
 
-    private Holding drawDirectory(String name) {
+    private DataDirectory drawDirectory(String name) {
         return drawDirectory(name, 7);
     }
 
-    private Holding drawDirectory(String name, long member) {
-        return new Holding(
+    private DataDirectory drawDirectory(String name, long member) {
+        return new DataDirectory(
                 name,
-                oneOf(0L, state.epoch(), state.epoch(), state.epoch(), now.getEpochSecond() - 5),
+                oneOf(0L, state.incarnation(), state.incarnation(), state.incarnation(), now.getEpochSecond() - 5),
                 member,
                 chance(92) ? oneOf("", "a", "a.shop", "a.shop.svc") : "a.prod",
                 new Position(0, chance(50) ? served : oneOf(LINEAGES), chance(8) ? 0 : drawRevision()),
@@ -334,6 +348,13 @@ final class DrawnRelease {
 
     private static long memberOf(String pod) {
         return Integer.toUnsignedLong(pod.hashCode());
+    }
+
+    private void count(Object decision) {
+        kinds.add(decision instanceof Enum<?> ? decision : decision.getClass());
+        if (decision instanceof StartRule.Refuse refuse) {
+            kinds.add(refuse.reason());
+        }
     }
 
     private void note(Object... facts) {

@@ -18,8 +18,8 @@ final class Examples {
         return new Position(0, Lineage.of(history, 0), revision);
     }
 
-    static Holding data(String directory, Position position) {
-        return new Holding(directory, 0, 7, "", position, 0, NOW);
+    static DataDirectory data(String directory, Position position) {
+        return new DataDirectory(directory, 0, 7, "", position, 0, NOW);
     }
 
     static BackupView backup(Position position) {
@@ -31,7 +31,7 @@ final class Examples {
     }
 
     /** An operator's. */
-    static Order order(String seed, Order.Source source) {
-        return new Order(50, seed, source, false, 0, 0, Holding.IN_PLACE, false, false);
+    static Bootstrap bootstrap(String founder, Bootstrap.Source source) {
+        return new Bootstrap(50, founder, source, false, 0, 0, DataDirectory.IN_PLACE, false, false);
     }
 }

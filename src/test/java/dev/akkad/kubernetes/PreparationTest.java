@@ -3,8 +3,8 @@ package dev.akkad.kubernetes;
 import static dev.akkad.kubernetes.Examples.NOW;
 import static dev.akkad.kubernetes.Examples.OURS;
 import static dev.akkad.kubernetes.Examples.at;
+import static dev.akkad.kubernetes.Examples.bootstrap;
 import static dev.akkad.kubernetes.Examples.data;
-import static dev.akkad.kubernetes.Examples.order;
 import static dev.akkad.kubernetes.Examples.pod;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,13 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class PreparationTest {
     private static final long MEMBER = 7;
-    private static final Order RESTORE = order("a-0", Order.Source.BACKUP);
-    private static final Order ELSEWHERE = order("a-1", Order.Source.SURVIVOR);
+    private static final Bootstrap RESTORE = bootstrap("a-0", Bootstrap.Source.BACKUP);
+    private static final Bootstrap ELSEWHERE = bootstrap("a-1", Bootstrap.Source.SURVIVOR);
 
     private enum Next {
         START,
         WAIT,
-        SEED
+        BOOTSTRAP
     }
 
     private Peers.Presence others = Peers.Presence.NONE;
@@ -48,13 +48,13 @@ final class PreparationTest {
     private Next next() throws IOException {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
         PodLog log = new PodLog(new Io(InputStream.nullInputStream(), nowhere, nowhere, false));
-        Preparation preparation = new Preparation(volume(), "a-0", "uid", "a-0.a", log);
+        Preparation preparation = new Preparation(volume(), new StartRule.Candidate("a-0", "uid", "a-0.a"), log);
         Report report =
                 preparation.next(new StartRule(state, new Scale("a", 3, 0), Map.of(), others, () -> BackupView.NONE));
         if (!report.isWaiting()) {
             return Next.START;
         }
-        return preparation.isToSeed(state) ? Next.SEED : Next.WAIT;
+        return preparation.isToBootstrap(state) ? Next.BOOTSTRAP : Next.WAIT;
     }
 
     private static void found(Path data, long member) throws IOException {
@@ -64,8 +64,8 @@ final class PreparationTest {
     }
 
     @Test
-    void anEmptyVolumeWaitsUntilItIsAdmittedAndThenBelongsToTheEpoch() throws IOException {
-        state.begin(ELSEWHERE, "seed", NOW);
+    void anEmptyVolumeWaitsUntilItIsAdmittedAndThenBelongsToTheIncarnation() throws IOException {
+        state.completeBootstrap(ELSEWHERE, "seed", NOW);
         assertThat(next()).isEqualTo(Next.WAIT);
 
         state.admit(pod("a-0", "uid", Pod.Phase.PREPARING));
@@ -81,12 +81,12 @@ final class PreparationTest {
         found(directory.resolve("data"), MEMBER);
         assertThat(next()).isEqualTo(Next.START);
 
-        state.place(ELSEWHERE, List.of());
+        state.request(ELSEWHERE, List.of());
         state.setStopping(List.of());
         assertThat(next()).isEqualTo(Next.WAIT);
         assertThat(volume().hasData()).isTrue();
 
-        state.begin(ELSEWHERE, "seed", NOW);
+        state.completeBootstrap(ELSEWHERE, "seed", NOW);
         assertThat(next()).isEqualTo(Next.WAIT);
         state.admit(pod("a-0", "uid", Pod.Phase.PREPARING));
         assertThat(next()).as("no cluster serves").isEqualTo(Next.WAIT);
@@ -101,7 +101,7 @@ final class PreparationTest {
     @Test
     void dataStartAlsoWhenTheStateWasLost() throws IOException {
         found(directory.resolve("data"), MEMBER);
-        volume().setEpoch(50);
+        volume().setIncarnation(50);
 
         assertThat(next()).isEqualTo(Next.START);
     }
@@ -123,21 +123,21 @@ final class PreparationTest {
     }
 
     @Test
-    void whatASeedHasBuiltIsUsedOnlyOnceItsEpochHasBegun() throws IOException {
+    void whatAFounderHasBuiltIsUsedOnlyOnceItsIncarnationHasBegun() throws IOException {
         found(directory.resolve("data"), MEMBER);
-        state.place(RESTORE, List.of());
+        state.request(RESTORE, List.of());
         assertThat(next()).as("the others may still run").isEqualTo(Next.WAIT);
         state.setStopping(List.of());
-        assertThat(next()).isEqualTo(Next.SEED);
+        assertThat(next()).isEqualTo(Next.BOOTSTRAP);
         Path built = volume().newNext();
         found(built, MEMBER + 1);
-        new Volume(built).setEpoch(RESTORE.epoch());
+        new Volume(built).setIncarnation(RESTORE.incarnation());
 
-        state.dropOrder();
+        state.cancelBootstrap();
         assertThat(next()).isEqualTo(Next.START);
         assertThat(volume().memberId()).isEqualTo(MEMBER);
 
-        state.begin(RESTORE, "seed", NOW);
+        state.completeBootstrap(RESTORE, "seed", NOW);
         assertThat(next()).isEqualTo(Next.START);
         assertThat(volume().memberId()).isEqualTo(MEMBER + 1);
         assertThat(new Volume(directory.resolve("data.before-50")).memberId()).isEqualTo(MEMBER);
@@ -148,8 +148,8 @@ final class PreparationTest {
         found(directory.resolve("data"), MEMBER);
         found(directory.resolve("data.before-9"), MEMBER + 1);
         found(volume().newNext(), MEMBER + 2);
-        assertThat(volume().holdings())
-                .extracting(Holding::directory)
+        assertThat(volume().directories())
+                .extracting(DataDirectory::name)
                 .containsExactlyInAnyOrder("data", "data.before-9");
         assertThatThrownBy(() -> volume().bringBack("data.before-8", 50)).hasMessageContaining("has no data.before-8");
 

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
@@ -29,9 +32,30 @@ final class RecordedDecisionsTest {
         try (InputStream in = getClass().getResourceAsStream("/chart/decisions.txt")) {
             recorded = new String(in.readAllBytes(), UTF_8).lines().toList();
         }
+        Set<Object> kinds = new HashSet<>();
         for (int seed = 0; seed < RELEASES; seed++) {
-            String transcript = new DrawnRelease(seed).play();
-            assertThat(checksum(transcript)).as("seed %d:%n%s", seed, transcript).isEqualTo(recorded.get(seed));
+            String transcript = new DrawnRelease(seed, kinds).play();
+            assertThat(checksum(transcript))
+                    .as("seed %d:%n%s", seed, transcript)
+                    .isEqualTo(recorded.get(seed));
         }
+        assertThat(kinds)
+                .containsAll(Stream.of(
+                                StartRule.Decision.class,
+                                StartRule.Reason.class,
+                                ClusterRule.Decision.class,
+                                ClusterRule.Progress.class,
+                                UpdateRule.Decision.class)
+                        .flatMap(RecordedDecisionsTest::kindsOf)
+                        .toList());
+    }
+
+    private static Stream<Object> kindsOf(Class<?> type) {
+        if (type.isEnum()) {
+            return Stream.of((Object[]) type.getEnumConstants());
+        }
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(RecordedDecisionsTest::kindsOf)
+                : Stream.of(type);
     }
 }

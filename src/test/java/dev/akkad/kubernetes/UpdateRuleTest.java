@@ -12,9 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class UpdatesTest {
+final class UpdateRuleTest {
     /** A pod is its phase, with + if it is updated, x if it is deleted, and ? if it does not answer. */
-    private static Updates updates(String description) {
+    private static UpdateRule updates(String description) {
         List<String> words = List.of(description.split(" ", -1));
         List<Pod> pods = new ArrayList<>();
         Set<String> answering = new TreeSet<>();
@@ -31,7 +31,7 @@ final class UpdatesTest {
                 answering.add(name);
             }
         }
-        return new Updates(
+        return new UpdateRule(
                 new ClusterState(Map.of(), "uid"), new Scale("a", words.size(), 0), pods, answering::contains);
     }
 
@@ -39,32 +39,39 @@ final class UpdatesTest {
     @CsvSource(delimiter = '|', textBlock = """
             READY READY READY                | a-2
             READY READY READY+               | a-1
-            LOST READY READY                 | none
+            LOST READY READY                 | NOT_SPARE
             LOST READY READY READY READY     | a-4
-            READY? READY READY               | none
+            READY? READY READY               | NOT_SPARE
             RUNNING READY READY              | a-0
-            RUNNINGx READY READY             | none
-            READY READY READYx               | none
-            READY READY EXITED+              | none
-            EXITED READY EXITED+             | none
-            RUNNING RUNNING EXITED+          | none
+            RUNNINGx READY READY             | ANOTHER_POD_RESTARTS
+            READY READY READYx               | ANOTHER_POD_RESTARTS
+            READY READY EXITED+              | ANOTHER_POD_RESTARTS
+            EXITED READY EXITED+             | ANOTHER_POD_RESTARTS
+            RUNNING RUNNING EXITED+          | NO_READY_POD_OUTDATED
+            RUNNING RUNNING RUNNING+         | a-1
+            RUNNING RUNNING RUNNINGx         | a-1
             READY+ READY+ EXITED             | a-2
             PENDING PENDING PENDING+         | a-1
             PREPARING PREPARING PREPARING+   | a-1
-            READY READY READY READY PENDING+ | none
+            READY READY READY READY PENDING+ | ANOTHER_POD_RESTARTS
             READY                            | a-0
             READY READY+                     | a-0
-            READY? READY                     | none
+            READY? READY                     | NOT_SPARE
             """)
-    void theControllerTakesAReadyVoterOnlyWhileOneIsSpare(String pods, String next) {
-        assertThat(updates(pods).next(true).map(Pod::name).orElse("none")).isEqualTo(next);
-        assertThat(updates(pods).next(false).filter(Pod::isReady)).isEmpty();
+    void theControllerTakesAReadyVoterOnlyWhileOneIsSpare(String pods, String expected) {
+        UpdateRule.Decision decision = updates(pods).decide(true);
+
+        assertThat(decision instanceof UpdateRule.Replace next ? next.pod().name() : decision.toString())
+                .isEqualTo(expected);
+        assertThat(updates(pods).decide(false) instanceof UpdateRule.Replace next
+                        && next.pod().isReady())
+                .isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"READY READYx READYx", "READY+ READY+x READY+x"})
     void ofTwoHooksThatWaitOnlyOneGoesOnAlsoAfterARollback(String pods) {
-        Updates updates = updates(pods);
+        UpdateRule updates = updates(pods);
 
         assertThat(updates.pods())
                 .filteredOn(updates::isSpare)

@@ -8,23 +8,28 @@ import java.time.temporal.ChronoUnit;
 /**
  * One data directory of a volume.
  *
- * @param directory its name; {@link #IN_PLACE} for the one that the member starts on
+ * @param name is {@link #IN_PLACE} for the one that the member starts on
  * @param member 0 = unknown
  * @param host of its member's peer URL; empty = unknown
  * @param position of its store; the revision is 0 if that was not read
  * @param unstored commands that only its journal has, each of which makes at most one revision
  * @param time when it was last written
  */
-record Holding(String directory, long epoch, long member, String host, Position position, long unstored, Instant time) {
+record DataDirectory(
+        String name, long incarnation, long member, String host, Position position, long unstored, Instant time) {
     static final String IN_PLACE = "data";
 
     boolean isInPlace() {
-        return directory.equals(IN_PLACE);
+        return name.equals(IN_PLACE);
     }
 
     /** 0 = unknown. */
     long history() {
         return position.lineage().id();
+    }
+
+    boolean hasHistory() {
+        return history() != 0;
     }
 
     boolean isRead() {
@@ -36,7 +41,7 @@ record Holding(String directory, long epoch, long member, String host, Position 
         return !host.isEmpty() && !(host + ".").startsWith(own + ".") && !own.startsWith(host + ".");
     }
 
-    /** With the benefit of the doubt about its journal. */
+    /** It assumes that each command in its journal has made a revision. */
     Relation relationTo(Position other) {
         return new Position(0, position.lineage(), position.revision() + unstored).relationTo(other);
     }

@@ -23,8 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Carries out an {@link Order}: makes the data of a cluster of one, with the programs that an operator would use. */
-final class Seeding {
+/** Carries out a {@link Bootstrap}: makes the data of a cluster of one, with the programs that operators use. */
+final class Founder {
     /** No client must reach the member yet. */
     private static final String PRIVATE_URL = "http://127.0.0.1:2379";
 
@@ -46,7 +46,7 @@ final class Seeding {
         void doWith(Members alone) throws RpcException, InterruptedException;
     }
 
-    Seeding(Session session, BackupAccess backup, PodLog log) throws Failure {
+    Founder(Session session, BackupAccess backup, PodLog log) throws Failure {
         this.backup = backup;
         this.flags = session.flags();
         this.client = session.newClient(session.client().at(List.of(Address.parse(PRIVATE_URL))));
@@ -68,22 +68,19 @@ final class Seeding {
     }
 
     /** @throws IOException with the reason if it must not be done, or has failed */
-    void carryOut(Order order, ClusterState state) throws IOException, InterruptedException {
-        Path directory = order.source() == Order.Source.SURVIVOR ? member.dataDir() : volume().newNext();
-        switch (order.source()) {
-            case EMPTY -> found(order, directory);
-            case BACKUP -> restore(order, state, directory);
-            case SURVIVOR -> force(order);
+    void carryOut(Bootstrap bootstrap, ClusterState state) throws IOException, InterruptedException {
+        Path directory = bootstrap.source() == Bootstrap.Source.SURVIVOR ? member.dataDir() : volume().newNext();
+        switch (bootstrap.source()) {
+            case EMPTY -> found(bootstrap, directory);
+            case BACKUP -> restore(bootstrap, state, directory);
+            case SURVIVOR -> force(bootstrap);
         }
-        new Volume(directory).setEpoch(order.epoch());
+        new Volume(directory).setIncarnation(bootstrap.incarnation());
     }
 
-    private void force(Order order) throws IOException, InterruptedException {
-        volume().bringBack(order.directory(), order.epoch());
-        Holding data = volume().read(volume().holdings().stream()
-                .filter(Holding::isInPlace)
-                .findAny()
-                .orElseThrow());
+    private void force(Bootstrap bootstrap) throws IOException, InterruptedException {
+        volume().bringBack(bootstrap.directory(), bootstrap.incarnation());
+        DataDirectory data = volume().read(volume().inPlace().orElseThrow());
         runMember(List.of("--force-new-cluster"), alone -> {
             if (data.isFromElsewhereThan(Peers.hostOf(peerUrl()))) {
                 alone.moveTo(peerUrl());
@@ -91,8 +88,8 @@ final class Seeding {
         });
     }
 
-    private void found(Order order, Path directory) throws IOException, InterruptedException {
-        if (order.isAutomatic() && backup.isConfigured()) {
+    private void found(Bootstrap bootstrap, Path directory) throws IOException, InterruptedException {
+        if (bootstrap.isAutomatic() && backup.isConfigured()) {
             try (Storage storage = backup.open()) {
                 if (!new Repository(storage).catalog().all().isEmpty()) {
                     throw new IOException(storage + " holds a backup, so a cluster has run before");
@@ -106,11 +103,12 @@ final class Seeding {
         });
     }
 
-    private void restore(Order order, ClusterState state, Path directory) throws IOException, InterruptedException {
+    private void restore(Bootstrap bootstrap, ClusterState state, Path directory)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("akkadutl", "backup", "restore", backup.target()));
         try (Storage storage = backup.open()) {
             command.addAll(
-                    BackupChoice.of(new Repository(storage), order, state).flags());
+                    BackupChoice.of(new Repository(storage), bootstrap, state).flags());
         }
         Stream.concat(BackupFlags.STORAGE.stream(), Stream.of(BackupFlags.IDENTITY))
                 .map(Flag::name)

@@ -4,8 +4,8 @@ import static dev.akkad.kubernetes.Examples.OTHER;
 import static dev.akkad.kubernetes.Examples.OURS;
 import static dev.akkad.kubernetes.Examples.at;
 import static dev.akkad.kubernetes.Examples.backup;
+import static dev.akkad.kubernetes.Examples.bootstrap;
 import static dev.akkad.kubernetes.Examples.data;
-import static dev.akkad.kubernetes.Examples.order;
 import static dev.akkad.kubernetes.Examples.pod;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class RulesTest {
+final class ReconcilerTest {
 
     private static final ClusterView SILENT = new ClusterView.Silent("no connection");
 
@@ -33,8 +33,8 @@ final class RulesTest {
     private final Map<String, String> reports = new TreeMap<>();
     private BackupView backup = BackupView.NONE;
 
-    private Rules.Step next(ClusterView view) {
-        return new Rules(
+    private Reconciler.Step next(ClusterView view) {
+        return new Reconciler(
                         state,
                         new Volumes(
                                 "shop",
@@ -67,17 +67,17 @@ final class RulesTest {
         Stream.of(names).forEach(name -> report(start(name, false), Report.Attempt.NONE));
     }
 
-    private void report(Pod pod, Report.Attempt attempt, Holding... holdings) {
-        new Report(pod.uid(), true, List.of(holdings), "", Report.NOT_BEHIND, attempt).writeTo(reports, pod.name());
+    private void report(Pod pod, Report.Attempt attempt, DataDirectory... directories) {
+        new Report(pod.uid(), true, List.of(directories), "", Report.NOT_BEHIND, attempt).writeTo(reports, pod.name());
     }
 
-    private Rules.Step run(String... names) {
+    private Reconciler.Step run(String... names) {
         Stream.of(names).forEach(name -> start(name, true));
         return next(serving(names));
     }
 
-    private Optional<Order.Source> ordered() {
-        return state.order().map(Order::source);
+    private Optional<Bootstrap.Source> requested() {
+        return state.bootstrap().map(Bootstrap::source);
     }
 
     @Test
@@ -85,12 +85,12 @@ final class RulesTest {
         startEmpty("a-0", "a-1");
         start("a-2", false);
         assertThat(next(SILENT).status()).endsWith("waiting for a-2");
-        assertThat(ordered()).isEmpty();
+        assertThat(requested()).isEmpty();
 
         startEmpty("a-2");
         next(SILENT);
 
-        assertThat(ordered()).contains(Order.Source.EMPTY);
+        assertThat(requested()).contains(Bootstrap.Source.EMPTY);
         assertThat(state.stopping()).contains(List.of());
     }
 
@@ -101,7 +101,7 @@ final class RulesTest {
 
         next(SILENT);
 
-        assertThat(ordered()).contains(Order.Source.BACKUP);
+        assertThat(requested()).contains(Bootstrap.Source.BACKUP);
     }
 
     @Test
@@ -111,7 +111,7 @@ final class RulesTest {
         start("a-2", false);
 
         assertThat(next(SILENT).status()).contains("without data: a-0, a-1;");
-        assertThat(ordered()).isEmpty();
+        assertThat(requested()).isEmpty();
     }
 
     @Test
@@ -122,7 +122,7 @@ final class RulesTest {
         startEmpty("a-0");
 
         assertThat(next(SILENT).status()).contains("scale up again for the members a-1, a-2");
-        assertThat(ordered()).isEmpty();
+        assertThat(requested()).isEmpty();
     }
 
     @Test
@@ -133,16 +133,18 @@ final class RulesTest {
 
         next(SILENT);
 
-        assertThat(ordered()).isEmpty();
+        assertThat(requested()).isEmpty();
     }
 
     @Test
-    void aSeedThatKeepsFailingGetsANewPodAndItsReasonStays() {
+    void aFounderThatKeepsFailingGetsANewPodAndItsReasonStays() {
         aClusterThatHasRunIsRestoredAndNotFounded();
-        report(pods.get("a-0"), new Report.Attempt(state.order().orElseThrow().epoch(), "the key is wrong"));
+        report(
+                pods.get("a-0"),
+                new Report.Attempt(state.bootstrap().orElseThrow().incarnation(), "the key is wrong"));
         assertThat(next(SILENT).restart()).isEmpty();
 
-        now = now.plus(Rules.SEED_PATIENCE);
+        now = now.plus(Reconciler.FOUNDER_PATIENCE);
         assertThat(next(SILENT).restart()).containsExactly(pods.get("a-0"));
 
         start("a-0", false);
@@ -160,7 +162,7 @@ final class RulesTest {
         assertThat(state.isAdmitted("a-1", pods.get("a-1").uid())).isTrue();
         startEmpty("a-0", "a-1", "a-2");
         next(SILENT);
-        assertThat(ordered()).contains(Order.Source.BACKUP);
+        assertThat(requested()).contains(Bootstrap.Source.BACKUP);
     }
 
     @Test
@@ -190,7 +192,7 @@ final class RulesTest {
 
         startEmpty("a-1", "a-2");
         assertThat(next(SILENT).restart()).containsExactly(joiner);
-        assertThat(ordered()).isEmpty();
+        assertThat(requested()).isEmpty();
     }
 
     @Test
@@ -206,8 +208,8 @@ final class RulesTest {
         voters = 3;
         assertThat(next(serving(five)).remove()).map(ClusterView.Member::pod).contains("a-4");
         assertThat(next(serving("a-0", "a-1", "a-2", "elsewhere")).remove()).isEmpty();
-        assertThat(state.removedMember("a-4")).isEqualTo("a-4".hashCode());
-        assertThat(state.removedMember("a-2")).isZero();
+        assertThat(state.data()).containsEntry("removed.a-4", Long.toHexString("a-4".hashCode()));
+        assertThat(state.data()).doesNotContainKey("removed.a-2");
     }
 
     @Test
@@ -224,17 +226,17 @@ final class RulesTest {
         assertThat(run("a-0", "a-1", "a-2").condition().isWarning).isFalse();
         start("a-1", false);
 
-        Rules.Step step = next(serving("a-0", "a-1", "a-2"));
+        Reconciler.Step step = next(serving("a-0", "a-1", "a-2"));
 
         assertThat(step.condition().isWarning).isTrue();
         assertThat(state.status()).isEqualTo("2 of 3 voters are ready, so one more failure loses the majority");
     }
 
     @Test
-    void aSeedBeginsOnlyWhenEveryPodFromBeforeTheOrderIsGone() {
+    void aFounderBeginsOnlyWhenEveryPodFromBeforeTheBootstrapIsGone() {
         run("a-0", "a-1", "a-2");
         startEmpty("a-0");
-        state.place(order("a-2", Order.Source.SURVIVOR), List.of());
+        state.request(bootstrap("a-2", Bootstrap.Source.SURVIVOR), List.of());
         assertThat(next(SILENT).restart()).extracting(Pod::name).containsExactly("a-1", "a-2");
 
         start("a-2", false);
@@ -272,23 +274,25 @@ final class RulesTest {
     }
 
     @Test
-    void forgedReportsOfRunningMembersOrderNothing() {
+    void forgedReportsOfRunningMembersRequestNothing() {
         run("a-0", "a-1", "a-2");
         pods.replaceAll((name, pod) -> pod(name, pod.uid(), Pod.Phase.RUNNING));
         pods.values().forEach(pod -> report(pod, Report.Attempt.NONE));
         reports.put("volume.a-9", "{");
 
         assertThat(next(SILENT).restart()).isEmpty();
-        assertThat(ordered()).isEmpty();
+        assertThat(requested()).isEmpty();
     }
 
     @Test
-    void onlyAnOrderToReplaceStopsAServingCluster() {
-        state.place(order("a-0", Order.Source.EMPTY), List.of());
+    void onlyABootstrapToReplaceStopsAServingCluster() {
+        state.request(bootstrap("a-0", Bootstrap.Source.EMPTY), List.of());
         assertThat(run("a-0", "a-1", "a-2").restart()).isEmpty();
-        assertThat(ordered()).isEmpty();
+        assertThat(requested()).isEmpty();
 
-        state.place(new Order(50, "a-0", Order.Source.BACKUP, false, 0, 5, Holding.IN_PLACE, true, false), List.of());
+        state.request(
+                new Bootstrap(50, "a-0", Bootstrap.Source.BACKUP, false, 0, 5, DataDirectory.IN_PLACE, true, false),
+                List.of());
         assertThat(run("a-0", "a-1", "a-2").restart()).hasSize(3);
     }
 
@@ -302,63 +306,65 @@ final class RulesTest {
         "data, 0x11, 9, false"
     })
     void theBackupIsRestoredUnaskedOnlyIfNoDataAreNewerOrForeign(
-            String directory, long history, long revision, boolean isOrdered) {
+            String directory, long history, long revision, boolean isRequested) {
         aClusterThatHasRunIsRestoredAndNotFounded();
         backup = backup(at(OURS, 10));
         report(start("a-2", false), Report.Attempt.NONE, data(directory, at(history, revision)));
 
         next(SILENT);
 
-        assertThat(ordered().isPresent()).isEqualTo(isOrdered);
+        assertThat(requested().isPresent()).isEqualTo(isRequested);
     }
 
     @Test
     void dataThatAnOperatorHasDecidedAgainstNoLongerCount() {
-        Holding foreign = data("data.before-50", at(OTHER, 99));
-        state.place(order("a-0", Order.Source.EMPTY), List.of(foreign));
-        state.begin(state.order().orElseThrow(), "seed", now);
+        DataDirectory foreign = data("data.before-50", at(OTHER, 99));
+        state.request(bootstrap("a-0", Bootstrap.Source.EMPTY), List.of(foreign));
+        state.completeBootstrap(state.bootstrap().orElseThrow(), "seed", now);
         run("a-0", "a-1", "a-2");
         startEmpty("a-0", "a-1");
         report(start("a-2", false), Report.Attempt.NONE, foreign);
 
         next(SILENT);
 
-        assertThat(ordered()).contains(Order.Source.BACKUP);
+        assertThat(requested()).contains(Bootstrap.Source.BACKUP);
     }
 
     @Test
     void aRestoreThatNobodyAskedForBeginsOnlyWhileEveryVolumeIsKnownToBeEmpty() {
         aClusterThatHasRunIsRestoredAndNotFounded();
-        long epoch = state.order().orElseThrow().epoch();
-        report(pods.get("a-0"), new Report.Attempt(epoch, ""));
+        long incarnation = state.bootstrap().orElseThrow().incarnation();
+        report(pods.get("a-0"), new Report.Attempt(incarnation, ""));
         start("a-2", false);
         assertThat(next(SILENT).status()).endsWith("waiting for a-2");
 
         startEmpty("a-2");
         next(SILENT);
-        assertThat(state.epoch()).isEqualTo(epoch);
+        assertThat(state.incarnation()).isEqualTo(incarnation);
 
         next(SILENT);
-        assertThat(ordered()).as("the seed has not reported its new data yet").isEmpty();
+        assertThat(requested())
+                .as("the founder has not reported its new data yet")
+                .isEmpty();
     }
 
     @Test
-    void aWithdrawnOrderIsNotGivenAgain() throws Exception {
+    void aWithdrawnBootstrapIsNotRequestedAgain() throws Exception {
         aClusterThatHasRunIsRestoredAndNotFounded();
 
         Decisions.withdrawFrom(state);
 
-        assertThat(next(SILENT).condition()).isEqualTo(Rules.Condition.WAITING);
-        assertThat(ordered()).isEmpty();
+        assertThat(next(SILENT).condition()).isEqualTo(Reconciler.Condition.WAITING);
+        assertThat(requested()).isEmpty();
     }
 
     @Test
-    void aForcingThatMayHaveBegunCannotBeWithdrawnEvenThroughAnotherOrder() {
-        state.place(order("a-0", Order.Source.SURVIVOR), List.of());
+    void aForcingThatMayHaveBegunCannotBeWithdrawnEvenThroughAnotherBootstrap() {
+        state.request(bootstrap("a-0", Bootstrap.Source.SURVIVOR), List.of());
         next(SILENT);
         report(start("a-0", false), Report.Attempt.NONE, data("data", at(OURS, 10)));
         next(SILENT);
-        state.place(order("a-1", Order.Source.BACKUP), List.of());
+        state.request(bootstrap("a-1", Bootstrap.Source.BACKUP), List.of());
 
         assertThatThrownBy(() -> Decisions.withdrawFrom(state)).hasMessageContaining("a-0 may have been forced");
     }
@@ -376,7 +382,7 @@ final class RulesTest {
     @CsvSource({"9, the backup has more", "0, no readable data"})
     void aSurvivorIsComparedAgainBeforeItIsForced(long revision, String problem) {
         backup = backup(at(OURS, 10));
-        state.place(order("a-0", Order.Source.SURVIVOR), List.of());
+        state.request(bootstrap("a-0", Bootstrap.Source.SURVIVOR), List.of());
         next(SILENT);
         report(start("a-0", false), Report.Attempt.NONE, data("data", at(OURS, revision)));
 
