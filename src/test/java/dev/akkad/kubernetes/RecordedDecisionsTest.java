@@ -13,7 +13,7 @@ import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
 /**
- * Holds the chart's rules against the decisions of commit d85ccfbc. Line N of the record is the checksum of the
+ * Holds the chart's rules against the decisions of commit b57a0479. Line N of the record is the checksum of the
  * transcript of the {@link DrawnRelease} with seed N, counted from 0. After a deliberate change of a rule, compare the
  * transcripts from before and after it, and write the record anew from {@link #checksum}.
  */

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Holds {@link Ownership} against what {@code Continuity.find} decided at commit d85ccfbc, with storage in memory, a
+ * Holds {@link Ownership} against what {@code Continuity.find} decided at commit b57a0479, with storage in memory, a
  * stub for the cluster and a fake clock. The record has a word for each {@link DrawnTarget}, and a letter for each
  * attempt. A capital means that the attempt compared the cluster's keys.
  *
