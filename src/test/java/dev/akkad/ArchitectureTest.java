@@ -24,6 +24,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -97,6 +98,15 @@ final class ArchitectureTest {
                     .dependOnClassesThat(resideInAnyPackage(forbiddenTo(name)))
                     .check(classes);
         }
+    }
+
+    /** Imports follow the order of the rows, so this also keeps the top-level folders free of cycles. */
+    @ArchTest
+    static void theRowsOfEachTopLevelFolderStandTogether(JavaClasses classes) {
+        List<String> folders =
+                LAYERS.keySet().stream().map(ArchitectureTest::top).toList();
+
+        assertThat(folders).isSortedAccordingTo(Comparator.comparing(folders::indexOf));
     }
 
     @ArchTest

@@ -49,6 +49,7 @@ import dev.akkad.wire.pb.health.HealthCheckResponse;
 import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import dev.akkad.wire.pb.verdictpb.BackupReportResponse;
 import dev.akkad.wire.pb.verdictpb.VerdictResponse;
+import java.util.UUID;
 
 /**
  * The methods of etcd's API, in one class per service so that a command loads only what it needs. Which methods may be
@@ -156,6 +157,11 @@ public final class Rpcs {
         public static final Rpc<StandbyStatus> CHANGE = Rpc.read("/standbypb.Standby/Change", StandbyStatus.parser());
 
         private StandbyCalls() {}
+
+        /** Draws the id for the state that a {@link #CHANGE} leads to. It is never 0, the id of the first state. */
+        public static long newStateId() {
+            return UUID.randomUUID().getLeastSignificantBits();
+        }
     }
 
     /** {@code verdictpb.Verdict}, which only akkad has. */

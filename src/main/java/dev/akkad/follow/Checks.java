@@ -1,9 +1,9 @@
 package dev.akkad.follow;
 
 import dev.akkad.base.EnumNames;
-import dev.akkad.cli.command.StandbyCommands;
 import dev.akkad.client.Address;
 import dev.akkad.client.RpcException;
+import dev.akkad.client.Rpcs.StandbyCalls;
 import dev.akkad.cutover.Refusal;
 import dev.akkad.input.FileText;
 import dev.akkad.toolkit.daemon.Source;
@@ -167,7 +167,7 @@ final class Checks implements AutoCloseable {
     }
 
     private List<Risk> state() throws RpcException, Refusal, InterruptedException {
-        var unused = context.protocol().attempt(StandbyCommands.newStateId());
+        var unused = context.protocol().attempt(StandbyCalls.newStateId());
         return List.of();
     }
 

@@ -1,8 +1,8 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.command.StandbyCommands;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
+import dev.akkad.client.Rpcs.StandbyCalls;
 import dev.akkad.cutover.CutOverProtocol;
 import dev.akkad.cutover.Refusal;
 import dev.akkad.input.FileText;
@@ -30,7 +30,7 @@ record Context(
     }
 
     static CutOverProtocol<RpcException> protocol(Cluster source, Cluster target) {
-        return new CutOverProtocol<>(new ClusterParty(source), new ClusterParty(target), StandbyCommands::newStateId);
+        return new CutOverProtocol<>(new ClusterParty(source), new ClusterParty(target), StandbyCalls::newStateId);
     }
 
     /** {@link CutOverProtocol#resolve}, again if another command resolves at the same time. */

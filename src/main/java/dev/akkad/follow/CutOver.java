@@ -1,8 +1,8 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.command.StandbyCommands;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
+import dev.akkad.client.Rpcs.StandbyCalls;
 import dev.akkad.cutover.CutOverProtocol;
 import dev.akkad.cutover.Refusal;
 import dev.akkad.input.FileText;
@@ -32,7 +32,7 @@ final class CutOver {
     private final Context context;
     private final Cluster source;
     private final Cluster target;
-    private final long attempt = StandbyCommands.newStateId();
+    private final long attempt = StandbyCalls.newStateId();
 
     CutOver(Context context) {
         this.context = context;
@@ -156,7 +156,7 @@ final class CutOver {
         CutOverProtocol<RpcException>.Attempt steps = new CutOverProtocol<>(
                         new ClusterParty(source, checks.source().nodes()),
                         new ClusterParty(target, checks.target().nodes()),
-                        StandbyCommands::newStateId)
+                        StandbyCalls::newStateId)
                 .attempt(attempt);
         steps.hold();
         // Whoever is connected to the source once all fronts are closed would be left behind.

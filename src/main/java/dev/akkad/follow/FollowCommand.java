@@ -1,10 +1,10 @@
 package dev.akkad.follow;
 
-import dev.akkad.cli.command.StandbyCommands;
 import dev.akkad.client.Client;
 import dev.akkad.client.ClientSettings;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
+import dev.akkad.client.Rpcs.StandbyCalls;
 import dev.akkad.cutover.CutOverProtocol;
 import dev.akkad.cutover.Refusal;
 import dev.akkad.toolkit.daemon.CommandWorkspace;
@@ -155,7 +155,7 @@ public final class FollowCommand {
         } catch (Failure e) {
             if (action.equals("abort")) { // the fronts may still reach the source
                 ClusterParty target = new ClusterParty(connect(targetClient));
-                if (CutOverProtocol.release(target, StandbyCommands.newStateId())) {
+                if (CutOverProtocol.release(target, StandbyCalls.newStateId())) {
                     workspace.log("the target relays its clients again, but the source may still be fenced");
                 }
             }

@@ -8,7 +8,6 @@ import dev.akkad.backup.Replay;
 import dev.akkad.backup.Repository;
 import dev.akkad.backup.storage.Storage;
 import dev.akkad.backup.storage.Targets;
-import dev.akkad.cli.command.keys.HistoryCommands;
 import dev.akkad.toolkit.daemon.CommandWorkspace;
 import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.toolkit.parser.Values;
@@ -22,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The action of {@code akkadctl history}. With {@code --from} it reads a backup, and needs no cluster. */
+/** {@code akkadctl history --from}: prints the changes of a key from a backup or a snapshot file. */
 public final class StoredHistory implements KeyChanges.Listener {
     private final Session session;
     private final CommandWorkspace workspace;
@@ -34,13 +33,8 @@ public final class StoredHistory implements KeyChanges.Listener {
         this.workspace = workspace;
     }
 
-    public static void run(Session session) throws Failure, IOException, InterruptedException {
+    public static void run(Session session) throws Failure, IOException {
         Values flags = session.flags();
-        if (!flags.isGiven("from")) {
-            HistoryCommands.history(session);
-            return;
-        }
-        session.requireWords(1, "history command needs one argument as key");
         try (CommandWorkspace workspace =
                 new CommandWorkspace(session.io(), CommandWorkspace.workDirectory(flags), () -> "")) {
             StoredHistory printer = new StoredHistory(session, workspace);

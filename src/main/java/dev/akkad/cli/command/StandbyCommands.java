@@ -14,10 +14,9 @@ import dev.akkad.wire.pb.standbypb.StandbyMode;
 import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import dev.akkad.wire.pb.standbypb.Transition;
 import java.util.List;
-import java.util.UUID;
 
 /** {@code standby}, and the declaration of {@code follow}, whose action needs the whole class path. */
-public final class StandbyCommands {
+final class StandbyCommands {
     static final Command<Session> FOLLOW = Command.<Session>of(
                     "follow",
                     "<target endpoints>",
@@ -79,11 +78,6 @@ public final class StandbyCommands {
 
     private StandbyCommands() {}
 
-    /** Never 0, which is the id of the first state. */
-    public static long newStateId() {
-        return UUID.randomUUID().getLeastSignificantBits();
-    }
-
     private static void status(Session session) throws Failure, InterruptedException {
         session.requireWords(0, "standby status takes no argument");
         print(session, session.call(StandbyCalls.STATUS, StatusRequest.getDefaultInstance()));
@@ -114,7 +108,7 @@ public final class StandbyCommands {
                 .setStateId(status.getStateId())
                 .setTransition(Transition.newBuilder()
                         .setMode(StandbyMode.SERVING)
-                        .setNextStateId(newStateId())
+                        .setNextStateId(StandbyCalls.newStateId())
                         .setBump(bump))
                 .build();
         print(session, session.call(StandbyCalls.CHANGE, change));

@@ -33,7 +33,7 @@ public final class HistoryCommands {
                     "history",
                     "[options] <key>",
                     "Shows the changes of a key, newest first",
-                    new LazyAction("dev.akkad.backup.undo.StoredHistory", "run"),
+                    new LazyAction("dev.akkad.cli.HistoryAction", "run"),
                     Flag.integer("limit", 0, "maximum number of values"),
                     Flag.text("from", "", "read a backup or snapshot file, and not the cluster"),
                     BackupFlags.GENERATION,
@@ -58,7 +58,6 @@ public final class HistoryCommands {
 
     /** Reads the cluster. */
     public static void history(Session session) throws Failure, InterruptedException {
-        session.requireWords(1, "history command needs one argument as key");
         ByteString key = session.bytes(0);
         long limit = session.flags().number("limit");
         Colours colours = new Colours(session.io());
