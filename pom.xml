@@ -700,6 +700,8 @@
           <!-- Named, because bin/check runs the tests without the phases that would tell Failsafe. -->
           <classesDirectory>${project.build.directory}/akkad.jar</classesDirectory>
           <additionalClasspathElements>
+            <additionalClasspathElement>${project.build.directory}/akkad-sim.jar</additionalClasspathElement>
+            <additionalClasspathElement>${project.build.directory}/akkad-bench.jar</additionalClasspathElement>
             <additionalClasspathElement>${embed.classes}</additionalClasspathElement>
           </additionalClasspathElements>
         </configuration>
@@ -744,9 +746,15 @@
             <!-- In akkad-embed. -->
             <exclude>dev/akkad/embed/**</exclude>
             <exclude>dev/akkad/engine/**</exclude>
-            <!-- Steps of the build. -->
+            <!-- In akkad-sim.jar. -->
+            <exclude>dev/akkad/check/**</exclude>
+            <exclude>dev/akkad/cli/sim/**</exclude>
+            <exclude>dev/akkad/sim/**</exclude>
+            <!-- In akkad-bench.jar. -->
+            <exclude>dev/akkad/bench/**</exclude>
+            <exclude>dev/akkad/cli/bench/**</exclude>
+            <!-- A step of the build. -->
             <exclude>dev/akkad/startup/jars/**</exclude>
-            <exclude>dev/akkad/sim/patch/**</exclude>
           </excludes>
           <archive>
             <manifest>
@@ -781,6 +789,38 @@
                 <include>dev/akkad/tls/*</include>
                 <include>dev/akkad/wire/pb/**</include>
                 <include>dev/akkad/wire/GrpcCode*</include>
+              </includes>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- This jar and the next are on no class path; SeparatePrograms loads them. -->
+            <id>sim</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration combine.self="override">
+              <classifier>sim</classifier>
+              <includes>
+                <include>dev/akkad/check/**</include>
+                <include>dev/akkad/cli/sim/**</include>
+                <include>dev/akkad/sim/**</include>
+              </includes>
+              <excludes>
+                <!-- A step of the build. -->
+                <exclude>dev/akkad/sim/patch/**</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>bench</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration combine.self="override">
+              <classifier>bench</classifier>
+              <includes>
+                <include>dev/akkad/bench/**</include>
+                <include>dev/akkad/cli/bench/**</include>
               </includes>
             </configuration>
           </execution>
@@ -944,7 +984,8 @@
                   <arg line="-XX:TieredStopAtLevel=1 -cp" />
                   <arg pathref="maven.compile.classpath" />
                   <arg value="dev.akkad.startup.jars.JarRewriter" />
-                  <fileset dir="${project.build.directory}" includes="akkad.jar lib/akka-*.jar lib/scala-*.jar" />
+                  <fileset dir="${project.build.directory}"
+                      includes="akkad.jar akkad-sim.jar akkad-bench.jar lib/akka-*.jar lib/scala-*.jar" />
                 </apply>
               </target>
             </configuration>

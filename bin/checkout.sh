@@ -2,8 +2,11 @@
 # shellcheck shell=bash disable=SC2154 # bin/akkad sources this file, and sets home, jar and java_home
 
 is_jar_stale() {
-  [ ! -f "$jar" ] || [ ! -f "$home/target/akkad-ctl.jar" ] || [ ! -d "$home/target/lib" ] ||
-    [ -n "$(find "$home/src/main" "$home/pom.xml" -newer "$jar" -print -quit 2>/dev/null)" ]
+  local made
+  for made in "$jar" "$home"/target/{akkad-{ctl,sim,bench}.jar,lib}; do
+    [ -e "$made" ] || return 0
+  done
+  [ -n "$(find "$home/src/main" "$home/pom.xml" -newer "$jar" -print -quit 2>/dev/null)" ]
 }
 
 # Whether the command $1 needs a build. Only the simulator needs the mutants.

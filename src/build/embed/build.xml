@@ -35,10 +35,12 @@
     <!-- Stored: the outer jar then compresses across classes, which gives a smaller download. -->
     <zip destfile="${inside}/akkad.jar" compress="false" modificationtime="${moment}">
       <zipfileset src="${project.build.directory}/akkad.jar"
-          excludes="dev/akkad/backup/** dev/akkad/bench/** dev/akkad/toolkit/daemon/** dev/akkad/follow/**
+          excludes="dev/akkad/backup/** dev/akkad/toolkit/daemon/** dev/akkad/follow/**
             dev/akkad/pki/** dev/akkad/setup/**
             dev/akkad/wire/pb/backuppb/** dev/akkad/page/playground/** dev/akkad/page/*.ts
             dev/akkad/page/lib/** dev/akkad/page/stories/** dev/akkad/server/tracing/**" />
+      <!-- Simulated worlds run on the simulator. -->
+      <zipfileset src="${project.build.directory}/akkad-sim.jar" includes="dev/akkad/check/** dev/akkad/sim/**" />
     </zip>
     <copy todir="${out}/engine">
       <fileset dir="${project.build.outputDirectory}" includes="dev/akkad/engine/**" />

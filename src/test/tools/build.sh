@@ -8,7 +8,7 @@ build_settings() {
 
 # Another build, such as plain Maven's with other libraries, may have replaced or deleted what ours has made.
 list_outputs() {
-  cksum target/{akkad,akkad-ctl,mutants}.jar target/version 2>&1 || true
+  cksum target/{akkad,akkad-{ctl,sim,bench},mutants}.jar target/version 2>&1 || true
   printf '%s\n' target/{lib,s3,tracing,classes,test-classes}/*
 }
 

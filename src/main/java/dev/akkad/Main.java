@@ -2,11 +2,10 @@ package dev.akkad;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.akkad.cli.BenchProgram;
 import dev.akkad.cli.DiscoveryClient;
 import dev.akkad.cli.HelpProgram;
 import dev.akkad.cli.LabProgram;
-import dev.akkad.cli.SimProgram;
+import dev.akkad.cli.SeparatePrograms;
 import dev.akkad.cli.SnapshotProgram;
 import dev.akkad.input.NameCache;
 import dev.akkad.input.Typed;
@@ -18,6 +17,7 @@ import dev.akkad.server.Stopper;
 import dev.akkad.server.log.LogProvider;
 import dev.akkad.tls.TlsContext;
 import dev.akkad.training.member.TrainingRun;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.List;
 
@@ -29,17 +29,18 @@ public final class Main {
         LogProvider.install();
         List<String> all = Typed.arguments(arguments);
         String program = all.isEmpty() ? "" : all.get(0);
+        List<String> rest = all.subList(Math.min(1, all.size()), all.size());
         if (program.equals("bench")) {
-            System.exit(bench(all.subList(1, all.size())));
+            System.exit(SeparatePrograms.bench().run(rest, writer(System.out), writer(System.err)));
         }
         if (program.equals("snapshot")) {
-            System.exit(snapshot(all.subList(1, all.size())));
+            System.exit(SnapshotProgram.run(rest, writer(System.out), writer(System.err)));
         }
         if (program.equals("sim")) {
-            System.exit(sim(all.subList(1, all.size())));
+            System.exit(SeparatePrograms.sim().run(rest, writer(System.out), writer(System.err)));
         }
         if (program.equals("lab")) {
-            System.exit(lab(all.subList(1, all.size())));
+            System.exit(LabProgram.run(rest, writer(System.out), writer(System.err)));
         }
         if (isGuide(program, all)) {
             System.exit(HelpProgram.run(all));
@@ -60,10 +61,7 @@ public final class Main {
         if (program.equals("help")) {
             Stopper.end(launcher.member(List.of("--help"), hangup));
         }
-        Stopper.end(
-                program.equals("local")
-                        ? launcher.local(all.subList(1, all.size()), TrainingRun::train)
-                        : launcher.member(all, hangup));
+        Stopper.end(program.equals("local") ? launcher.local(rest, TrainingRun::train) : launcher.member(all, hangup));
     }
 
     private static boolean isGuide(String program, List<String> all) {
@@ -71,23 +69,7 @@ public final class Main {
         return isHelp || program.equals("completion") || HelpProgram.isMistyped(program);
     }
 
-    private static int snapshot(List<String> arguments) {
-        return SnapshotProgram.run(
-                arguments, new PrintWriter(System.out, true, UTF_8), new PrintWriter(System.err, true, UTF_8));
-    }
-
-    private static int sim(List<String> arguments) {
-        return SimProgram.run(
-                arguments, new PrintWriter(System.out, true, UTF_8), new PrintWriter(System.err, true, UTF_8));
-    }
-
-    private static int lab(List<String> arguments) {
-        return LabProgram.run(
-                arguments, new PrintWriter(System.out, true, UTF_8), new PrintWriter(System.err, true, UTF_8));
-    }
-
-    private static int bench(List<String> arguments) {
-        return BenchProgram.run(
-                arguments, new PrintWriter(System.out, true, UTF_8), new PrintWriter(System.err, true, UTF_8));
+    private static PrintWriter writer(PrintStream stream) {
+        return new PrintWriter(stream, true, UTF_8);
     }
 }

@@ -164,6 +164,16 @@ final class ArchitectureTest {
             .because("a deliberate bug is a patch in src/main/mutants");
 
     @ArchTest
+    static final ArchRule THE_SIMULATOR_IS_LOADED_BY_NAME = only(
+            List.of("check", "sim", "cli.sim", "engine"),
+            "akkad-sim.jar is not on the class path",
+            trees("check", "sim", "cli.sim"));
+
+    @ArchTest
+    static final ArchRule THE_BENCHMARKS_ARE_LOADED_BY_NAME = only(
+            List.of("bench", "cli.bench"), "akkad-bench.jar is not on the class path", trees("bench", "cli.bench"));
+
+    @ArchTest
     static final ArchRule ONE_CLASS_KNOWS_THE_LAB = noClasses()
             .that(notIn(tree("lab")).and(DescribedPredicate.not(simpleName("LabHook"))))
             .should()

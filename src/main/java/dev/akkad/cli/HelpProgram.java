@@ -64,8 +64,11 @@ public final class HelpProgram {
                         "for tests; leaves nothing behind",
                         "local --lab",
                         "with a playground, in which you can crash its members"));
-        for (Command<?> program :
-                List.of(BenchProgram.COMMAND, SnapshotProgram.COMMAND, SimProgram.COMMAND, LabProgram.COMMAND)) {
+        for (Command<?> program : List.of(
+                SeparatePrograms.bench().root(),
+                SnapshotProgram.COMMAND,
+                SeparatePrograms.sim().root(),
+                LabProgram.COMMAND)) {
             children.add(program.with(Subprogram.GLOBALS).described());
         }
         children.add(Command.group(

@@ -25,11 +25,11 @@ import java.util.List;
  * @param failed exit code for any later failure
  * @param exitCodes text appended to the help
  */
-record Subprogram(Command<Invocation> root, int usage, int failed, String exitCodes) {
+public record Subprogram(Command<Invocation> root, int usage, int failed, String exitCodes) {
     static final List<Flag> GLOBALS = List.of(Flag.bool("debug", "print the stack trace of an error"));
 
     /** Runs to the end; returns the exit code. */
-    int run(List<String> arguments, PrintWriter out, PrintWriter err) {
+    public int run(List<String> arguments, PrintWriter out, PrintWriter err) {
         List<String> all = new ArrayList<>(arguments);
         all.add(arguments.indexOf("help") == 0 ? 1 : 0, root.name());
         Parsed<Invocation> line;

@@ -4,7 +4,7 @@
  * <p>Start with {@link dev.akkad.cli.Akkadctl} or {@link dev.akkad.cli.Akkadutl}; {@link dev.akkad.cli.Runner} turns
  * their command lines into exit codes. {@link dev.akkad.cli.Subprogram} does the same for {@code akkad bench}, {@code
  * lab}, {@code sim} and {@code snapshot}, and {@link dev.akkad.cli.HelpProgram} provides help and completion for all
- * of them.
+ * of them. {@link dev.akkad.cli.SeparatePrograms} loads the two that have jars of their own.
  *
  * <p>akkadctl starts quickly because it loads little: its own flag parser and HTTP/2 client, no
  * logging framework, a short class path ({@code akkad-ctl.jar} of {@code pom.xml}, and the libraries named in {@code

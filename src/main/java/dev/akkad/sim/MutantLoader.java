@@ -1,5 +1,6 @@
 package dev.akkad.sim;
 
+import dev.akkad.raft.Raft;
 import dev.akkad.sim.report.Trace;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -27,8 +28,8 @@ final class MutantLoader extends URLClassLoader {
         registerAsParallelCapable();
     }
 
-    private MutantLoader(URL mutated, URL shipped) {
-        super("mutants", new URL[] {mutated, shipped}, MutantLoader.class.getClassLoader());
+    private MutantLoader(URL mutated, URL simulator, URL member) {
+        super("mutants", new URL[] {mutated, simulator, member}, MutantLoader.class.getClassLoader());
     }
 
     /** The simulation of the mutated classes, which are loaded once per process. */
@@ -41,13 +42,13 @@ final class MutantLoader extends URLClassLoader {
 
     /** The jar lies beside akkad.jar, or beside the build's directory of classes. */
     private static MutantRunner load() {
-        URL shipped = MutantLoader.class.getProtectionDomain().getCodeSource().getLocation();
+        URL member = locationOf(Raft.class);
         try {
-            Path mutated = Path.of(shipped.toURI()).resolveSibling(JAR);
+            Path mutated = Path.of(member.toURI()).resolveSibling(JAR);
             if (!Files.isRegularFile(mutated)) {
                 throw new FileNotFoundException(mutated + " is missing");
             }
-            return new MutantLoader(mutated.toUri().toURL(), shipped)
+            return new MutantLoader(mutated.toUri().toURL(), locationOf(MutantLoader.class), member)
                     .loadClass(MutatedSimulation.class.getName())
                     .asSubclass(MutantRunner.class)
                     .getConstructor()
@@ -57,6 +58,10 @@ final class MutantLoader extends URLClassLoader {
         } catch (URISyntaxException | ReflectiveOperationException e) {
             throw new IllegalStateException("cannot load " + JAR + ": " + e, e);
         }
+    }
+
+    private static URL locationOf(Class<?> type) {
+        return type.getProtectionDomain().getCodeSource().getLocation();
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.akkad.Group;
 import dev.akkad.Judges;
+import dev.akkad.cli.bench.BenchProgram;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.akkad.Group;
 import dev.akkad.Judges;
+import dev.akkad.cli.bench.BenchProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Slow;
 import dev.akkad.Tier;
+import dev.akkad.cli.bench.BenchProgram;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ServerSettings;
 import java.io.IOException;

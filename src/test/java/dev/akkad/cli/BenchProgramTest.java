@@ -2,6 +2,7 @@ package dev.akkad.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.cli.bench.BenchProgram;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,5 +1,6 @@
 package dev.akkad.cli;
 
+import dev.akkad.cli.bench.BenchProgram;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -9,7 +10,7 @@ record Ran(int exitCode, String out, String err) {
     static Ran bench(List<String> arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int exitCode = BenchProgram.run(arguments, new PrintWriter(out, true), new PrintWriter(err, true));
+        int exitCode = BenchProgram.PROGRAM.run(arguments, new PrintWriter(out, true), new PrintWriter(err, true));
         return new Ran(exitCode, out.toString(), err.toString());
     }
 }

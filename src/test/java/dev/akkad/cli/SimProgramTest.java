@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Group;
 import dev.akkad.Quiet;
 import dev.akkad.Slow;
+import dev.akkad.cli.sim.SimProgram;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,7 +32,7 @@ final class SimProgramTest {
     private int run(String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.add("--pictures=" + temp);
-        return SimProgram.run(all, new PrintWriter(out, true), new PrintWriter(err, true));
+        return SimProgram.PROGRAM.run(all, new PrintWriter(out, true), new PrintWriter(err, true));
     }
 
     @Test
@@ -130,7 +131,7 @@ final class SimProgramTest {
             })
     void runningNothingIsNoSuccess(String line) {
         PrintWriter nowhere = new PrintWriter(PrintWriter.nullWriter());
-        assertThat(SimProgram.run(List.of(line.split(" ", -1)), nowhere, nowhere))
+        assertThat(SimProgram.PROGRAM.run(List.of(line.split(" ", -1)), nowhere, nowhere))
                 .isEqualTo(SimProgram.USAGE);
     }
 

@@ -3,6 +3,7 @@ package dev.akkad.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.cli.bench.BenchProgram;
 import dev.akkad.cli.command.CommandTree;
 import dev.akkad.cli.utl.UtlTree;
 import dev.akkad.toolkit.parser.Command;
@@ -54,7 +55,7 @@ final class UnknownCommandTest {
         return switch (words.get(words.get(0).equals("akkad") ? 1 : 0)) {
             case "akkadctl" -> Akkadctl.run("akkadctl", arguments, Map.of(), io);
             case "akkadutl" -> Akkadutl.run("akkadutl", arguments, io);
-            case "bench" -> BenchProgram.run(rest, writer, writer);
+            case "bench" -> BenchProgram.PROGRAM.run(rest, writer, writer);
             case "lab" -> LabProgram.run(rest, writer, writer);
             case "snapshot" -> SnapshotProgram.run(rest, writer, writer);
             default -> HelpProgram.run(arguments, io);

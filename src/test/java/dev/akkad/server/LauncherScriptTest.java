@@ -321,14 +321,14 @@ class LauncherScriptTest {
     }
 
     @Test
-    void onlyTheSimulatorWaitsForTheMutants() throws Exception {
+    void aMissingJarIsBuiltButOnlyTheSimulatorWaitsForTheMutants() throws Exception {
         Path script = echoingLauncher();
         environment.remove("AKKAD_NO_BUILD");
         forbidArchives();
         Path maven = Files.writeString(directory.resolve("mvnw"), """
                 #!/bin/sh
                 mkdir -p target/lib
-                touch target/akkad-ctl.jar
+                touch target/akkad-ctl.jar target/akkad-sim.jar target/akkad-bench.jar
                 case "$*" in *-Pcluster*) ;; *) touch target/mutants.jar ;; esac
                 """);
         assertThat(maven.toFile().setExecutable(true)).isTrue();
@@ -337,6 +337,10 @@ class LauncherScriptTest {
         assertThat(run(script, 0, "local")).doesNotContain("building");
         assertThat(run(script, 0, "sim")).contains("building");
         assertThat(run(script, 0, "sim")).doesNotContain("building");
+        for (String jar : List.of("akkad-ctl.jar", "akkad-sim.jar", "akkad-bench.jar")) {
+            Files.delete(directory.resolve("target").resolve(jar));
+            assertThat(run(script, 0, "help", "local")).as(jar).contains("building");
+        }
     }
 
     /** They are made in the background, which would outlive the test and its directory. */

@@ -1,8 +1,9 @@
 /**
  * The commands of {@code akkadctl}.
  *
- * <p>Start with {@link dev.akkad.cli.command.CommandTree}, which lists them, and {@link dev.akkad.toolkit.session.Session},
- * which gives each its arguments, client and printer. The subpackages hold the commands by subject.
+ * <p>Start with {@link dev.akkad.cli.command.CommandTree}, which lists them, and {@link
+ * dev.akkad.toolkit.session.Session}, which gives each its arguments, client and printer. The subpackages hold the
+ * commands by subject.
  *
  * <ul>
  *   <li>Commands use only etcd's API, so they also work against etcd.

@@ -1,7 +1,6 @@
 package dev.akkad.machine.request;
 
 import dev.akkad.auth.Accounts;
-import dev.akkad.check.Op;
 import java.util.List;
 
 /**

@@ -13,10 +13,10 @@ import java.util.jar.JarFile;
  * the signed jars. It also parses every {@code reference.conf}, only to validate a configuration that contains them.
  */
 public final class HiddenResources extends ClassLoader {
-    public static final ClassLoader LOADER = new HiddenResources();
+    public static final ClassLoader LOADER = new HiddenResources(HiddenResources.class.getClassLoader());
 
-    private HiddenResources() {
-        super(HiddenResources.class.getClassLoader());
+    public HiddenResources(ClassLoader parent) {
+        super(parent);
     }
 
     @Override

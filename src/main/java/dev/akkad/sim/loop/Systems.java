@@ -39,6 +39,9 @@ public final class Systems {
             "akka.persistence.dispatchers.default-replay-dispatcher",
             "akka.persistence.dispatchers.default-stream-dispatcher");
 
+    /** Akka loads the simulated scheduler and executor by name, and a member's class loader does not have them. */
+    private static final ClassLoader LOADER = new HiddenResources(Systems.class.getClassLoader());
+
     private static final Config BASE = base();
     private static final Map<Integer, Config> BY_THROUGHPUT = new ConcurrentHashMap<>();
 
@@ -84,7 +87,7 @@ public final class Systems {
         Config config = BY_THROUGHPUT
                 .computeIfAbsent(throughput, Systems::withThroughput)
                 .withValue(Worlds.KEY, ConfigValueFactory.fromAnyRef(loop.place(host)));
-        BootstrapSetup setup = BootstrapSetup.create(config).withClassloader(HiddenResources.LOADER);
+        BootstrapSetup setup = BootstrapSetup.create(config).withClassloader(LOADER);
         long cost = host.costNanos();
         host.costNanos(0); // tasks that startup blocks on must be ready at once
         try {

@@ -1,5 +1,5 @@
 /**
- * A step of the build, left out of {@code akkad.jar}: applies the patches of {@code src/main/mutants} to copies of the
+ * A step of the build, which no jar holds: applies the patches of {@code src/main/mutants} to copies of the
  * sources, from which {@code mutants.jar} is compiled. {@code Patch} describes the format.
  */
 @NullMarked

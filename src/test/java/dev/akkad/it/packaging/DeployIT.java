@@ -126,6 +126,8 @@ final class DeployIT {
                 "lrwxrwxrwx usr/bin/akkadutl -> ../share/akkad/bin/akkadutl",
                 "-rw-r--r-- usr/share/akkad/akkad.jar",
                 "-rw-r--r-- usr/share/akkad/akkad-ctl.jar",
+                "-rw-r--r-- usr/share/akkad/akkad-sim.jar",
+                "-rw-r--r-- usr/share/akkad/akkad-bench.jar",
                 "-rw-r--r-- usr/share/akkad/mutants.jar",
                 "-rw-r--r-- usr/lib/systemd/system/akkad.service",
                 "-rw-r--r-- usr/share/man/man1/akkad.1.gz",

@@ -148,7 +148,9 @@ final class EmbedArtifactIT {
         try (ZipFile jar = new ZipFile(JAR.toFile())) {
             assertThat(entriesOfPacked(jar, "akkad-engine.jar"))
                     .contains("dev/akkad/engine/EmbeddedEngine.class", "dev/akkad/engine/worlds/EmbeddedWorlds.class");
-            assertThat(entriesOfPacked(jar, "akkad.jar")).noneMatch(name -> name.startsWith("dev/akkad/engine/"));
+            assertThat(entriesOfPacked(jar, "akkad.jar"))
+                    .contains("dev/akkad/sim/SimulatedCluster.class", "dev/akkad/check/History.class")
+                    .noneMatch(name -> name.startsWith("dev/akkad/engine/"));
             assertThat(jar.stream().map(entry -> entry.getName().replaceFirst("-\\d.*", "")))
                     .contains("META-INF/akkad/asm", "META-INF/akkad/asm-commons", "META-INF/akkad/asm-tree");
         }

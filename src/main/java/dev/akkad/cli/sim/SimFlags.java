@@ -1,4 +1,4 @@
-package dev.akkad.cli;
+package dev.akkad.cli.sim;
 
 import dev.akkad.base.EnumNames;
 import dev.akkad.sim.options.Fault;

@@ -1,9 +1,10 @@
-package dev.akkad.cli;
+package dev.akkad.cli.sim;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import dev.akkad.base.Checks;
 import dev.akkad.base.EnumNames;
+import dev.akkad.cli.Subprogram;
 import dev.akkad.input.GoParse;
 import dev.akkad.sim.Catalog;
 import dev.akkad.sim.Explanation;
@@ -59,7 +60,7 @@ public final class SimProgram {
             64  invalid command line
             """;
 
-    static final Command<Invocation> COMMAND = Command.<Invocation>of(
+    private static final Command<Invocation> COMMAND = Command.<Invocation>of(
                     "sim",
                     "",
                     "Runs the members' own actors in a simulated world; see docs/develop/simulation.md",
@@ -91,6 +92,9 @@ public final class SimProgram {
                     "a bug that must be found",
                     "sim --list",
                     "what can be set, injected and run");
+
+    public static final Subprogram PROGRAM =
+            new Subprogram(COMMAND, USAGE, Findings.Kind.INTERNAL.exitCode(), EXIT_CODES);
 
     private final PrintWriter out;
     private final PrintWriter err;
@@ -131,11 +135,6 @@ public final class SimProgram {
         this.pictures = flags.path("pictures");
         this.givenFlags =
                 COMMAND.flags().stream().map(Flag::name).filter(flags::isGiven).toList();
-    }
-
-    /** Runs to the end; returns the exit code. */
-    public static int run(List<String> arguments, PrintWriter out, PrintWriter err) {
-        return new Subprogram(COMMAND, USAGE, Findings.Kind.INTERNAL.exitCode(), EXIT_CODES).run(arguments, out, err);
     }
 
     /** Turns logging off: the trace shows what happens. */
