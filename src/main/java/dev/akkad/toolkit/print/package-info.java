@@ -1,8 +1,8 @@
 /**
  * The output formats of etcd's tools ({@code --write-out}).
  *
- * <p>Start with {@link dev.akkad.toolkit.print.Printer}, which has one subclass per format. Scripts parse this output, so
- * it must match etcdctl 3.7 byte for byte; {@code ParityIT} compares the two.
+ * <p>Start with {@link dev.akkad.toolkit.print.Printer}, which has one subclass per format. Scripts parse this output,
+ * so it must match etcdctl 3.7 byte for byte; {@code ParityIT} compares the two.
  */
 @NullMarked
 package dev.akkad.toolkit.print;
