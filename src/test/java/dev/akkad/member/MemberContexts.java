@@ -1,6 +1,5 @@
 package dev.akkad.member;
 
-import dev.akkad.member.settings.MemberIds;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import dev.akkad.base.Bytes;
@@ -15,6 +14,7 @@ import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.protocol.SnapshotReceiverCommand;
 import dev.akkad.member.remote.PeerTransport;
+import dev.akkad.member.settings.MemberIds;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.settings.MemberSettings.AutoCompaction;
 import dev.akkad.member.snapshot.SnapshotReceiver;

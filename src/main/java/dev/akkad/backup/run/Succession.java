@@ -97,11 +97,10 @@ final class Succession {
     }
 
     private Failure refusal(Refused refused, Origin cluster, Origin owner) {
-        String reason =
-                switch (refused) {
-                    case STRANGER -> "cluster " + cluster + " is not known to be restored from it";
-                    case STILL_WRITTEN, TOO_LONG_FOR_ONCE -> "that cluster is still being backed up";
-                };
+        String reason = switch (refused) {
+            case STRANGER -> "cluster " + cluster + " is not known to be restored from it";
+            case STILL_WRITTEN, TOO_LONG_FOR_ONCE -> "that cluster is still being backed up";
+        };
         return new Failure(
                         Failure.ERROR,
                         "another cluster is backed up to %s: it belongs to cluster %s, and %s"

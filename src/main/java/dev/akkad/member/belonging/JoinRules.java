@@ -156,7 +156,8 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
         boolean hasKnownUrls = isAtOldUrls || isSuccessor || isFounder;
         boolean isKnown = hasKnownUrls || (isOpen && old != null);
         boolean wasLoneFounder = isAtOldUrls && cluster.loneFounder().equals(OptionalLong.of(request.lostId()));
-        boolean mayBeLoneFounder = wasLoneFounder || (isSuccessor && cluster.loneFounder().isPresent());
+        boolean mayBeLoneFounder =
+                wasLoneFounder || (isSuccessor && cluster.loneFounder().isPresent());
         boolean isSummoned = request.disk().state() == State.SUPERSEDED && mayBeLoneFounder;
         if (!settings.enabled() && !isSummoned) {
             return Optional.of("it runs without --autopilot; use akkadctl member replace, or member add");

@@ -1,12 +1,12 @@
 package dev.akkad.member.watch;
 
-import java.util.Objects;
 import dev.akkad.member.watch.HubReply.WatcherEvents;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

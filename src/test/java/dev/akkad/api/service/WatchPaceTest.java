@@ -39,7 +39,8 @@ final class WatchPaceTest {
     void onlyShortBatchesCauseAPause() {
         assertThat(pauses(1_000, response(2), 1)).isZero();
         assertThat(pauses(1_000, response(2, 2), 1)).isZero();
-        assertThat(pauses(1_000, response(2, 3), WatchPace.SHORT_CREDIT_MAX + 1)).isZero();
+        assertThat(pauses(1_000, response(2, 3), WatchPace.SHORT_CREDIT_MAX + 1))
+                .isZero();
         assertThat(pauses(1_000, response(LongStream.range(2, 100).toArray()), 1))
                 .isZero();
         assertThat(pauses(WatchPace.ROUND_MIN, response(2, 3), 1)).isOne();

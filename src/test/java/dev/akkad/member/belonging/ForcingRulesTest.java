@@ -39,8 +39,9 @@ final class ForcingRulesTest {
             10                     | restored | false
             """)
     void oldFiles(long files, String origin, boolean expected) {
-        Lineage cluster =
-                origin.equals("forced") ? FORCED : Lineage.restored(0x51, 5, OLD).named(11, 2);
+        Lineage cluster = origin.equals("forced")
+                ? FORCED
+                : Lineage.restored(0x51, 5, OLD).named(11, 2);
 
         assertThat(ForcingRules.maySetAside(Lineage.ofId(files), cluster)).isEqualTo(expected);
     }

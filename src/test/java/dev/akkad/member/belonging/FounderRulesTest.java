@@ -98,6 +98,7 @@ final class FounderRulesTest {
                 unusual.equals("forced"));
         Summons summons = new Summons(member, history, time, age, Map.of());
 
-        assertThat(FounderRules.answer(self, summons, !unusual.equals("forged"))).isEqualTo(expected);
+        assertThat(FounderRules.answer(self, summons, !unusual.equals("forged")))
+                .isEqualTo(expected);
     }
 }

@@ -1,6 +1,5 @@
 package dev.akkad.member.join;
 
-import java.util.OptionalLong;
 import static dev.akkad.DecisionRecord.oneOf;
 
 import dev.akkad.DecisionRecord;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -89,7 +89,8 @@ final class JoinDecisionsTest {
         List<MemberRecord> members = new ArrayList<>(List.of(new MemberRecord(1, "a", urls("a"), urls("a"), false)));
         if (random.nextInt(3) > 0) {
             String name = oneOf(random, "c", "c", "");
-            members.add(new MemberRecord(3, name, urls("c"), name.isEmpty() ? List.of() : urls("c"), random.nextBoolean()));
+            members.add(
+                    new MemberRecord(3, name, urls("c"), name.isEmpty() ? List.of() : urls("c"), random.nextBoolean()));
         }
         if (random.nextInt(4) == 0) {
             members.add(new MemberRecord(4, "d", urls("d"), urls("d"), true));

@@ -83,7 +83,16 @@ final class PeerDecisionsTest {
 
     private static PeerMessage.RoundTrip ping(Lineage of, SplittableRandom random) {
         return new PeerMessage.RoundTrip(
-                oneOf(random, 0, 5), random.nextBoolean(), 0, of.snapshot(), 0, 0, false, false, Candidacy.NONE, of.id());
+                oneOf(random, 0, 5),
+                random.nextBoolean(),
+                0,
+                of.snapshot(),
+                0,
+                0,
+                false,
+                false,
+                Candidacy.NONE,
+                of.id());
     }
 
     private static PeerMessage message(Lineage of, SplittableRandom random) {
