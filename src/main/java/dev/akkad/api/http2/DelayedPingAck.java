@@ -17,8 +17,11 @@ import java.util.concurrent.TimeUnit;
  * <p>Sits between the codec and the socket. It only postpones flushes, so the order of the frames stays as it is.
  */
 final class DelayedPingAck extends ChannelOutboundHandlerAdapter {
-    /** The longest delay. A ping that follows a longer pause, as a keep-alive does, is answered at once. */
-    static final long DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    /**
+     * The longest delay. It must outlast a busy member's round through all its connections. A ping that follows a
+     * longer pause, as a keep-alive does, is answered at once.
+     */
+    static final long DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final int TYPE_AT = 3;
     private static final int FLAGS_AT = 4;
