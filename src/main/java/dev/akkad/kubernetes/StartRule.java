@@ -14,10 +14,12 @@ import java.util.stream.Stream;
  *
  * <p>A volume that is older than the backup, or than what the cluster last served, is never overwritten. Its member
  * starts if it can catch up from the others. Otherwise the pod waits until it can, or until an operator has chosen the
- * data with {@code akkadctl kubernetes recover}.
+ * data with {@code akkadctl kubernetes recover}. Data of an earlier history cannot catch up: once a majority serves,
+ * they are set aside, and the member joins empty.
  *
+ * @param state what the controller has recorded in its ConfigMap
  * @param reports by pod
- * @param others the most that any other voter does
+ * @param others whether any other voter serves, or at least runs
  * @param backup is read only while no majority serves, because a majority has all that the backup has
  */
 record StartRule(

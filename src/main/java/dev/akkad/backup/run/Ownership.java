@@ -19,9 +19,12 @@ import java.util.function.Function;
  * The rules for who owns a backup's target, as pure functions of what one attempt has found. {@link Succession} acts on
  * them, and docs/internals/backup-ownership.md has a diagram.
  *
- * <p>A stranger is refused. A cluster that was restored from the backup takes the target over once the owner's backup
- * has stopped. So a clone of a production that still runs writes nothing: it waits, and production's next heartbeat
- * refuses it. It does take over if production's backup stays silent for its {@code --stale-after}.
+ * <p>A stranger, which does not descend from the backup, is refused. A cluster that was restored from the backup takes
+ * the target over once the owner's backup has stopped. So a clone, which is restored while production runs on, writes
+ * nothing: it waits, and production's next heartbeat refuses it. It does take over if production's backup stays silent
+ * for production's {@code --stale-after}, or for three heartbeats if that service was stopped or has no such limit.
+ *
+ * <p>A copy of the owner's disks has the owner's history, and is taken for the owner.
  */
 record Ownership(Catalog catalog, TargetRecord record, Origin cluster) {
     /** An older release writes no heartbeat, so its newest object stands for one. */

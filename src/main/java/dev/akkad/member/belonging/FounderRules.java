@@ -7,8 +7,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Decides what becomes of a founder that starts without data. It cannot tell whether its cluster is new or its disk was
- * wiped. In the second case it must never take part under its old id, because it has lost its votes and its log.
+ * Decides what becomes of a founder, one of a cluster's first members, that starts without data. It cannot tell whether
+ * its cluster is new or its disk was wiped. In the second case it must never take part under its old id, because it has
+ * lost its votes and its log. With {@code --initial-cluster-state=existing} it founds nothing. Otherwise:
  *
  * <ul>
  *   <li>Its flags name other founders, and it has no {@code --autopilot}. It asks them whether it has run before, and
@@ -16,13 +17,14 @@ import java.util.Set;
  *   <li>Its flags name other founders, and it has {@code --autopilot}. {@link #next} founds only if all of them are
  *       new. If the cluster has run, {@link JoinRules} give the member a new id.
  *   <li>Its flags name only itself, as those of a grown cluster's first member may. This <b>lone founder</b> has nobody
- *       to ask, so it founds an empty cluster, and admits no peer of the old one ({@link PeerRules}). While the old
- *       leader addresses it, it does not begin to serve. That leader {@link #summons} it, and it stops serving. It then
- *       rejoins under a new id, or waits for an operator who chooses between the two ({@link #answer}).
+ *       to ask, so it founds an empty cluster, and admits no peer of the old one ({@link PeerRules}). <b>It serves that
+ *       cluster, and takes writes, until the old leader reaches it.</b> That leader {@link #summons} it. It then stops,
+ *       and rejoins under a new id even without {@code --autopilot}, or waits for an operator who chooses between the
+ *       two ({@link #answer}). A cluster of two has no leader left to summon it.
  * </ul>
  */
 public final class FounderRules {
-    /** What a lone founder has taken by then is set aside without asking an operator. */
+    /** Within this time of its founding, a summoned founder sets its writes aside without asking an operator. */
     private static final long YOUNG_MILLIS = Duration.ofMinutes(5).toMillis();
 
     private FounderRules() {}
@@ -50,7 +52,7 @@ public final class FounderRules {
 
     /**
      * @param mayFound whether neither its flags nor its directory show that a cluster has run
-     * @param hasVeto whether it must still consult the backup, or that holds a cluster
+     * @param hasVeto whether it must still consult the backup, or the backup shows that a cluster has run
      * @param hasFoundCluster whether an answer shows that a cluster has run, and the directory does not show that yet
      */
     public record Round(boolean mayFound, boolean hasVeto, Others others, boolean hasFoundCluster) {}

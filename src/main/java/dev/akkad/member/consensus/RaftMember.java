@@ -56,9 +56,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actor around the Raft core, which makes all consensus decisions. In each turn a handler gives the core ticks,
- * peer messages, proposals, reads or finished writes, {@link #perform} queues what each {@link Step} asks for, and
- * {@link #settle} sends and writes it all together.
+ * Feeds the Raft core, which makes all decisions. A turn handles one message. Its handler passes inputs to the core,
+ * itself or through a helper that calls {@link #stepIfAny}. {@link #perform} queues what each resulting {@link Step}
+ * asks for, and {@link #settle} sends and writes it all together.
  *
  * <p>Restarts together with its {@link RaftJournal}: if either fails, both are rebuilt from the journal. Pending client
  * requests survive in {@link InFlight}.
@@ -85,7 +85,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private static final Dispatch<RaftMember, Step.Signal, RaftMember> SIGNALS =
             Dispatch.<RaftMember, Step.Signal, RaftMember>over(Step.Signal.class)
-                    .on(Step.ProposalsDropped.class, run((raft, dropped) -> raft.lost.putBack(dropped.payloads())))
+                    .on(Step.ProposalsDropped.class, run((raft, it) -> raft.lostProposals.putBack(it.payloads())))
                     .on(Step.ForwardDropped.class, run((raft, full) -> raft.env.dropped(LEADER_TRANSFER, full.from())))
                     .on(Step.ChangeDropped.class, run((raft, dropped) -> raft.changes.dropped(dropped.change())))
                     .on(Step.SnapshotNeeded.class, run((raft, needed) -> raft.senders.start(needed.to())))
@@ -118,7 +118,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     // The write path takes a proposal to the journal and the peers, and then to the state machine.
     private final Proposer proposer;
-    private final LostProposals lost;
+    private final LostProposals lostProposals;
     private final WriteQueue writes;
     private final Consumer<WriteQueue.Write> journal;
     private final BarrierSchedule barriers;
@@ -132,7 +132,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     // Reads wait for a leader to confirm its commit index.
     private final LinearizableReads reads;
     private final ReadRounds rounds;
-    private final RecoveryRead recovery;
+    private final RecoveryRead recoveryRead;
 
     // The log's size is bounded by compaction and throttling. A follower that the log cannot serve gets a snapshot.
     private final LogTrimmer trimmer;
@@ -210,14 +210,14 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.view = new RaftViewPublisher(shared, guardian, leadership);
         this.elections = new ElectionLog(env.clock());
         this.changes = new MemberChanges(env, machineState, shared.peerState(), guardian);
-        this.lost = new LostProposals(inFlight);
+        this.lostProposals = new LostProposals(inFlight);
         this.logLoss = new LogLossDetector(guardian, env.settings().autopilot());
         this.priorities = shared.peerState().priorities;
         this.firstElection = new FirstElection(env, shared.peerState().connections);
         this.barriers = new BarrierSchedule(env, machineState);
         this.slowDisk = new SlowDiskDetector(
                 env.clock(), env.meters().raft().diskTime, settings.timing().heartbeatInterval());
-        this.recovery = new RecoveryRead(env, raft);
+        this.recoveryRead = new RecoveryRead(env, raft);
         this.ticker = new TickCounter(
                 env.clock(),
                 settings.timing().tick(),
@@ -278,7 +278,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         outbox.addAll(writes.add(step));
         keyspace.stepped();
         for (Step.ReadReady ready : step.reads()) {
-            if (recovery.isAnsweredBy(ready)) {
+            if (recoveryRead.isAnsweredBy(ready)) {
                 perform(raft.step(new Input.Recovered(ready.index())));
                 view.publishBeforeApply(raft);
                 keyspace.readsConfirmed(); // it may have applied that index already
@@ -299,7 +299,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         view.publishBeforeApply(raft); // whoever reacts to an applied entry reads this
         keyspace.sendEntries(); // before the messages, because a client may be waiting
         flush(); // before the rest of the view, for which no peer should wait
-        boolean hasLost = lost.putBackLost(raft);
+        boolean hasLost = lostProposals.putBackLost(raft);
         boolean hasNewLeader = view.publish(raft);
         if (hasNewLeader || hasLost) { // what is queued would otherwise wait for the next tick
             proposer.resume();
@@ -322,10 +322,11 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         // A change comes before a transfer, during which the core accepts none.
         stepIfAny(changes.isEmpty() ? null : changes.next(raft));
         stepIfAny(transfers.isEmpty() ? null : transfers.next(raft.transferring(), raft::isLoading));
-        // A barrier comes after the change, whose entry would lift it, and before running ahead, which it forbids.
+        // An apply barrier records that nothing beyond the commit index is applied. It comes after the change, whose
+        // entry would cancel it, and before the decision to apply entries ahead of a slow journal, which it forbids.
         stepIfAny(barriers.next(raft));
         stepIfAny(env.settings().timing().mayRunAhead() ? slowDisk.next(raft) : null);
-        stepIfAny(recovery.next(raft)); // it depends on none of the others
+        stepIfAny(recoveryRead.next(raft)); // it depends on none of the others
     }
 
     private Behavior<RaftCommand> settleAfter(Runnable work) {
@@ -419,6 +420,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private Behavior<RaftCommand> onFromJournal(FromJournal message) {
         tick(ticker.passed());
         if (message.reply() instanceof JournalReply.Persisted persisted && persisted.sequence() > 0) {
+            // The number 0 is that of RaftRecovery's write, for which the core does not wait.
             outbox.addAll(writes.persisted(persisted.sequence()));
             perform(raft.step(new Input.Persisted(persisted.sequence())));
             keyspace.persisted();
