@@ -65,6 +65,7 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
     private Optional<Tail> tryOnce()
             throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
         Origin origin = identify();
+        succession.beginAttempt();
         Catalog catalog = repository().catalog();
         Ownership found = new Ownership(catalog, TargetRecord.read(repository().storage(), catalog), origin);
         long generation = catalog.newestGeneration();

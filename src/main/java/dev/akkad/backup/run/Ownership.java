@@ -70,6 +70,7 @@ record Ownership(Catalog catalog, TargetRecord record, Origin cluster) {
     /**
      * The process that asks, at the time of one attempt.
      *
+     * @param now just before the target was listed
      * @param awaited the wait that an earlier attempt has begun
      * @param isWaitOver whether its silence has passed on this process's own timer
      */

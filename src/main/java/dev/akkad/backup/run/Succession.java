@@ -30,10 +30,21 @@ final class Succession {
     private Keys keys = Keys.NOT_COMPARED;
     private Optional<Wait> awaited = Optional.empty();
     private Deadline timer = Deadline.NEVER;
+    private Instant listed = Instant.EPOCH;
+    private boolean isWaitOver;
 
     Succession(Run run, Source source) {
         this.run = run;
         this.source = source;
+    }
+
+    /**
+     * Call before the target is listed. A listing shows a silence only up to its own time, and the owner goes on
+     * writing while objects are read and keys are compared.
+     */
+    void beginAttempt() {
+        listed = Instant.now();
+        isWaitOver = timer.isOver();
     }
 
     /** Returns false if it has waited for the owner to stop, and all must be checked again. */
@@ -76,9 +87,9 @@ final class Succession {
     }
 
     private Ownership.Attempt attempt() {
-        Instant now = run.clocks().earlier(Instant.now());
+        Instant now = run.clocks().earlier(listed);
         return new Ownership.Attempt(
-                run.heartbeats().process(), run.settings(), run.tenure().wasGranted(), now, awaited, timer.isOver());
+                run.heartbeats().process(), run.settings(), run.tenure().wasGranted(), now, awaited, isWaitOver);
     }
 
     /** Pauses if the decision is to wait, and returns whether the process may go on. */
