@@ -30,7 +30,7 @@ public final class SeparatePrograms {
         try {
             return (Subprogram) LOADER.loadClass(className).getField("PROGRAM").get(null);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot load " + beside(jar), e);
+            throw new IllegalStateException("cannot load " + beside(jar) + "; install akkad again", e);
         }
     }
 

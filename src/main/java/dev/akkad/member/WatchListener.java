@@ -57,6 +57,9 @@ public interface WatchListener {
             @Nullable UnreadEvents rest) {
         private static final int CREDIT_BYTES = 8 * 1024;
 
+        /** What an event has beside its keys and values, so that a batch of tiny ones is not free. */
+        private static final int EVENT_BYTES = 24;
+
         /** More than the client port grants at once, so the session reads nothing else until the rest is sent. */
         private static final int REST_CREDIT = 2048;
 
@@ -84,7 +87,7 @@ public interface WatchListener {
             }
             long bytes = 0;
             for (WatchEvent each : events) {
-                bytes += each.bytes();
+                bytes += EVENT_BYTES + each.bytes();
             }
             return 1 + (int) Math.min(bytes / CREDIT_BYTES, Integer.MAX_VALUE - 1);
         }

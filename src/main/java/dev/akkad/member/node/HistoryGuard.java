@@ -60,13 +60,14 @@ final class HistoryGuard {
     boolean admitsPing(long from, PeerMessage.RoundTrip trip) {
         Lineage theirs = Lineage.of(trip.history(), trip.source());
         Optional<Lineage> before = histories.announcedBy(from);
+        noteFirstId(before, theirs); // first, or another thread could see the id without what is known of it
         histories.told(from, theirs, env.clock().monotonicMillis());
         if (trip.mayPrecedeRemoval()) {
             turningAway.add(from);
         } else {
             turningAway.remove(from);
         }
-        Self self = self(before, theirs);
+        Self self = self();
         histories.admit(from, PeerRules.mayAddress(self, new Peer(Optional.of(theirs), theirs)));
         Admission admission = PeerRules.ofHistory(self, theirs);
         if (admission == Admission.UNCONFIRMED && !trip.echo()) {
@@ -82,7 +83,7 @@ final class HistoryGuard {
                     admission == Admission.UNPROVEN ? "may be" : "was");
         }
         if (admission != Admission.UNPROVEN) {
-            exitIfOutnumbered(self.lineage(), theirs);
+            exitIfOutnumbered(theirs);
         }
         countDrop(from, admission);
         return false;
@@ -94,7 +95,8 @@ final class HistoryGuard {
         }
         Peer peer = new Peer(histories.announcedBy(from), historyIn(message));
         Lineage theirs = peer.lineage();
-        Self self = self(peer.announced(), theirs);
+        noteFirstId(peer.announced(), theirs);
+        Self self = self();
         histories.admit(from, PeerRules.mayAddress(self, peer));
         Admission admission = PeerRules.ofMessage(self, peer, topic(from, message));
         switch (admission) {
@@ -118,15 +120,17 @@ final class HistoryGuard {
         }
     }
 
-    /** What this member knows of itself, now that a peer which had announced {@code before} shows {@code theirs}. */
-    private Self self(Optional<Lineage> before, Lineage theirs) {
+    private void noteFirstId(Optional<Lineage> before, Lineage theirs) {
+        if (PeerRules.isOfThisRestore(Lineage.of(histories.own(), histories.snapshot()), before, theirs)) {
+            hasServedIn.putIfAbsent(theirs.id(), false);
+        }
+    }
+
+    private Self self() {
         Lineage recorded = histories.lineage();
         Lineage own = Lineage.of(recorded.id(), histories.snapshot());
         if (own.hasId()) {
             return new Self.Named(own);
-        }
-        if (PeerRules.isOfThisRestore(own, before, theirs)) {
-            hasServedIn.putIfAbsent(theirs.id(), false);
         }
         if (recorded.kind() != Lineage.Kind.RESTORED) {
             return isLoneFounder() ? new Self.LoneFounder(own) : new Self.Newcomer(own);
@@ -181,17 +185,17 @@ final class HistoryGuard {
         histories.contest(now);
     }
 
-    private void exitIfOutnumbered(Lineage own, Lineage theirs) {
+    private void exitIfOutnumbered(Lineage theirs) {
         Machine machine = machineState.opened();
         // Until a forcing is applied, the state machine still lists the removed voters.
-        if (machine == null || !histories.isReplayed() || machine.lineage().id() != own.id()) {
+        if (machine == null || !histories.isReplayed() || machine.lineage().id() != histories.own()) {
             return;
         }
         List<Optional<Lineage>> voters = machine.members().stream()
                 .filter(member -> !member.learner())
                 .map(voter -> histories.announcedBy(voter.id()))
                 .toList();
-        PeerRules.exitReason(own, theirs, voters)
+        PeerRules.exitReason(self().lineage(), theirs, voters)
                 .ifPresent(reason -> guardian.tell(new GuardianCommand.Fatal(ExitReason.REFUSED, reason, null)));
     }
 }

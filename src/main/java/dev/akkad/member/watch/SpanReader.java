@@ -23,9 +23,10 @@ final class SpanReader {
     }
 
     /** See {@link Span#read}. */
-    @SuppressWarnings("ReferenceEquality") // only watchers with the same selection share an instance
+    @SuppressWarnings("ReferenceEquality") // the usual case, which is quicker than a record's equals
     Span.@Nullable Batch read(Span span, EventSelection selection) {
-        if (span != lastSpan && !(span.equals(lastSpan) && selection.equals(lastSelection))) {
+        boolean isSameSpan = span == lastSpan || span.equals(lastSpan);
+        if (!isSameSpan || !selection.equals(lastSelection)) {
             lastBatch = span.read(selection, eventsMax, bytesMax);
             lastSpan = span;
             lastSelection = selection;
