@@ -40,6 +40,7 @@ final class SentEventsTest {
         outbox.addCredit(100_000);
 
         outbox.events(watcher, 2, events);
+        outbox.countWaiting();
         assertThat(outbox.room(1)).isZero();
         assertThat(memory.heldBytes()).isGreaterThan(Outbox.BYTES_MAX);
         assertThat(outbox.next()).isNotNull();

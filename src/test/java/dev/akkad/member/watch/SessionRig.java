@@ -1,6 +1,9 @@
 package dev.akkad.member.watch;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.heap.HeapPlan;
+import dev.akkad.heap.HeapPool;
+import dev.akkad.heap.Holding;
 import dev.akkad.heap.ReadPins;
 import dev.akkad.heap.WatchMemory;
 import dev.akkad.machine.request.EtcdError;
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A session's state between a hub and a history, with every hand-over in a queue of its own that a test may hold. */
 final class SessionRig {
+    final WatchMemory memory = new HeapPool(HeapPlan.UNLIMITED).watches();
     /** A pending read. */
     record PendingRead(long readId, HistoryReader.Request request) {}
 
@@ -45,7 +49,7 @@ final class SessionRig {
         world = new World(recentMax);
         state = new SessionState(
                 toSession::add,
-                new Outbox(fragmentBytesMax, eventsMax, new HeldEvents(WatchMemory.unlimited())),
+                new Outbox(fragmentBytesMax, eventsMax, new HeldEvents(memory.of(Holding.unlimited()))),
                 new RigPorts());
         toSession.add(world.started(toHub::add));
     }

@@ -239,8 +239,27 @@ class SessionStateTest {
     }
 
     @Test
+    void eventsCountInTheHeapExactlyWhileTheyWait() {
+        String value = "x".repeat(5_000);
+        rig.credit(2).tell(SessionRig.create("a", "", 0));
+        world.put("a", value);
+        assertThat(rig.take()).hasSize(2);
+        assertThat(rig.memory.heldBytes()).isZero();
+
+        world.put("a", value);
+        world.put("a", value);
+        assertThat(rig.take()).isEmpty();
+        assertThat(rig.memory.heldBytes()).isBetween(10_000L, 12_000L);
+
+        assertThat(rig.credit(1).take()).hasSize(1);
+        assertThat(rig.memory.heldBytes()).isBetween(5_000L, 6_000L);
+        assertThat(rig.credit(1).take()).hasSize(1);
+        assertThat(rig.memory.heldBytes()).isZero();
+    }
+
+    @Test
     void aLargeResponseCostsMoreCredit() {
-        String large = "x".repeat(100_000);
+        String large = "x".repeat(25_000);
         rig.credit(5).tell(SessionRig.create("a", "", 0));
         for (int i = 0; i < 4; i++) {
             world.put("a", large);
