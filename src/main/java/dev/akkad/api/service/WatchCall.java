@@ -33,7 +33,9 @@ public final class WatchCall implements GrpcStream, WatchListener {
     /** Enough for one event to reach a hundred watchers without a round trip between the session and the loop. */
     static final int CREDIT = 128;
 
-    private static final int CREDIT_BATCH = CREDIT / 2;
+    /** While a stream gets short batches. More would let it send a second, nearly empty round after each pause. */
+    static final int PACED_CREDIT = 32;
+
     private static final ByteString FIRST_KEY = ByteString.copyFrom(new byte[1]);
 
     /** A refusal takes memory until it is sent, and there is none, so the stream reads no more while so many wait. */
@@ -302,7 +304,7 @@ public final class WatchCall implements GrpcStream, WatchListener {
             large.sendNext(this::flush);
         } else if (large != null || !waiting.isEmpty()) {
             awaitLimit();
-        } else if (!isPaused && heldCredit >= CREDIT_BATCH) {
+        } else if (!isPaused && returnableCredit() >= creditMax() / 2) {
             returnCredit();
         }
     }
@@ -336,6 +338,14 @@ public final class WatchCall implements GrpcStream, WatchListener {
         }
     }
 
+    private int creditMax() {
+        return pace.isPacing() ? PACED_CREDIT : CREDIT;
+    }
+
+    private int returnableCredit() {
+        return heldCredit - (CREDIT - creditMax());
+    }
+
     private void returnCredit() {
         if (pace.takePause()) {
             isPaused = true;
@@ -344,8 +354,8 @@ public final class WatchCall implements GrpcStream, WatchListener {
                 flush();
             });
         } else {
-            int returned = heldCredit;
-            heldCredit = 0;
+            int returned = returnableCredit();
+            heldCredit -= returned;
             session().request(returned);
         }
     }

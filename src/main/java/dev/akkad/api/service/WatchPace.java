@@ -33,6 +33,7 @@ final class WatchPace {
     private int shortBatches;
     private int singleRevisions;
     private long pauses;
+    private boolean isPacing;
 
     /** @param credit what the response cost */
     void onSent(WatchResponse response, int credit) {
@@ -40,10 +41,14 @@ final class WatchPace {
         if (response.created() != response.canceled() && response.compactRevision() == 0) {
             watchers += response.created() ? 1 : -1;
         } else if (isBatch(response.events())) {
-            shortBatches += credit <= SHORT_CREDIT_MAX && response.events().size() <= SHORT_EVENTS_MAX ? 1 : 0;
+            isPacing = credit <= SHORT_CREDIT_MAX && response.events().size() <= SHORT_EVENTS_MAX;
+            if (isPacing) {
+                shortBatches++;
+            }
         } else if (!response.events().isEmpty() && ++singleRevisions >= round()) { // the stream has caught up
             beginRound();
             pauses = 0;
+            isPacing = false;
         }
     }
 
@@ -55,6 +60,11 @@ final class WatchPace {
         beginRound();
         pauses++;
         return true;
+    }
+
+    /** Whether the stream's last batch was short, and it has not caught up since. */
+    boolean isPacing() {
+        return isPacing;
     }
 
     long pauseMillis() {

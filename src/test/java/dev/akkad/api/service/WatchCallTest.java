@@ -185,6 +185,8 @@ final class WatchCallTest {
             session.listener.onResponse(WatchPaceTest.response(2, 3));
             assertThat(stream.next().getEventsCount()).isEqualTo(2);
         }
+
+        assertThat(session.credit.get()).isLessThanOrEqualTo(WatchCall.PACED_CREDIT);
     }
 
     /** Go's client and jetcd open a stream again only after UNAVAILABLE or INTERNAL. */

@@ -47,6 +47,19 @@ final class WatchPaceTest {
     }
 
     @Test
+    void aLongBatchOrARoundOfSingleRevisionsEndsThePacing() {
+        pauses(1, response(2, 3), 1);
+        pauses(WatchPace.ROUND_MIN - 1, response(2), 1);
+        assertThat(pace.isPacing()).isTrue();
+        pauses(1, response(2), 1);
+        assertThat(pace.isPacing()).isFalse();
+
+        pauses(1, response(2, 3), 1);
+        pauses(1, response(2, 3), WatchPace.SHORT_CREDIT_MAX + 1);
+        assertThat(pace.isPacing()).isFalse();
+    }
+
+    @Test
     void aCompactedWatcherThatIsThenCancelledLeavesOnce() {
         pauses(1_000, response(), 1);
         pauses(500, new WatchResponse(0, 0, false, true, 50, "", false, List.of()), 1);
