@@ -23,6 +23,9 @@ final class FanOutTest {
     private static final int WATCHERS = 1_000;
     private static final int PUTS = 1_000;
 
+    /** What one response with all events of a burst costs. */
+    private static final int BATCH_CREDIT = 4;
+
     /** Far less than a reference for each watcher and put. */
     private static final long BURST_BYTES_MAX = WATCHERS * PUTS;
 
@@ -107,7 +110,7 @@ final class FanOutTest {
         watch(1);
         burst();
 
-        List<WatchResponse> responses = rig.credit(WATCHERS).take();
+        List<WatchResponse> responses = rig.credit(WATCHERS * BATCH_CREDIT).take();
 
         assertThat(responses.size()).isEqualTo(WATCHERS);
         assertThat(responses.stream()
@@ -151,7 +154,7 @@ final class FanOutTest {
         burst();
         assertThat(counted.get()).isBetween(256L * PUTS, 300L * PUTS);
 
-        rig.credit(WATCHERS).take();
+        rig.credit(WATCHERS * BATCH_CREDIT).take();
         assertThat(counted.get()).isZero();
     }
 
