@@ -177,6 +177,12 @@ public final class Machine {
         }
     }
 
+    /** Advances past an entry that only Raft reads, and keeps releases without {@code needed} from opening the store. */
+    public void skip(long index, long term, Protocol needed) {
+        members.raiseProtocol(needed);
+        skip(index, term);
+    }
+
     /** Ends the batch: the staged changes now reflect exactly the entries applied so far. */
     public void applied() {
         leaseCheckpoints.endBatch();

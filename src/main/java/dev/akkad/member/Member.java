@@ -9,8 +9,10 @@ import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.meter.MemberMeters;
+import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.mvcc.KeyRange;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The interface between the client port and a member. Every method is thread-safe and returns at once. Results,
@@ -115,6 +117,16 @@ public interface Member {
 
     /** Whether it has yet to catch up after its start, so that clients should prefer other members. */
     default boolean holdsClients() {
+        return false;
+    }
+
+    /** Empty unless this is a voter, or the absent member, of a cluster with a witness. */
+    default Optional<PairStatus> pair() {
+        return Optional.empty();
+    }
+
+    /** Whether the other member of its pair has taken over, and this one's promotion is not confirmed yet. */
+    default boolean isRejoining() {
         return false;
     }
 

@@ -17,6 +17,7 @@ public record Startup(Phase phase, long applied, long target, long snapshotBytes
         CHECKING_STORE("comparing the store with the other members"),
         AWAITING_SNAPSHOT("waiting for the leader's snapshot"),
         AWAITING_LEADER("waiting for a leader to confirm the log"),
+        AWAITING_WITNESS("waiting for the witness, or for the other member of the pair"),
         APPLYING_LOG("applying the log"),
         WHOLE("serving");
 

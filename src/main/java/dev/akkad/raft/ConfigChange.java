@@ -21,7 +21,18 @@ public record ConfigChange(Type type, long memberId, Bytes context) {
         PROMOTE,
         REMOVE,
         UPDATE,
-        CONFIRM
+        CONFIRM,
+        /** Gives two voters a witness, whose id takes the place of the member's. The id 0 drops the witness. */
+        WITNESS,
+        /** The takeover of a pair, which makes the other member a learner. */
+        ALONE,
+        /** Promotes that learner again. */
+        REJOIN;
+
+        /** The state machine ignores these changes, and goes on listing both members as voters. */
+        public boolean isOfPair() {
+            return this == WITNESS || this == ALONE || this == REJOIN;
+        }
     }
 
     static final ConfigChange CONFIRMATION = new ConfigChange(Type.CONFIRM, 0, Bytes.EMPTY);

@@ -17,6 +17,7 @@ final class Core {
     private final ApplyBarrier barrier;
     final RunAhead ahead;
     final Suspicion suspicion;
+    final Pair pair = new Pair(this);
     final StepBuilder out = new StepBuilder();
 
     /** As of the last {@link Input.Overflowed}. */
@@ -183,6 +184,9 @@ final class Core {
      * figure 4.6).
      */
     boolean mayCampaign() {
+        if (pair.forbidsCampaign()) {
+            return false;
+        }
         return membership().isVoter(id())
                 || !isChangeConfirmed() && log.membershipBeforeChange().isVoter(id());
     }

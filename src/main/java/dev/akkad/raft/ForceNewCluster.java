@@ -14,16 +14,22 @@ public final class ForceNewCluster {
     private ForceNewCluster() {}
 
     /**
-     * The events to append as one record: they remove all other members, in a new term. Empty if {@code self} is
-     * already the only member, or is not a member.
+     * The events to append as one record: they drop the witness and remove all other members, in a new term. Empty if
+     * {@code self} is already the only member and has no witness, or is not a member.
      *
-     * @param command appended after the removals, if there are any
+     * @param command appended last, if a member or a witness is dropped
      */
     public static List<RaftEvent> events(RaftLog log, long self, Bytes command) {
         Membership membership = log.membership();
         List<Entry> entries = new ArrayList<>();
         long term = log.hardState().term() + 1;
-        if (membership.contains(self) && !membership.isVoter(self)) {
+        boolean dropsWitness = membership.contains(self) && membership.witness().exists();
+        if (dropsWitness) {
+            entries.add(entry(log, entries, term, ConfigChange.Type.WITNESS, 0));
+        }
+        if (membership.isAbsent(self)) {
+            entries.add(entry(log, entries, term, ConfigChange.Type.REJOIN, self));
+        } else if (membership.isAddedLearner(self)) {
             entries.add(entry(log, entries, term, ConfigChange.Type.PROMOTE, self));
         }
         for (long id : membership.contains(self) ? membership.all() : List.<Long>of()) {
@@ -31,7 +37,7 @@ public final class ForceNewCluster {
                 entries.add(entry(log, entries, term, ConfigChange.Type.REMOVE, id));
             }
         }
-        if (membership.contains(self) && membership.all().size() > 1) {
+        if (dropsWitness || membership.contains(self) && membership.all().size() > 1) {
             entries.add(new Entry(log.lastIndex() + entries.size() + 1, term, Entry.Kind.COMMAND, command));
         }
         return entries.isEmpty()

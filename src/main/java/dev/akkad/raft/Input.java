@@ -63,6 +63,18 @@ public sealed interface Input {
     /** A linearizable read that began after the start has this index; see {@link RunAhead}. */
     record Recovered(long index) implements Input {}
 
+    /** Write a record without effect, to learn whether the disk works; see {@link PairView#syncedToken}. */
+    record Sync(long token) implements Input {}
+
+    /** This member owns the witness's claim for that pairing. @param note becomes {@link WitnessState#note} */
+    record TakeOver(long pairingIndex, Bytes note) implements Input {}
+
+    /** Nobody has gone on without this sole voter since the change at that index. */
+    record StartChecked(long changeIndex) implements Input {}
+
+    /** WITNESS or REJOIN; ignored unless this member leads, and the membership is still as {@code expected}. */
+    record ChangePair(Membership expected, ConfigChange change) implements Input {}
+
     /** Record that nothing after the commit index is applied; see {@link ApplyBarrier}. */
     enum WriteBarrier implements Input {
         INSTANCE

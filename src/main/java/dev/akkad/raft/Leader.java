@@ -90,6 +90,7 @@ final class Leader extends Role {
 
     @Override
     void onExit() {
+        core.pair.hasLed();
         core.expectLeader();
         for (ReadQueue.Read read : reads.drain()) {
             if (read.from() == core.id()) {
@@ -319,7 +320,8 @@ final class Leader extends Role {
     }
 
     private boolean mayChange(ConfigChange change) {
-        return isReadyForChange() && core.membership().after(change).isKnown();
+        return isReadyForChange()
+                && core.membership().after(change, core.log.lastIndex() + 1).isKnown();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.akkad.raft;
 
+import dev.akkad.base.LaterField;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -10,12 +11,19 @@ import java.util.TreeSet;
  * @param voters members whose votes and replicas count
  * @param learners members that replicate but never count (thesis 4.2.1)
  */
-public record Membership(SortedSet<Long> voters, SortedSet<Long> learners) {
+public record Membership(
+        SortedSet<Long> voters,
+        SortedSet<Long> learners,
+        @LaterField WitnessState witness) {
     public static final Membership NONE = new Membership(new TreeSet<>(), new TreeSet<>());
 
     public Membership {
         voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
         learners = Collections.unmodifiableSortedSet(new TreeSet<>(learners));
+    }
+
+    public Membership(SortedSet<Long> voters, SortedSet<Long> learners) {
+        this(voters, learners, WitnessState.NONE);
     }
 
     public static Membership ofVoters(Iterable<Long> ids) {
@@ -27,8 +35,10 @@ public record Membership(SortedSet<Long> voters, SortedSet<Long> learners) {
     /**
      * This membership after one change. Never fails, so every member derives the same membership from the same log: a
      * redundant change, or the promotion of a non-learner, has no effect.
+     *
+     * @param index of its entry
      */
-    public Membership after(ConfigChange change) {
+    public Membership after(ConfigChange change, long index) {
         long id = change.memberId();
         SortedSet<Long> nextVoters = new TreeSet<>(voters);
         SortedSet<Long> nextLearners = new TreeSet<>(learners);
@@ -42,7 +52,7 @@ public record Membership(SortedSet<Long> voters, SortedSet<Long> learners) {
                     nextLearners.add(id);
                 }
             }
-            case PROMOTE -> {
+            case PROMOTE, REJOIN -> {
                 if (nextLearners.remove(id)) {
                     nextVoters.add(id);
                 }
@@ -51,9 +61,14 @@ public record Membership(SortedSet<Long> voters, SortedSet<Long> learners) {
                 nextVoters.remove(id);
                 nextLearners.remove(id);
             }
-            case UPDATE, CONFIRM -> {}
+            case ALONE -> {
+                if (nextVoters.remove(id)) {
+                    nextLearners.add(id);
+                }
+            }
+            case UPDATE, CONFIRM, WITNESS -> {}
         }
-        return new Membership(nextVoters, nextLearners);
+        return new Membership(nextVoters, nextLearners, witness.after(change, index, voters.size(), nextVoters.size()));
     }
 
     /** False for a newly added member that has not yet learned who the others are. */
@@ -63,6 +78,20 @@ public record Membership(SortedSet<Long> voters, SortedSet<Long> learners) {
 
     public boolean isVoter(long id) {
         return voters.contains(id);
+    }
+
+    public boolean isSoleVoter(long id) {
+        return voters.size() == 1 && isVoter(id);
+    }
+
+    /** Whether a takeover has made it a learner. Only Raft treats it as one. */
+    public boolean isAbsent(long id) {
+        return witness.absent() == id;
+    }
+
+    /** Whether it was added as a learner, and has not been promoted. */
+    public boolean isAddedLearner(long id) {
+        return learners.contains(id) && !isAbsent(id);
     }
 
     public boolean contains(long id) {

@@ -45,7 +45,7 @@ final class MessageHandler {
     }
 
     void receive(Message message) {
-        if (message.to() != core.id()) {
+        if (message.to() != core.id() || core.pair.ignores(message)) {
             return;
         }
         core.suspicion.onAlive(message.from());
@@ -98,7 +98,7 @@ final class MessageHandler {
         }
     }
 
-    private static boolean isFromLeader(Message message) {
+    static boolean isFromLeader(Message message) {
         return message instanceof AppendRequest || message instanceof Heartbeat || message instanceof InstallSnapshot;
     }
 

@@ -42,6 +42,10 @@ public final class Raft {
             .on(Input.WriteBarrier.class, run((r, i) -> r.core.writeBarrier()))
             .on(Input.SlowDisk.class, run((r, i) -> r.core.ahead.want(i.isSlow())))
             .on(Input.Recovered.class, run((r, i) -> r.core.ahead.recovered(i.index())))
+            .on(Input.Sync.class, run((r, i) -> r.core.pair.sync(i.token())))
+            .on(Input.TakeOver.class, run((r, i) -> r.core.pair.takeOver(i)))
+            .on(Input.StartChecked.class, run((r, i) -> r.core.pair.startChecked(i.changeIndex())))
+            .on(Input.ChangePair.class, run((r, i) -> r.core.pair.change(i)))
             .on(Input.Campaign.class, run((r, i) -> r.campaign()))
             .build();
 
@@ -275,6 +279,15 @@ public final class Raft {
     /** The same, preferring responsive voters of a higher priority. */
     public long heir(LongToIntFunction priority) {
         return core.role() instanceof Leader leader ? leader.replication().heir(priority) : Core.NOBODY;
+    }
+
+    /** Whether this is a sole voter with a witness that needs {@link Input.StartChecked}, and must not serve yet. */
+    public boolean awaitsStartCheck() {
+        return core.pair.awaitsStartCheck();
+    }
+
+    public PairView pairView() {
+        return core.pair.view();
     }
 
     private @Nullable Progress peer(long id) {

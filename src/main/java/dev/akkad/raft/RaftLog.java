@@ -144,10 +144,13 @@ public final class RaftLog {
         return configs.isEmpty() ? baseMembership : membershipAt(configs.lastKey() - 1);
     }
 
-    /** Index of the last CONFIG entry in the log that changes the voters, 0 = none. */
+    /** Index of the last CONFIG entry in the log that changes the voters or the witness, 0 = none. */
     long changeOfVoters() {
         for (long index : configs.descendingKeySet()) {
-            if (!membershipAt(index).voters().equals(membershipAt(index - 1).voters())) {
+            Membership before = membershipAt(index - 1);
+            Membership after = membershipAt(index);
+            boolean changesWitness = after.witness().id() != before.witness().id();
+            if (changesWitness || !after.voters().equals(before.voters())) {
                 return index;
             }
         }
@@ -359,7 +362,7 @@ public final class RaftLog {
 
     private void noteConfig(Entry entry) {
         if (entry.kind() == Entry.Kind.CONFIG) {
-            membership = membership.after(ConfigChange.decode(entry.data()));
+            membership = membership.after(ConfigChange.decode(entry.data()), entry.index());
             configs.put(entry.index(), membership);
         }
     }

@@ -42,6 +42,8 @@ import java.util.List;
  * Leader        Follower      its disk stalls, and a transfer failed or has no     Leader.yieldLeadership
  *                             target
  * Leader        Follower      its own removal is committed and confirmed           Leader.leave
+ * any           TakingOver    Input.TakeOver, if its pairing is still the last     Pair.takeOver
+ * TakingOver    Leader        its record is durable; it hears nobody until then    TakingOver.onPersisted
  *
  * (1) Except pre-vote requests, granted pre-votes, and vote requests ignored because a leader is alive. This is also
  *     how a successful leadership transfer ends.
@@ -61,7 +63,7 @@ import java.util.List;
  * TimeoutNow          campaign   –             –          –
  * </pre>
  */
-abstract sealed class Role permits Follower, Electing, Leader {
+abstract sealed class Role permits Follower, Electing, TakingOver, Leader {
     final Core core;
 
     Role(Core core) {

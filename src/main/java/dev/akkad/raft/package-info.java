@@ -44,6 +44,7 @@
  *       {@code Leader.onTick}. Early elections: {@code Suspicion}.
  *   <li>Membership: one change at a time, in force once committed ({@code Leader.commitChange}), then confirmed by a
  *       further entry ({@code Leader.confirmChange}).
+ *   <li>Two voters with a witness: {@code Pair}.
  * </ul>
  */
 @NullMarked

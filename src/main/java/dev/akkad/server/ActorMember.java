@@ -48,6 +48,8 @@ public final class ActorMember implements RunningMember {
     /** Part of the two seconds allowed for shutdown; without a leader, calls would wait longer than that. */
     private static final long DRAIN_MILLIS_MAX = 700;
 
+    private static final long TAKEOVER_MILLIS_MAX = 5_000;
+
     /** How long a member that lost its data waits for the member list, to log its replacement commands. */
     private static final int ADVICE_SECONDS_MAX = 15;
 
@@ -366,8 +368,18 @@ public final class ActorMember implements RunningMember {
         if (!stopping.compareAndSet(false, true)) {
             return;
         }
-        long startNanos = System.nanoTime();
         member.lastWrites().stopBegins();
+        CompletableFuture<Void> left = member.node().leavePair();
+        if (left.isDone() || termination.isDone() || disqualification.isDone()) {
+            drainAndStop();
+        } else {
+            var unused = left.completeOnTimeout(null, TAKEOVER_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                    .thenRunAsync(this::drainAndStop, new FreshThread("akkad-drain"));
+        }
+    }
+
+    private void drainAndStop() {
+        long startNanos = System.nanoTime();
         CompletionStage<Void> drained = ifPortIsOpen(open -> open.drain(DRAIN_MILLIS_MAX));
         var unused = drained.thenCompose(done -> member.stop()).whenComplete((done, failure) -> {
             if (failure != null) {

@@ -104,7 +104,15 @@ public enum EtcdError {
             "akkad: this cluster is a standby; it serves only serializable reads and watches"),
     CUTTING_OVER(Code.UNAVAILABLE, "akkad: a cut-over is in progress"),
     STANDBY_CHANGED(Code.FAILED_PRECONDITION, "akkad: the cluster's standby state has changed"),
-    STANDBY_UNSUPPORTED(Code.FAILED_PRECONDITION, "akkad: a member is down, or its release is too old for a cut-over");
+    STANDBY_UNSUPPORTED(Code.FAILED_PRECONDITION, "akkad: a member is down, or its release is too old for a cut-over"),
+
+    PAIR_NEEDS_LEARNER(
+            Code.FAILED_PRECONDITION,
+            "akkad: this cluster has a witness; add the member as a learner, then promote it"),
+    PAIR_MEMBER_ABSENT(
+            Code.FAILED_PRECONDITION,
+            "akkad: a member of the pair is absent; wait until it has rejoined, or remove it"),
+    PAIR_MEMBER_SILENT(Code.UNAVAILABLE, "akkad: a member of the pair does not answer; try again after the takeover");
 
     /** The gRPC codes by name; their numbers are in {@code wire}. */
     public enum Code {

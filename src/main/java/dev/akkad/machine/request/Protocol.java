@@ -42,7 +42,9 @@ public enum Protocol {
     /** Adds a standby's mode ABORTING, and is recorded only then. HashKV omits superseded bumps of the revision. */
     ABORTING_MODE("3.7.0"),
     /** Adds the account of the heap to the reports, and refusals at its limit. It is never recorded. */
-    HEAP_ACCOUNT("3.7.0");
+    HEAP_ACCOUNT("3.7.0"),
+    /** Adds the entries and reports of a pair. It is recorded only in a cluster that has had a witness. */
+    PAIR("3.7.0");
 
     /** The protocol of this release. */
     public static final Protocol CURRENT = values()[values().length - 1];

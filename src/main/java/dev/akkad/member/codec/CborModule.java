@@ -13,6 +13,7 @@ import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.Message;
 import dev.akkad.raft.RaftEvent;
+import dev.akkad.raft.WitnessState;
 import java.util.Arrays;
 import java.util.Map;
 
@@ -64,6 +65,7 @@ final class CborModule extends SimpleModule {
             Map.entry(PeerMessage.ChangeRefused.class, "changeRefused"),
             Map.entry(PeerMessage.YouAreRemoved.class, "removed"),
             Map.entry(PeerMessage.RemovedByForce.class, "forced"),
+            Map.entry(PeerMessage.OfPair.class, "pair"),
             Map.entry(PeerMessage.HashQuestion.class, "hash"),
             Map.entry(PeerMessage.HashAnswer.class, "hashed"),
             Map.entry(PeerMessage.ReportRequest.class, "picture"),
@@ -86,6 +88,7 @@ final class CborModule extends SimpleModule {
         for (Class<?> plain : Arrays.asList(
                 HardState.class,
                 Membership.class,
+                WitnessState.class,
                 Candidacy.class,
                 EventCodec.Envelope.class,
                 AuthChange.TokenIssued.class,
@@ -99,6 +102,7 @@ final class CborModule extends SimpleModule {
         addSerializer(Principal.class, new ValueCodecs.PrincipalWriter());
         addDeserializer(Principal.class, new ValueCodecs.PrincipalReader());
         addSerializer(Candidacy.class, new ValueCodecs.CandidacyWriter());
+        addSerializer(WitnessState.class, new ValueCodecs.WitnessWriter());
         addSerializer(Entry.Kind.class, new ValueCodecs.KindWriter());
         addDeserializer(Entry.Kind.class, new ValueCodecs.KindReader());
     }

@@ -31,6 +31,7 @@ final class DirectPeerMessages {
             TimeToLiveResponse.class,
             SnapshotAck.class,
             ReportRequest.class,
+            PeerMessage.OfPair.class,
             AmIKnown.class,
             YouAreKnown.class,
             YouAreRemoved.class);
@@ -74,6 +75,8 @@ final class DirectPeerMessages {
             out.number(m.transfer()).number(m.gapIn());
         } else if (message instanceof ReportRequest) {
             out.kind("picture");
+        } else if (message instanceof PeerMessage.OfPair m) {
+            out.kind("pair").bytes(m.report());
         } else if (message instanceof AmIKnown) {
             out.kind("amIKnown");
         } else if (message instanceof YouAreKnown m) {
@@ -140,6 +143,7 @@ final class DirectPeerMessages {
                         in.hasField() ? in.smallNumber() : 0);
             case "picture" -> empty(in, new ReportRequest());
             case "pictured" -> new ReportResponse(DirectReports.read(in));
+            case "pair" -> new PeerMessage.OfPair(in.bytes());
             case "amIKnown" -> empty(in, new AmIKnown());
             case "youAreKnown" -> new YouAreKnown(in.bool());
             case "removed" -> empty(in, new YouAreRemoved());

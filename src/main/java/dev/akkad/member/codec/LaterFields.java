@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.LaterField;
 import dev.akkad.machine.request.Principal;
+import dev.akkad.raft.WitnessState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -61,10 +62,13 @@ final class LaterFields extends InjectableValues {
         if (type == Candidacy.class) {
             return Candidacy.NONE;
         }
+        if (type == WitnessState.class) {
+            return WitnessState.NONE;
+        }
         if (type == List.class) {
             return List.of();
         }
         throw new IllegalArgumentException(
-                type + " (expected: int, long, boolean, String, Bytes, Principal, Candidacy or List)");
+                type + " (expected: int, long, boolean, String, Bytes, Principal, Candidacy, WitnessState or List)");
     }
 }

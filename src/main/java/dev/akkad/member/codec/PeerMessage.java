@@ -182,6 +182,9 @@ public sealed interface PeerMessage {
     /** The same from a forced history, whose other messages the receiver ignores. An older release drops it. */
     record RemovedByForce(Bytes lineage) implements PeerMessage {}
 
+    /** An encoded {@code PairReport}, which only members with a witness read. Needs the protocol PAIR. */
+    record OfPair(Bytes report) implements PeerMessage {}
+
     /**
      * A ping, which is sent back at once with {@code echo} set.
      *

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.raft.Entry;
+import dev.akkad.raft.WitnessState;
 import java.io.IOException;
 
 /**
@@ -154,6 +155,29 @@ final class ValueCodecs {
                     || out.currentValue() instanceof PeerMessage.RoundTrip trip && trip.history() != 0) {
                 long[] fields = {c.priority(), c.appliedIndex(), c.transfers(), c.transferAgeMillis(), c.waitMillis()};
                 out.writeArray(fields, 0, fields.length);
+            }
+        }
+    }
+
+    /** For a last field, which is left out in a cluster without a witness. */
+    static final class WitnessWriter extends StdSerializer<WitnessState> {
+        private static final long serialVersionUID = 1L;
+
+        WitnessWriter() {
+            super(WitnessState.class);
+        }
+
+        @Override
+        public void serialize(WitnessState witness, JsonGenerator out, SerializerProvider provider) throws IOException {
+            if (witness.exists()) {
+                out.writeStartArray(witness, RaftValues.WITNESS_FIELDS);
+                out.writeNumber(witness.id());
+                out.writeNumber(witness.lastChange().ordinal());
+                out.writeNumber(witness.changeIndex());
+                out.writeNumber(witness.pairingIndex());
+                out.writeNumber(witness.absent());
+                out.writeBinary(witness.note().unsafeArray());
+                out.writeEndArray();
             }
         }
     }

@@ -90,7 +90,7 @@ public final class LogPressure {
     private boolean isFullReplica(Raft raft) {
         return env.settings().reconfiguration().replica()
                 && machineState.spaceLow()
-                && raft.membership().learners().contains(raft.id());
+                && raft.membership().isAddedLearner(raft.id());
     }
 
     /** InstallSnapshot passes, because adopting a snapshot that has arrived frees the old store. */

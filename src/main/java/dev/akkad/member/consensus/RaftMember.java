@@ -225,6 +225,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         if (stored < log.baseIndex()) {
             guardian.tell(new GuardianCommand.AdoptSnapshot(log.baseIndex()));
         }
+        view.publishPair(raft); // first, because the recovery index lets the member serve
         raftState.publishRecoveryIndex(raft.recoveryIndex());
         guardian.tell(new GuardianCommand.RaftStarted(getContext().getSelf()));
         getContext().getSelf().tell(Drain.INSTANCE);
@@ -259,6 +260,8 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessage(HandOver.class, this::onHandOver)
                 .onMessage(RaftCommand.Stop.class, stop -> settleAfter(() -> barriers.stop(stop.done())))
                 .onMessageEquals(RaftCommand.Campaign.INSTANCE, this::onCampaign)
+                .onMessage(RaftCommand.ViewPair.class, this::onViewPair)
+                .onMessage(RaftCommand.StepPair.class, this::onStepPair)
                 .onMessage(SnapshotOpened.class, opened -> settleAfter(() -> senders.opened(opened)))
                 .onMessage(SnapshotDelivered.class, delivered -> settleAfter(() -> senders.delivered(delivered)))
                 .onMessage(SnapshotReceived.class, this::onSnapshotReceived)
@@ -528,6 +531,18 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private Behavior<RaftCommand> onSuspect(RaftCommand.Suspect report) {
         tick(ticker.passed());
         perform(raft.step(new Input.Suspect(report.peer(), report.isSuspected())));
+        return settle();
+    }
+
+    private Behavior<RaftCommand> onViewPair(RaftCommand.ViewPair request) {
+        tick(ticker.passed());
+        request.replyTo().tell(raft.pairView());
+        return settle();
+    }
+
+    private Behavior<RaftCommand> onStepPair(RaftCommand.StepPair step) {
+        tick(ticker.passed());
+        stepIfAny(barriers.isStopping() ? null : step.input());
         return settle();
     }
 

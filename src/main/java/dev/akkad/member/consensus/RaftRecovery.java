@@ -54,6 +54,16 @@ final class RaftRecovery {
                     ? persisting(guardian, () -> becoming.apply(log))
                     : becoming.apply(log);
         };
+        Function<RaftLog, Behavior<RaftCommand>> forcing = log -> {
+            List<RaftEvent> alone = alone(env, raftState, log);
+            alone.forEach(log::apply);
+            Forcings.announce(log, peerState.histories);
+            if (alone.isEmpty()) {
+                return running.apply(log);
+            }
+            persist.accept(alone);
+            return persisting(guardian, () -> running.apply(log));
+        };
         return Behaviors.receive(RaftCommand.class)
                 .onMessage(RaftMember.FromJournal.class, message -> {
                     if (message.reply() instanceof JournalReply.Recovered recovered) {
@@ -64,15 +74,7 @@ final class RaftRecovery {
                             peerState.histories.replayed(0);
                             return FoundingCheck.create(env, raftState, peerState, guardian, () -> running.apply(log));
                         }
-                        List<RaftEvent> alone = alone(env, raftState, log);
-                        alone.forEach(log::apply);
-                        Forcings.announce(log, peerState.histories);
-                        if (alone.isEmpty()) {
-                            return running.apply(log);
-                        }
-
-                        persist.accept(alone);
-                        return persisting(guardian, () -> running.apply(log));
+                        return Fencing.before(() -> forcing.apply(log), log, raftState, peerState, guardian);
                     }
                     if (message.reply() instanceof JournalReply.Damaged damaged) {
                         guardian.tell(new GuardianCommand.Fatal(

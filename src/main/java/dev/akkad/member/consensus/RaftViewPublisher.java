@@ -8,6 +8,7 @@ import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MutableRaftState;
 import dev.akkad.member.state.RaftView;
 import dev.akkad.raft.Raft;
+import dev.akkad.raft.WitnessState;
 
 /**
  * Publishes the core's state to the other actors, and tells the guardian of each change of term, leader or confirmed
@@ -20,6 +21,7 @@ final class RaftViewPublisher {
     private final ActorRef<GuardianCommand> guardian;
     private final LeadershipLog log;
     private boolean established;
+    private boolean hasHadWitness;
     // Term and last CONFIG index at the last check. A confirmed change stays confirmed until one of them changes.
     private long changeTerm;
     private long changeIndex;
@@ -39,6 +41,20 @@ final class RaftViewPublisher {
         env.meters().raft().aheadOfDisk.lazySet(raft.runsAhead() ? raft.released() - raft.journaled() : 0);
         publishConfirmedChange(raft);
         publishPromotion(raft);
+        publishPair(raft);
+    }
+
+    void publishPair(Raft raft) {
+        WitnessState witness = raft.membership().witness();
+        if (witness.exists() && !hasHadWitness) {
+            hasHadWitness = true;
+            guardian.tell(GuardianCommand.WitnessRecorded.INSTANCE);
+        }
+        if (hasHadWitness) {
+            boolean awaitsConfirmation = witness.absent() == 0 && !raftState.isChangeConfirmed();
+            raftState.publishPair(
+                    raft.awaitsStartCheck(), awaitsConfirmation ? raftState.rejoining() : witness.absent());
+        }
     }
 
     /** Until the last voter change is confirmed, a removed member keeps running and its messages are accepted. */
@@ -59,7 +75,7 @@ final class RaftViewPublisher {
     /** A call that waits for this member's promotion looks at the view as soon as the entry is applied. */
     private void publishPromotion(Raft raft) {
         RaftView old = raftState.view();
-        if (old.learner() && !raft.membership().learners().contains(raft.id())) {
+        if (old.learner() && !raft.membership().isAddedLearner(raft.id())) {
             raftState.publishView(new RaftView(
                     old.term(), old.leader(), old.committed(), old.leaderChanges(), old.leaderSinceMillis(), false));
         }
@@ -75,7 +91,7 @@ final class RaftViewPublisher {
         boolean isWaiting = raft.leader() == raft.id() && raft.lastIndex() > raft.committed();
         raftState.stall().observe(isWaiting, raft.committed(), env.clock().monotonicMillis());
         RaftView old = raftState.view();
-        boolean learner = raft.membership().learners().contains(raft.id());
+        boolean learner = raft.membership().isAddedLearner(raft.id());
         boolean changed = old.leader() != raft.leader();
         boolean wasEstablished = established;
         established = isEstablished(raft);

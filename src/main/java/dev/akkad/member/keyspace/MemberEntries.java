@@ -18,7 +18,7 @@ final class MemberEntries {
             case PROMOTE -> MemberChange.Kind.PROMOTE;
             case REMOVE -> MemberChange.Kind.REMOVE;
             case UPDATE -> MemberChange.Kind.UPDATE;
-            case CONFIRM -> throw new AssertionError("a confirmation changes nothing");
+            case CONFIRM, WITNESS, ALONE, REJOIN -> throw new AssertionError(type + " concerns only Raft");
         };
     }
 }

@@ -9,6 +9,7 @@ import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.pair.PairRules;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
@@ -19,6 +20,7 @@ import dev.akkad.raft.Input;
 import dev.akkad.raft.Raft;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -110,6 +112,10 @@ public final class MemberChanges {
             return EtcdError.TIMEOUT; // "outcome unknown"; a member that applies the first entry answers from that
         }
         MemberChange change = asked.change();
+        Optional<EtcdError> ofPair = pairRefusal(raft, machine, change);
+        if (ofPair.isPresent()) {
+            return ofPair.get();
+        }
         boolean isEnough = !asked.strict() || machine.hasEnoughStarted(change);
         boolean isLastVoter = asked.kind() == MemberChange.Kind.REMOVE
                 && raft.membership().voters().equals(Set.of(asked.memberId()));
@@ -124,6 +130,13 @@ public final class MemberChanges {
             return EtcdError.LEARNER_HEAP_TOO_SMALL;
         }
         return error == null && !isEnough ? EtcdError.NOT_ENOUGH_STARTED : error;
+    }
+
+    private Optional<EtcdError> pairRefusal(Raft raft, Machine machine, MemberChange change) {
+        return raft.membership().witness().exists() && machine.validate(change).isEmpty()
+                ? PairRules.refusal(
+                        raft.pairView(), change, env.settings().timing().heartbeatTicks())
+                : Optional.empty();
     }
 
     /** A learner that is no smaller than the leader sets no new limit, so a full cluster can replace its members. */

@@ -20,7 +20,7 @@ public final class Milestones {
             case ADD_VOTER, ADD_LEARNER -> "added member";
             case PROMOTE -> "promote member";
             case REMOVE -> "removed member";
-            case UPDATE, CONFIRM -> "updated member";
+            case UPDATE, CONFIRM, WITNESS, ALONE, REJOIN -> "updated member";
         };
         LOG.atInfo().addKeyValue("peer-id", Long.toHexString(change.memberId())).log(done);
     }

@@ -41,6 +41,9 @@ final class ForcedRemoval {
         Machine machine = member.machineState().opened();
         PeerHistories histories = member.peerState().histories;
         Lineage forcing = theirs.forcingOf(histories.own()).orElse(null);
+        if (forcing != null) {
+            member.peerState().pair.markForcedOut();
+        }
         if (machine == null || forcing == null || !histories.isReplayed()) {
             return;
         }

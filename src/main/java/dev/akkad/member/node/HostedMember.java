@@ -17,8 +17,10 @@ import dev.akkad.member.state.MemberPorts;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.system.Mailboxes;
 import dev.akkad.member.time.Clock;
+import dev.akkad.member.witness.WitnessStore;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.records.CheckpointStore;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -127,6 +129,11 @@ public final class HostedMember {
      */
     public void codecThread(Executor thread) {
         context.peerState().codecThread(thread);
+    }
+
+    /** Call before {@link #start}. */
+    public void witness(Optional<WitnessStore> store, boolean forcesWithoutFence) {
+        context.peerState().pair.configure(store, forcesWithoutFence);
     }
 
     public Inspection inspection() {

@@ -59,9 +59,11 @@ public final class LastWrites {
         return Math.max(0, answered - kept);
     }
 
-    /** Whether the stop may take longer than others, because the member is or was ahead of its journal. */
+    /** Whether the stop may take longer than others, because the member is or was ahead of its journal, or of a pair. */
     public boolean needsTime() {
-        return entriesAhead() > 0 || hasWaitedForJournal;
+        return entriesAhead() > 0
+                || hasWaitedForJournal
+                || member.peerState().pair.status().isPresent();
     }
 
     /** The words for a member that gives up. */

@@ -32,6 +32,7 @@ import dev.akkad.member.maintenance.SpaceReclaimer;
 import dev.akkad.member.membership.MembershipChangeForwarder;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.meter.Milestones;
+import dev.akkad.member.pair.PairKeeper;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.protocol.ForwarderCommand;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -88,6 +89,7 @@ import org.jspecify.annotations.Nullable;
  *                 ├─ reclaimer              retries
  *                 ├─ checks                 repeats the comparison
  *                 ├─ autopilot              decides again from the replicated state
+ *                 ├─ pair                   only with a witness, which it checks again
  *                 ├─ peer-probe             pings the peers again
  *                 └─ membership             forwards its changes again
  * </pre>
@@ -142,6 +144,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                             (g, m) -> from -> g.checks.tell(new CheckCommand.Answered(from, m)))
                     .on(PeerMessage.ReportRequest.class, (g, m) -> from -> g.reports.onLinkRequest(from))
                     .on(PeerMessage.ReportResponse.class, (g, m) -> from -> g.reports.onReport(from, m.report()))
+                    .on(PeerMessage.OfPair.class, (g, m) -> from -> g.toPair(from, m))
                     .on(PeerMessage.KeepAliveRequest.class, MemberGuardian::toLeases)
                     .on(PeerMessage.KeepAliveResponse.class, MemberGuardian::toLeases)
                     .on(PeerMessage.TimeToLiveRequest.class, MemberGuardian::toLeases)
@@ -174,6 +177,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final Runnable lowSpace;
     private final SnapshotStreams snapshotStreams;
     private ActorRef<KeyspaceCommand> keyspace;
+    private @Nullable ActorRef<PairKeeper.Command> pair;
     private Optional<Long> adopting = Optional.empty();
     private boolean isEstablished;
     private boolean isLeaving;
@@ -252,6 +256,26 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         node.admissions().connect(checks);
         node.membership().connect(forwarder, raft);
         connectPeers(context, node);
+        if (peerState.pair.store().isPresent()) {
+            spawnPairKeeper();
+        }
+    }
+
+    private void spawnPairKeeper() {
+        if (pair == null) {
+            PairKeeper.Shared shared = new PairKeeper.Shared(env, raftState, machineState, peerState);
+            pair = supervision.spawn(
+                    getContext(),
+                    "pair",
+                    PairKeeper.create(shared, raft, getContext().getSelf()),
+                    DEFAULT);
+        }
+    }
+
+    private void toPair(long from, PeerMessage.OfPair message) {
+        if (pair != null) {
+            pair.tell(new PairKeeper.Reported(from, message.report()));
+        }
     }
 
     private void connectPeers(ActorContext<GuardianCommand> context, MemberNode node) {
@@ -347,6 +371,10 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 .onMessage(LeasesStarted.class, this::onLeasesStarted)
                 .onMessage(LeadershipChanged.class, this::onLeadershipChanged)
                 .onMessageEquals(MembersChanged.INSTANCE, this::onMembersChanged)
+                .onMessageEquals(GuardianCommand.WitnessRecorded.INSTANCE, () -> {
+                    spawnPairKeeper();
+                    return this;
+                })
                 .onMessage(AdoptSnapshot.class, this::onAdoptSnapshot)
                 .onMessage(RetryAdoption.class, retry -> adopt(retry.index()))
                 .onMessage(DiscardSnapshots.class, this::onDiscardSnapshots)

@@ -47,6 +47,7 @@ import dev.akkad.member.state.PendingRead;
 import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.member.system.RequestIds;
+import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.member.watch.WatchStreamHandle;
 import java.util.List;
 import java.util.Optional;
@@ -146,6 +147,21 @@ public final class MemberNode implements Member {
     /** Completes when this member's name and client URLs have gone through the log and are applied here. */
     public CompletableFuture<Void> whenReady() {
         return ready;
+    }
+
+    /** The first step of a planned stop, during which the member still serves. The caller bounds the wait. */
+    public CompletableFuture<Void> leavePair() {
+        return member.peerState().pair.leave();
+    }
+
+    @Override
+    public Optional<PairStatus> pair() {
+        return member.peerState().pair.status();
+    }
+
+    @Override
+    public boolean isRejoining() {
+        return raftState.rejoining() == env.settings().memberId();
     }
 
     /** Transfers leadership if this member has it; completes when it no longer leads. */

@@ -122,7 +122,7 @@ final class MembershipCalls {
             refuse(reply, EtcdError.STOPPED);
         } else if (!raftState.leads()) {
             refuse(reply, EtcdError.NOT_LEADER);
-        } else if (!isVoter(machine, to)) {
+        } else if (!isVoter(machine, to) || raftState.rejoining() == to) {
             refuse(reply, EtcdError.BAD_TRANSFEREE);
         } else if (to == env.settings().memberId()) {
             reply.complete(new Outcome.Done(new Response.Done(machine.revision())));

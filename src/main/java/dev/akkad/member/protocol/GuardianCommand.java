@@ -28,6 +28,11 @@ public sealed interface GuardianCommand {
         INSTANCE
     }
 
+    /** Raft's membership has a witness, whether or not this member's flags name one. */
+    enum WitnessRecorded implements GuardianCommand {
+        INSTANCE
+    }
+
     /** The log begins after {@code index}: the state machine must switch to the snapshot received there. */
     record AdoptSnapshot(long index) implements GuardianCommand {}
 

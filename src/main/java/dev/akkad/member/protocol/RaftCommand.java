@@ -3,7 +3,9 @@ package dev.akkad.member.protocol;
 import akka.actor.typed.ActorRef;
 import dev.akkad.base.Bytes;
 import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.raft.Input;
 import dev.akkad.raft.Message;
+import dev.akkad.raft.PairView;
 import java.util.List;
 
 /** Messages to {@code RaftMember}. */
@@ -64,6 +66,11 @@ public sealed interface RaftCommand {
 
     /** The member stops: writes the apply barrier, then runs {@code done}. */
     record Stop(Runnable done) implements RaftCommand {}
+
+    record ViewPair(ActorRef<PairView> replyTo) implements RaftCommand {}
+
+    /** One of the inputs that the rules of a pair decide on. */
+    record StepPair(Input input) implements RaftCommand {}
 
     /** A snapshot transfer begins. */
     record SnapshotOpened(long to, long transfer, long index) implements RaftCommand {}

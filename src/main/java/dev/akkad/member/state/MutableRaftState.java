@@ -14,6 +14,8 @@ public final class MutableRaftState implements RaftState {
     private volatile long recoveryIndex = Long.MAX_VALUE;
     private volatile boolean isChangeConfirmed;
     private volatile boolean isRemoved;
+    private volatile boolean awaitsStartCheck;
+    private volatile long rejoining;
     private volatile boolean isJournalReplayed;
     private volatile boolean wasJournalNew;
     private volatile boolean mustForceNewCluster;
@@ -63,6 +65,21 @@ public final class MutableRaftState implements RaftState {
 
     public void publishChangeConfirmed(boolean isConfirmed) {
         isChangeConfirmed = isConfirmed;
+    }
+
+    public void publishPair(boolean isStartUnchecked, long rejoiningMember) {
+        awaitsStartCheck = isStartUnchecked;
+        rejoining = rejoiningMember;
+    }
+
+    @Override
+    public boolean awaitsStartCheck() {
+        return awaitsStartCheck;
+    }
+
+    @Override
+    public long rejoining() {
+        return rejoining;
     }
 
     /** Called by the guardian. */

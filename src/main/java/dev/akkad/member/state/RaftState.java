@@ -27,5 +27,11 @@ public interface RaftState {
     /** Whether this member has learned that it was removed from the cluster. */
     boolean isRemoved();
 
+    /** {@link dev.akkad.raft.Raft#awaitsStartCheck}. */
+    boolean awaitsStartCheck();
+
+    /** The member of a pair that a takeover has demoted, until its promotion is confirmed; 0 = none. */
+    long rejoining();
+
     CommitStall stall();
 }

@@ -74,6 +74,8 @@ public final class StartupGate {
             return machine == null && machineState.awaitsInitialCorruptionCheck()
                     ? Startup.Phase.CHECKING_STORE
                     : Startup.Phase.OPENING_STORE;
+        } else if (raftState.awaitsStartCheck()) {
+            return Startup.Phase.AWAITING_WITNESS;
         } else if (view.leader() == 0 && applied >= view.committed()) {
             return Startup.Phase.AWAITING_LEADER;
         }
@@ -163,6 +165,9 @@ public final class StartupGate {
     }
 
     private void open() {
+        if (raftState.awaitsStartCheck()) {
+            return;
+        }
         isOpen = true;
         inFlight.pending.completeAll(PendingRequests.Kind.OPENING, OPEN);
         List.copyOf(streams).forEach(this::release);

@@ -334,7 +334,7 @@ public final class RaftInvariants {
             whenCommitted.accept(entry);
             if (entry.kind() == Entry.Kind.CONFIG) {
                 ConfigChange change = ConfigChange.decode(entry.data());
-                memberships.put(index, membership().after(change));
+                memberships.put(index, membership().after(change, index));
                 whenChanged.accept(change);
             }
         }

@@ -1,0 +1,104 @@
+package dev.akkad.member.pair;
+
+import dev.akkad.member.verdict.PairStatus;
+import dev.akkad.member.witness.WitnessClient;
+import dev.akkad.raft.Input;
+import dev.akkad.raft.WitnessState;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Claims one pairing and takes over. Each attempt begins with a sync of the journal, because a winner whose disk hangs
+ * would lock out the healthy member.
+ */
+final class Claimant {
+    private static final Logger LOG = LoggerFactory.getLogger(Claimant.class);
+    private static final int RETRY_PAUSE_MAX = 1;
+
+    /** A restart of Raft forgets the request for a sync. */
+    private static final int SYNC_WAIT_MAX = 10;
+
+    private record Sync(long token, double askedAt) {}
+
+    private final PairContext context;
+    private final WitnessState pairing;
+    private final Requests requests;
+
+    private PairReport.Claim claim = PairReport.Claim.NONE;
+    private @Nullable Sync sync;
+    private boolean hasWon;
+
+    Claimant(PairContext context, WitnessState pairing) {
+        this.context = context;
+        this.pairing = pairing;
+        this.requests = new Requests(context.actor(), RETRY_PAUSE_MAX);
+    }
+
+    /** A check may find the claim of an earlier process, or the peer's. */
+    PairReport.Claim claim(Check check) {
+        if (check.owner().isPresent()
+                && pairing.lastChange() == WitnessState.Change.PAIRING
+                && claim != PairReport.Claim.LOST) {
+            claim = check.owner().getAsLong() == context.self() ? PairReport.Claim.OPEN : PairReport.Claim.LOST;
+        }
+        return claim;
+    }
+
+    void advance(Facts facts) {
+        if (hasWon) {
+            hasWon = false; // if Raft does not take over, the claim is still open, and is repeated
+            takeOver(facts);
+            return;
+        }
+        Optional<PairRules.ClaimReason> reason = PairRules.claimReason(facts);
+        if (reason.isEmpty() || !context.checker().obeysConditions() || !requests.isDue(facts.now())) {
+            sync = null;
+        } else if (isSynced(facts)) {
+            sync = null;
+            send(facts, reason.get());
+        }
+    }
+
+    private boolean isSynced(Facts facts) {
+        if (sync == null || facts.now() - sync.askedAt() > SYNC_WAIT_MAX) {
+            sync = new Sync(context.env().nextId(), facts.now());
+            context.raft().accept(new Input.Sync(sync.token()));
+        }
+        return facts.view().syncedToken().equals(OptionalLong.of(sync.token()));
+    }
+
+    private void send(Facts facts, PairRules.ClaimReason reason) {
+        if (claim == PairReport.Claim.NONE) {
+            LOG.atInfo()
+                    .addKeyValue("pairing-index", pairing.pairingIndex())
+                    .addKeyValue("reason", reason)
+                    .log("claiming the pair at the witness");
+        }
+        claim = PairReport.Claim.OPEN;
+        requests.send(
+                facts.now(),
+                context.witness().claim(pairing, context.self()),
+                this::onResult,
+                error -> context.checker().checkSoon());
+    }
+
+    private void onResult(WitnessClient.Claim result) {
+        requests.backOff();
+        switch (result) {
+            case WON -> hasWon = true;
+            case LOST -> claim = PairReport.Claim.LOST;
+            case VOID -> context.checker().checkSoon();
+        }
+    }
+
+    private void takeOver(Facts facts) {
+        if (PairRules.veto(facts).isEmpty()) {
+            PairStatus.Takeover note = new PairStatus.Takeover(
+                    context.env().clock().wallMillis(), context.revision().getAsLong());
+            context.raft().accept(new Input.TakeOver(pairing.pairingIndex(), note.encode()));
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package dev.akkad.member.pair;
+
+import dev.akkad.machine.Machine;
+import dev.akkad.machine.request.Request;
+import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.state.MachineState;
+import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.raft.PairView;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+
+/** Gathers the {@link Facts} from the rest of the member, and keeps their time. */
+final class FactFinder {
+    /** A longer gap between two views is a pause of this member, which must not make it claim first. */
+    private static final double GAP_MAX = 0.5;
+
+    private static final int APPLY_LAG_MAX = 3;
+
+    private final PairKeeper.Shared member;
+    private final MemberEnvironment env;
+    private final Map<Long, Facts.Heard> reports = new TreeMap<>();
+    private final Lag applying = new Lag();
+
+    private OptionalLong viewedNanos = OptionalLong.empty();
+    private double now;
+    private Outage outage = Outage.AT_START;
+
+    FactFinder(PairKeeper.Shared member) {
+        this.member = member;
+        this.env = member.env();
+    }
+
+    void heard(long from, PairReport report) {
+        if (report.history() == member.peerState().histories.own()) {
+            reports.put(from, new Facts.Heard(report, now));
+        }
+    }
+
+    /** Call once for each view. Returns the time. */
+    double advanceTo(PairView view) {
+        MemberSettings.Timing timing = env.settings().timing();
+        long nanos = env.clock().monotonicNanos();
+        now += Math.min(
+                GAP_MAX,
+                (double) (nanos - viewedNanos.orElse(nanos))
+                        / timing.electionTimeout().toNanos());
+        viewedNanos = OptionalLong.of(nanos);
+        outage = outage.after(view, now, timing.electionTicks());
+        reports.keySet().removeIf(id -> !view.membership().contains(id));
+        return now;
+    }
+
+    /** @param reported the check as the peer is told it */
+    Facts facts(PairView view, Check check, Check reported, PairReport.Claim claim, PairReport.Race race) {
+        PairReport own = new PairReport(
+                member.peerState().histories.own(),
+                view.witness().changeIndex(),
+                view.committed(),
+                view.isSoleVoter() && !view.awaitsStartCheck(),
+                member.peerState().pair.isLeaving(),
+                fitness(view),
+                claim,
+                reported.obstacle(),
+                race,
+                reported.detail());
+        return new Facts(now, view, own, Map.copyOf(reports), belonging(view), check, outage);
+    }
+
+    private Fitness fitness(PairView view) {
+        MachineState state = member.machineState();
+        boolean isBehind = applying.observe(state.appliedIndex(), view.committed(), now) > APPLY_LAG_MAX;
+        Machine machine = state.machine();
+        if (machine == null || view.isLoading() || mayBeCorrupt(machine, view.self())) {
+            return Fitness.UNFIT;
+        }
+        boolean lacksHeap = env.heap().plan().isNearLimit(machine.heap().bytes());
+        return state.spaceLow() || lacksHeap || isBehind ? Fitness.STRAINED : Fitness.FIT;
+    }
+
+    /** Two members have no majority of hashes, so the alarm may name nobody. */
+    private static boolean mayBeCorrupt(Machine machine, long self) {
+        return machine.alarms().stream()
+                .anyMatch(alarm -> alarm.type() == Request.AlarmType.CORRUPT
+                        && (alarm.memberId() == self || alarm.memberId() == 0));
+    }
+
+    private Facts.Belonging belonging(PairView view) {
+        if (member.raftState().isRemoved()) {
+            return Facts.Belonging.REMOVED;
+        } else if (member.peerState().pair.isForcedOut()) {
+            return Facts.Belonging.FORCED_OUT;
+        }
+        return member.peerState().histories.foreign().containsKey(view.peer())
+                ? Facts.Belonging.CONTESTED
+                : Facts.Belonging.MEMBER;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.akkad.member.state;
+
+import dev.akkad.member.verdict.PairStatus;
+import dev.akkad.member.witness.WitnessStore;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** What {@code PairKeeper} shares with the rest of the member. Thread-safe; outlives every actor. */
+public final class PairState {
+    private final CompletableFuture<Void> left = new CompletableFuture<>();
+
+    private volatile Optional<WitnessStore> store = Optional.empty();
+    private volatile boolean isFenceOptional;
+    private volatile Optional<PairStatus> status = Optional.empty();
+    private volatile boolean isLeaving;
+    private volatile boolean isForcedOut;
+    private volatile long checkedChange;
+
+    /** Call before the first actor starts. */
+    public void configure(Optional<WitnessStore> witness, boolean forcesWithoutFence) {
+        store = witness;
+        isFenceOptional = forcesWithoutFence;
+    }
+
+    /** Empty without {@code --witness-file}. */
+    public Optional<WitnessStore> store() {
+        return store;
+    }
+
+    /** {@code --force-without-fence}: the operator has declared the witness's former members stopped for good. */
+    public boolean isFenceOptional() {
+        return isFenceOptional;
+    }
+
+    /** Empty on a learner, before the journal is replayed, and if neither the flags nor the log name a witness. */
+    public Optional<PairStatus> status() {
+        return status;
+    }
+
+    public void publish(Optional<PairStatus> next) {
+        status = next;
+    }
+
+    /** Begins a planned stop, and completes when the other member has taken over or cannot. */
+    public CompletableFuture<Void> leave() {
+        isLeaving = true;
+        return status.isPresent() ? left.copy() : CompletableFuture.completedFuture(null);
+    }
+
+    public boolean isLeaving() {
+        return isLeaving;
+    }
+
+    public void markLeft() {
+        left.complete(null);
+    }
+
+    /** A peer has gone on without this member, by {@code --force-new-cluster}. */
+    public void markForcedOut() {
+        isForcedOut = true;
+    }
+
+    public boolean isForcedOut() {
+        return isForcedOut;
+    }
+
+    /** The start check runs once for each process, so that a restart of an actor does not need the witness. */
+    public void markChecked(long changeIndex) {
+        checkedChange = changeIndex;
+    }
+
+    public boolean isChecked(long changeIndex) {
+        return checkedChange == changeIndex;
+    }
+}
