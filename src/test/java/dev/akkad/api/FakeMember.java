@@ -24,8 +24,10 @@ import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.meter.MemberMeters;
+import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.mvcc.KeyRange;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -70,6 +72,8 @@ public final class FakeMember implements Member, AutoCloseable {
 
     public final AtomicInteger keepAlives = new AtomicInteger();
     public final Queue<Credentials> callers = new ConcurrentLinkedQueue<>();
+    public volatile Optional<PairStatus> pair = Optional.empty();
+    public volatile boolean rejoining;
     public volatile boolean authEnabled;
     public volatile boolean permitsWatches = true;
 
@@ -134,6 +138,16 @@ public final class FakeMember implements Member, AutoCloseable {
                 List.of(),
                 StandbyState.Mode.SERVING,
                 MemberStatus.Replica.NO);
+    }
+
+    @Override
+    public Optional<PairStatus> pair() {
+        return pair;
+    }
+
+    @Override
+    public boolean isRejoining() {
+        return rejoining;
     }
 
     @Override

@@ -54,7 +54,7 @@ final class HealthChecks {
                 } else if (isReplica()) {
                     readWithinLag(onResult);
                 } else {
-                    read(false, onResult);
+                    readAsVoter(onResult);
                 }
             }
             case HealthCheckNames.NON_LEARNER ->
@@ -88,6 +88,14 @@ final class HealthChecks {
             return;
         }
         read(serializable, failure -> onResult.accept(failure.isEmpty() ? "" : "RANGE ERROR:" + failure));
+    }
+
+    /** Only after the read is a member that has just restarted sure to know that the other has taken over. */
+    private void readAsVoter(Consumer<String> onResult) {
+        read(
+                false,
+                failure -> onResult.accept(
+                        failure.isEmpty() && loop.member().isRejoining() ? "member is rejoining its pair" : failure));
     }
 
     /** A linearizable read takes as long as this member needs to reach the leader's commit index. */

@@ -12,6 +12,7 @@ import dev.akkad.member.meter.Counts;
 import dev.akkad.member.meter.Guard;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.verdict.BackupState;
+import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.member.version.Build;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -103,7 +104,16 @@ public final class Metrics {
                     member.answers().heldBytes());
             heap(families, member.heap());
             backup(families, member.diagnosis().backup());
+            member.pair().ifPresent(pair -> pair(families, pair.state()));
         });
+    }
+
+    private static void pair(MetricFamilies families, PairStatus.State current) {
+        MetricFamilies.Family states = families.gauges(
+                "akkad_pair_state", "1 for the current state of a pair with a witness, as this member sees it.");
+        for (PairStatus.State state : PairStatus.State.values()) {
+            states.add(state == current ? 1 : 0, "state", state.name().toLowerCase(Locale.ROOT));
+        }
     }
 
     private static void backup(MetricFamilies families, BackupState state) {

@@ -36,6 +36,26 @@ public sealed interface PairStatus {
     /** There are more than two voters, so the witness is not used. */
     record Suspended() implements PairStatus {}
 
+    /** The kinds of status, as metrics and pages name them. */
+    enum State {
+        HEALTHY,
+        NO_FAILOVER,
+        ONE_COPY,
+        WAITING,
+        SUSPENDED
+    }
+
+    default State state() {
+        if (this instanceof NoFailover) {
+            return State.NO_FAILOVER;
+        } else if (this instanceof OneCopy) {
+            return State.ONE_COPY;
+        } else if (this instanceof Waiting) {
+            return State.WAITING;
+        }
+        return this instanceof Healthy ? State.HEALTHY : State.SUSPENDED;
+    }
+
     /** For the log. */
     default String summary() {
         if (this instanceof NoFailover status) {

@@ -14,6 +14,7 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.PeerMeters;
+import dev.akkad.member.verdict.PairStatus;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
@@ -22,6 +23,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -175,6 +177,33 @@ final class HttpPagesTest {
 
         fixture.member.silent = true;
         assertThat(fixture.get("/readyz/linearizable_read").text()).contains("failed: more than 5 s behind the leader");
+    }
+
+    @Test
+    void aMemberThatLearnsOfItsDemotionDuringTheReadIsNotReady() {
+        fixture.member.first = (request, reply) -> {
+            fixture.member.rejoining |= request instanceof Request.Range range && !range.serializable();
+            return false;
+        };
+
+        assertThat(fixture.get("/readyz").text()).contains("[-]linearizable_read failed: member is rejoining its pair");
+        assertThat(fixture.get("/livez").status()).isEqualTo(200);
+        assertThat(fixture.get("/health").status()).isEqualTo(200);
+    }
+
+    @Test
+    void onlyAPairHasTheGaugeOfItsState() {
+        assertThat(fixture.get("/metrics").text()).doesNotContain("akkad_pair_state");
+
+        fixture.member.pair = Optional.of(new PairStatus.OneCopy(1, 2, Optional.empty()));
+
+        assertThat(fixture.get("/metrics").text()).contains("""
+                akkad_pair_state{state="healthy"} 0
+                akkad_pair_state{state="no_failover"} 0
+                akkad_pair_state{state="one_copy"} 1
+                akkad_pair_state{state="suspended"} 0
+                akkad_pair_state{state="waiting"} 0
+                """);
     }
 
     @Test
