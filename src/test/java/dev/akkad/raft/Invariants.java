@@ -166,6 +166,11 @@ final class Invariants {
             }
             long before = commitBefore.getOrDefault(member.id, 0L);
             Membership old = inForceBefore.getOrDefault(member.id, raft.membership());
+            WitnessState witness = raft.membership().witness();
+            if (witness.lastChange() == WitnessState.Change.TAKEOVER && witness.changeIndex() == index) {
+                requireQuorum(cluster, raft, index, raft.membership()); // the claim stands for the other voter
+                return;
+            }
             if (old.voters().equals(raft.membership().voters())) {
                 requireQuorum(cluster, raft, index, old);
                 return;

@@ -226,7 +226,9 @@ final class MembershipChangeTest {
         cluster.change(1, ConfigChange.Type.REMOVE, 1).deliverOnce().cut(1, 2);
         cluster.settle().run(30);
         assertThat(cluster.raft(1).membership())
-                .isEqualTo(cluster.raft(2).membership().after(remove(1)));
+                .isEqualTo(cluster.raft(2)
+                        .membership()
+                        .after(remove(1), cluster.raft(1).lastIndex()));
         assertThat(cluster.leader()).isZero();
 
         cluster.heal().run(60);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One random run of a cluster, from a seed: time passes unevenly, messages are lost, duplicated and reordered, disks
@@ -270,7 +271,10 @@ final class RandomRun {
         if (!member.isUp()) {
             return;
         }
-        ConfigChange.Type type = ConfigChange.Type.values()[random.nextInt(ConfigChange.Type.values().length)];
+        List<ConfigChange.Type> types = Stream.of(ConfigChange.Type.values())
+                .filter(each -> !each.isOfPair())
+                .toList();
+        ConfigChange.Type type = types.get(random.nextInt(types.size()));
         boolean adds = type == ConfigChange.Type.ADD_VOTER || type == ConfigChange.Type.ADD_LEARNER;
         if (!adds) {
             cluster.change(member.id, type, anyMember().id);

@@ -101,6 +101,7 @@ class PeerCodecTest {
                 new PeerMessage.ReportResponse(report("v", 13, true, 14, 15, 16, 1)),
                 FOURTH_REPORT + "61760df50e0f10" + "0102030405060708090a0b0c0d0e0f10" + "f5f5116177"
                         + "011213141516f517" + "6162" + "ffffff");
+        GOLDEN.put(new PeerMessage.OfPair(Bytes.of(1, 2)), "9f64706169729f420102ffff");
         GOLDEN.put(new PeerMessage.YouAreRemoved(), "9f6772656d6f7665649fffff");
         GOLDEN.put(new PeerMessage.RemovedByForce(Lineage.FOUNDED.encode()), "9f66666f726365649f4410011801ffff");
         GOLDEN.put(

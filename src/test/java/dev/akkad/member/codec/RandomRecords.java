@@ -1,6 +1,7 @@
 package dev.akkad.member.codec;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.raft.WitnessState;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -43,6 +44,10 @@ final class RandomRecords {
         }
         if (plain.isSealed()) {
             return value(oneOf(plain.getPermittedSubclasses()));
+        }
+        if (plain == WitnessState.class) { // without an id it has no other field either
+            WitnessState witness = (WitnessState) filled(plain);
+            return witness.exists() && random.nextBoolean() ? witness : WitnessState.NONE;
         }
         return plain.isRecord() ? filled(plain) : scalar(plain);
     }
