@@ -19,6 +19,7 @@ import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.system.FreshThread;
+import dev.akkad.member.witness.WitnessStore;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.EtcdUrl;
 import dev.akkad.server.flags.ExitCode;
@@ -118,6 +119,7 @@ public final class ActorMember implements RunningMember {
     }
 
     private static ActorMember start(ServerSettings settings, LabHook lab, Metrics metrics, OversightHook clients) {
+        Optional<WitnessStore> witness = WitnessHook.open(settings);
         CompletableFuture<Integer> termination = new CompletableFuture<>();
         try {
             if (DataDir.isFormat1(settings.dataDir())) {
@@ -143,6 +145,7 @@ public final class ActorMember implements RunningMember {
                         settings.peer().isAddressNamed(),
                         directory,
                         lab.portDecorator(),
+                        hosted -> hosted.witness(witness, settings.witness().forcesWithoutFence()),
                         (exitReason, reason) -> {
                             if (exitReason == ExitReason.DAMAGED || exitReason == ExitReason.REPLACED) {
                                 var unused = started.thenAccept(system -> disqualified.complete(new Disqualification(

@@ -60,6 +60,7 @@ public final class Launcher {
         }
         ServerSettings settings = SettingsReader.read(commandLine, environment, discovery);
         Logging.apply(settings.log());
+        var unused = WitnessHook.open(settings); // a bad file must be refused before autopilot joins a cluster
         hangup.add(() -> LogLevelReload.run(settings));
         ServiceManager manager = ServiceManager.of(environment);
         stopper.beforehand(manager::stopping);

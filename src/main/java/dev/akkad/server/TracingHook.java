@@ -28,7 +28,7 @@ final class TracingHook {
             return null;
         }
         try {
-            return TracingLoader.instance()
+            return LibraryLoader.tracing()
                     .loadClass("dev.akkad.server.tracing.OtlpTracer")
                     .asSubclass(CallTracer.class)
                     .getConstructor(TracingSettings.class, String.class)

@@ -102,14 +102,14 @@ public final class DirectoryStorage implements Storage {
             content.writeTo(Channels.newOutputStream(channel));
             channel.force(true);
             createDirectory(directory);
-            return link(file, upload);
+            return link(file, upload, "a backup");
         } finally {
             Files.deleteIfExists(upload);
         }
     }
 
     /** Syncs the name even if another program made it: that one may have been killed before its own sync. */
-    private static boolean link(Path file, Path upload) throws IOException {
+    static boolean link(Path file, Path upload, String purpose) throws IOException {
         try {
             Files.createLink(file, upload);
             return true;
@@ -120,9 +120,9 @@ public final class DirectoryStorage implements Storage {
                     .matches("Operation not (supported|permitted)|Function not implemented")) {
                 throw e;
             }
-            throw (IOException)
-                    new FileSystemException(null, null, "its file system has no hard links, which a backup needs")
-                            .initCause(e);
+            throw (IOException) new FileSystemException(
+                            null, null, "its file system has no hard links, which " + purpose + " needs")
+                    .initCause(e);
         } finally {
             Directories.syncName(file);
         }

@@ -129,6 +129,10 @@ final class Proxies extends ProxySelector {
     /** For the whole process, so that the SDK's own requests for credentials use them too. */
     void install() {
         ProxySelector.setDefault(this);
+    }
+
+    /** For the whole process too, because SOCKS asks nowhere else. Only these proxies get an answer. */
+    void installPasswords() {
         System.setProperty("jdk.http.auth.tunneling.disabledSchemes", ""); // or CONNECT sends no password
         Authenticator.setDefault(new Authenticator() {
             @Override

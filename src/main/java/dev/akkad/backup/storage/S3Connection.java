@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -26,6 +27,7 @@ import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -52,25 +54,49 @@ final class S3Connection implements Closeable {
     private final S3Client client;
     private final S3Settings given;
     private final @Nullable ClientTls tls;
+    private final @Nullable IntSupplier witnessTimeoutMillis;
     private volatile List<String> secrets = List.of();
 
     S3Connection(S3Settings given) throws IOException {
+        this(given, null);
+    }
+
+    /**
+     * @param witnessTimeoutMillis null for a backup. A witness's connection repeats no request, and leaves the other
+     *     traffic of the process without a proxy.
+     */
+    S3Connection(S3Settings given, @Nullable IntSupplier witnessTimeoutMillis) throws IOException {
+        this.witnessTimeoutMillis = witnessTimeoutMillis;
+        boolean isWitness = witnessTimeoutMillis != null;
         String endpoint = given.endpoint();
         String region = given.region();
         this.given = given;
         this.tls = trust(given.authority());
         if (!given.proxies().isEmpty()) {
-            given.proxies().install();
+            given.proxies().installPasswords();
+            if (!isWitness) {
+                given.proxies().install();
+            }
         }
         S3ClientBuilder builder = S3Client.builder()
                 .httpClient(UrlConnectionHttpClient.create(this::open))
                 .forcePathStyle(given.isPathStyle())
                 .credentialsProvider(this::credentials)
-                .overrideConfiguration(settings -> settings.apiCallAttemptTimeout(ATTEMPT_TIMEOUT))
+                .overrideConfiguration(settings -> {
+                    settings.apiCallAttemptTimeout(ATTEMPT_TIMEOUT);
+                    if (isWitness) {
+                        settings.retryStrategy(AwsRetryStrategy.doNotRetry());
+                    }
+                })
                 // Many other servers understand neither trailing checksums nor signed chunks.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .serviceConfiguration(settings -> settings.chunkedEncodingEnabled(false));
+                .serviceConfiguration(settings -> {
+                    settings.chunkedEncodingEnabled(false);
+                    if (isWitness) {
+                        settings.expectContinueEnabled(false); // it would cost a round trip
+                    }
+                });
         if (!endpoint.isEmpty()) {
             // Such servers mostly ignore the region, and EC2's metadata cannot know it.
             builder.endpointOverride(URI.create(endpoint))
@@ -113,16 +139,24 @@ final class S3Connection implements Closeable {
 
     private HttpURLConnection open(URI url) {
         try {
-            HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection();
+            HttpURLConnection connection = (HttpURLConnection)
+                    (witnessTimeoutMillis == null || given.proxies().isEmpty()
+                            ? url.toURL().openConnection()
+                            : url.toURL()
+                                    .openConnection(given.proxies().select(url).get(0)));
             if (tls != null && connection instanceof HttpsURLConnection secure) {
                 secure.setSSLSocketFactory(tls.sockets());
             }
-            connection.setConnectTimeout(CONNECT_MILLIS_MAX);
-            connection.setReadTimeout(SILENCE_MILLIS_MAX);
+            connection.setConnectTimeout(timeoutOr(CONNECT_MILLIS_MAX));
+            connection.setReadTimeout(timeoutOr(SILENCE_MILLIS_MAX));
             return connection;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private int timeoutOr(int backupMillis) {
+        return witnessTimeoutMillis == null ? backupMillis : witnessTimeoutMillis.getAsInt();
     }
 
     /** The value of {@code x-amz-server-side-encryption}; null = none. */

@@ -132,7 +132,7 @@ final class S3Upload extends OutputStream {
     }
 
     /** Providers say so by the status, by the code, or only by naming the header. */
-    private static boolean refusesConditions(S3Exception e) {
+    static boolean refusesConditions(S3Exception e) {
         AwsErrorDetails details = e.awsErrorDetails();
         String text = (details.errorCode() + " " + details.errorMessage()).toLowerCase(Locale.ROOT);
         return e.statusCode() == NOT_IMPLEMENTED

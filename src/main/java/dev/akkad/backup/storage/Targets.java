@@ -5,9 +5,11 @@ import dev.akkad.input.TypedPaths;
 import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.toolkit.parser.Values;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,6 +17,9 @@ import java.util.regex.Pattern;
 /** Opens the storage that a command line names. A refused URL is not repeated: it may hold a password. */
 public final class Targets {
     private static final Pattern S3 = Pattern.compile("s3://([\\w.-]+)(?:/+([^?]*?)/*)?");
+
+    /** @param prefix empty, or ends in a slash */
+    record Bucket(String name, String prefix) {}
 
     private Targets() {}
 
@@ -25,15 +30,27 @@ public final class Targets {
             file.offerTo(flags, name -> name.startsWith("s3"));
             return open(file.target(), flags, log);
         }
-        Matcher s3 = S3.matcher(target);
-        if (s3.matches()) {
-            String prefix = Objects.requireNonNullElse(s3.group(2), "");
+        Optional<Bucket> bucket = bucket(target);
+        if (bucket.isPresent()) {
             return new S3Storage(
                     new S3Connection(S3Settings.of(flags, Typed.environment())),
-                    s3.group(1),
-                    prefix.isEmpty() ? "" : prefix + "/",
+                    bucket.get().name(),
+                    bucket.get().prefix(),
                     log);
         }
+        return new DirectoryStorage(directory(target, flags));
+    }
+
+    static Optional<Bucket> bucket(String target) {
+        Matcher s3 = S3.matcher(target);
+        if (!s3.matches()) {
+            return Optional.empty();
+        }
+        String prefix = Objects.requireNonNullElse(s3.group(2), "");
+        return Optional.of(new Bucket(s3.group(1), prefix.isEmpty() ? "" : prefix + "/"));
+    }
+
+    static Path directory(String target, Values flags) throws Failure {
         if (target.isEmpty() || target.matches("(?s)\\w+:/.*")) {
             throw Failure.arguments("the target must be a directory or s3://BUCKET/PREFIX");
         }
@@ -42,7 +59,18 @@ public final class Targets {
                 throw Failure.arguments("--" + flag + " needs a target s3://BUCKET/PREFIX");
             }
         }
-        return new DirectoryStorage(TypedPaths.of(target));
+        return TypedPaths.of(target);
+    }
+
+    /** Whether one is or contains the other, by their names. Endpoints do not count, because a server may have several. */
+    public static boolean overlap(String one, String other) {
+        return asPrefix(one).startsWith(asPrefix(other)) || asPrefix(other).startsWith(asPrefix(one));
+    }
+
+    private static String asPrefix(String target) {
+        return bucket(target)
+                .map(bucket -> "s3://" + bucket.name() + "/" + bucket.prefix())
+                .orElseGet(() -> (TypedPaths.of(target).toAbsolutePath().normalize() + "/").replace("//", "/"));
     }
 
     /** Checks the words, and does not connect. */

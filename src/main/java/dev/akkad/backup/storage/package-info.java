@@ -1,7 +1,8 @@
 /**
- * Where a backup's objects are kept: a directory, or S3-compatible storage.
+ * Where the objects of a backup or of a pair's witness are kept: a directory, or S3-compatible storage.
  *
- * <p>Start with {@link dev.akkad.backup.storage.Storage}. Nothing here knows what the objects hold.
+ * <p>Start with {@link dev.akkad.backup.storage.Storage} or {@link dev.akkad.backup.storage.WitnessFile}.
+ * Nothing here knows what the objects hold.
  */
 @NullMarked
 package dev.akkad.backup.storage;

@@ -49,6 +49,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -185,6 +186,19 @@ public final class MemberSystem {
             PortDecorator portDecorator,
             BiConsumer<ExitReason, String> fatal)
             throws IOException {
+        return start(settings, remote, isAddressNamed, directory, portDecorator, hosted -> {}, fatal);
+    }
+
+    /** @param prepare runs before the first actor starts */
+    public static MemberSystem start(
+            MemberSettings settings,
+            RemoteSettings remote,
+            boolean isAddressNamed,
+            DataDir directory,
+            PortDecorator portDecorator,
+            Consumer<HostedMember> prepare,
+            BiConsumer<ExitReason, String> fatal)
+            throws IOException {
         Clock clock = portDecorator.clock(new SystemClock());
         // The seed must differ between members and incarnations, or elections could tie forever.
         SplittableRandom random = new SplittableRandom(settings.memberId() ^ clock.monotonicNanos());
@@ -204,6 +218,7 @@ public final class MemberSystem {
                 new RequestIds(settings.memberId(), clock.wallMillis()),
                 random.split());
         hosted.stored(lineage, storedIndex, directory.source());
+        prepare.accept(hosted);
         OwnAddress ownAddress = OwnAddress.of(settings.memberId(), storedUrls);
         RemoteSettings first =
                 firstAddress(settings.clusterId(), ownAddress, ownAddress.registered(remote), isAddressNamed);

@@ -47,6 +47,7 @@ public record ServerSettings(
         @Nullable LabFlags lab,
         @Nullable TracingSettings tracing,
         @Nullable BackupLocation backup,
+        WitnessFlags witness,
         SortedMap<String, Object> flags,
         List<String> warnings) {
 

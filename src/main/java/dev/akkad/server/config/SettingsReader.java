@@ -140,6 +140,7 @@ public final class SettingsReader {
                 lab,
                 TracingSettings.read(values, warnings),
                 BackupLocation.read(values, peer),
+                WitnessFlags.read(values, warnings),
                 values.shown(),
                 warnings.stream().map(Secrets::redact).toList());
     }

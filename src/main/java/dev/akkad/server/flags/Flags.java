@@ -406,6 +406,16 @@ public final class Flags {
                         "File that names the cluster's backup; autopilot founds no cluster while that holds one."),
                 honoured("backup-member", TEXT, "", "The founder that reads --backup-file for that; empty = each."),
                 honoured(
+                        "witness-file",
+                        TEXT,
+                        "",
+                        "File that names a bucket or shared directory, by which two members survive the loss of either."),
+                honoured(
+                        "force-without-fence",
+                        BOOL,
+                        "false",
+                        "Force or restore even if the witness cannot be fenced; no former member may start again."),
+                honoured(
                         "nospace-compaction-retention",
                         DURATION,
                         "0s",

@@ -97,6 +97,7 @@ public final class Logging {
     private static void setLevel(LoggerContext context, Level level) {
         context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).setLevel(level);
         Level quiet = level.isGreaterOrEqual(Level.WARN) || level.equals(Level.DEBUG) ? level : Level.WARN;
+        context.getLogger("software.amazon").setLevel(Level.ERROR); // a witness's SDK would log its session token
         QUIET.forEach(name -> context.getLogger(name).setLevel(quiet));
         context.getLogger(PER_CONNECTION).setLevel(quiet.equals(Level.WARN) ? Level.ERROR : quiet);
     }

@@ -2,7 +2,7 @@
  * Sends sampled calls to an OpenTelemetry collector, with etcd's span names and attributes. Start at {@link
  * dev.akkad.server.tracing.OtlpTracer}.
  *
- * <p>Only {@code TracingLoader} finds the libraries, so no other package may refer to this one. A span holds keys, but
+ * <p>Only {@code LibraryLoader} finds the libraries, so no other package may refer to this one. A span holds keys, but
  * never a value, password or token. No trace context passes through the actors.
  */
 @NullMarked

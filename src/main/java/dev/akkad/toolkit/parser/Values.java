@@ -17,7 +17,7 @@ public final class Values {
     private final Map<String, Flag> known = new HashMap<>();
     private final Map<String, String> given = new HashMap<>();
 
-    Values(List<Flag> flags) {
+    public Values(List<Flag> flags) {
         flags.forEach(flag -> known.put(flag.name(), flag));
     }
 

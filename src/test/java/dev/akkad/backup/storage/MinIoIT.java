@@ -65,7 +65,7 @@ final class MinIoIT {
                 .results()
                 .map(block -> block.group(1).replace("BUCKET", MinIo.BUCKET))
                 .toList();
-        assertThat(policies).hasSize(2);
+        assertThat(policies).hasSize(3);
         server.addUser("writer", policies.get(0));
         server.addUser("pruner", policies.get(1));
         server.addUser(

@@ -48,6 +48,8 @@ class FlagTableTest {
             "initial-auth",
             "backup-file",
             "backup-member",
+            "witness-file",
+            "force-without-fence",
             "front",
             "front-serves",
             "keep-log",

@@ -1,0 +1,39 @@
+package dev.akkad.server;
+
+import dev.akkad.input.FileText;
+import dev.akkad.member.witness.WitnessStore;
+import dev.akkad.server.config.BackupLocation;
+import dev.akkad.server.config.ServerSettings;
+import dev.akkad.server.flags.StartupException;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The server's only link to a witness's storage. Without {@code --witness-file} it loads no class of it. */
+final class WitnessHook {
+    private WitnessHook() {}
+
+    /** Reads the file, and does not touch the storage. */
+    static Optional<WitnessStore> open(ServerSettings settings) {
+        Path file = settings.witness().file();
+        if (file == null) {
+            return Optional.empty();
+        }
+        BackupLocation backup = settings.backup();
+        List<Path> data = Stream.concat(Stream.of(settings.dataDir()), Stream.ofNullable(settings.walDir()))
+                .toList();
+        try {
+            return Optional.of((WitnessStore) LibraryLoader.storage()
+                    .loadClass("dev.akkad.backup.storage.WitnessFile")
+                    .getMethod("open", Path.class, Path.class, List.class)
+                    .invoke(null, file, backup == null ? null : backup.file(), data));
+        } catch (IOException | URISyntaxException | ReflectiveOperationException | LinkageError e) {
+            throw StartupException.settings(
+                    "--witness-file: " + FileText.of(Objects.requireNonNullElse(e.getCause(), e)));
+        }
+    }
+}
