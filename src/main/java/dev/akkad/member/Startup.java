@@ -1,5 +1,10 @@
 package dev.akkad.member;
 
+import dev.akkad.member.verdict.Finding;
+import dev.akkad.member.verdict.PairStatus;
+import dev.akkad.member.verdict.Verdicts;
+import java.util.Optional;
+
 /**
  * How far a member is on its way to a whole state. Until it has one it answers no client.
  *
@@ -34,5 +39,13 @@ public record Startup(Phase phase, long applied, long target, long snapshotBytes
 
     public boolean isWhole() {
         return phase == Phase.WHOLE;
+    }
+
+    /** What anybody may learn of a member that is not whole. */
+    public Finding verdict(Optional<PairStatus> pair) {
+        boolean awaitsOthers = phase == Phase.AWAITING_LEADER || phase == Phase.AWAITING_WITNESS;
+        return awaitsOthers && pair.orElse(null) instanceof PairStatus.Waiting waiting
+                ? Verdicts.waitingAtStart(waiting)
+                : Verdicts.starting(phase.text());
     }
 }

@@ -7,6 +7,7 @@ import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.Finding;
 import dev.akkad.member.verdict.MemberView;
 import dev.akkad.page.EventLog.Kind;
+import dev.akkad.raft.WitnessState;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BiConsumer;
@@ -32,6 +33,7 @@ final class Changes {
         Changes changes = new Changes(before, after, events);
         changes.membership();
         pairs(before.view().peers(), after.view().peers(), MemberView::id, changes::peer);
+        changes.witness();
         changes.alarms();
         changes.compaction();
         changes.findings();
@@ -69,6 +71,24 @@ final class Changes {
                 && !next.version().isEmpty()
                 && !next.version().equals(last.version())) {
             events.accept(Kind.MEMBER, now.name() + " now runs version " + next.version());
+        }
+    }
+
+    private void witness() {
+        ClusterView view = after.view();
+        WitnessState old = before.view().witness();
+        WitnessState now = view.witness();
+        if (old.id() != now.id()) {
+            events.accept(Kind.MEMBER, now.exists() ? "The witness was set up" : "The witness was dropped");
+        }
+        if (old.absent() != 0 && now.pairingIndex() > old.pairingIndex()) {
+            events.accept(Kind.MEMBER, view.name(old.absent()) + " rejoined the pair");
+        }
+        if (now.absent() != 0 && now.changeIndex() > old.changeIndex()) {
+            view.survivor()
+                    .ifPresent(survivor -> events.accept(
+                            Kind.MEMBER,
+                            survivor.name() + " took over, and goes on without " + view.name(now.absent())));
         }
     }
 

@@ -32,7 +32,7 @@ final class MemberJson {
     private static void writeMember(ClusterView view, MemberView member, ObjectNode to) {
         to.put("id", Long.toHexString(member.id()))
                 .put("name", member.name())
-                .put("voter", member.isVoter())
+                .put("voter", view.votes(member))
                 .put("heard", member.isHeard())
                 .put("fresh", member.isFresh())
                 .put("behind", member.behind());

@@ -211,7 +211,8 @@ public final class PageServer {
         if (route == null) {
             exchange.fail(isGet || path.startsWith("/api/") ? Exchange.NOT_FOUND : METHOD_NOT_ALLOWED, "no such route");
         } else if (!startup.isWhole()) {
-            StartupAnswer.send(exchange, member.settings().name(), startup);
+            StartupAnswer.send(
+                    exchange, member.settings().name(), startup, member.member().pair());
         } else if (restriction != null
                 && (!HEALTH.contains(name) || member.member().isAuthEnabled())) {
             // With users even health needs a login, and a login would let anybody try passwords.

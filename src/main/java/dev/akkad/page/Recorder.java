@@ -27,6 +27,8 @@ final class Recorder {
     private static final Set<Finding.Kind> USUAL_AT_START = Set.of(
             Finding.Kind.NO_MAJORITY,
             Finding.Kind.NO_LEADER,
+            Finding.Kind.WAITING,
+            Finding.Kind.NO_FAILOVER,
             Finding.Kind.MEMBER_GONE,
             Finding.Kind.LEARNER_GONE,
             Finding.Kind.NOT_SERVING,

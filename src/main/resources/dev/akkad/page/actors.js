@@ -43,7 +43,10 @@ const BRANCHES = [
   ],
 ];
 
-const DRAWN = [GUARDIAN, ...BRANCHES.flat()].map(({ path }) => path);
+/** Only a member with a witness has it. @type {Kind} */
+const PAIR = { path: '/user/pair', title: 'PairKeeper', job: 'Checks the witness, and takes over.' };
+
+const DRAWN = [GUARDIAN, PAIR, ...BRANCHES.flat()].map(({ path }) => path);
 const ANONYMOUS = new Map([['/user/*', 'export'], ['/user/raft/*', 'snapshot-sender']]);
 const RATE_MILLIS = 2000;
 /** A restart takes milliseconds, so its actor stays marked for this long. */
@@ -115,9 +118,10 @@ export function ActorTree({ actors, inject }) {
       })}
     </ul>`;
   };
+  const branches = actors.mailboxes.some(({ path }) => path === PAIR.path) ? [...BRANCHES, [PAIR]] : BRANCHES;
   return html`<div class="tree">
       ${card(GUARDIAN)}
-      <ul>${BRANCHES.map((branch) => html`<li>${branch.map(card)}</li>`)}</ul>
+      <ul>${branches.map((branch) => html`<li>${branch.map(card)}</li>`)}</ul>
     </div>
     ${others('Further actors under the guardian', '/user/')}
     ${others('In the actor system of the Akka Cluster', '/system/')}`;

@@ -55,7 +55,7 @@ const Sidebar = ({ live: { now }, titles, current, showsHelp, onHelp }) => html`
 /** @param {Live} live */
 function tabTitle({ now, broken, startup }) {
   if (now) return `${broken ? 'Disconnected' : now.verdict.title} · ${now.self} · akkad`;
-  return startup ? 'Starting · akkad' : 'akkad';
+  return startup ? `${startup.title} · akkad` : 'akkad';
 }
 
 function App() {

@@ -97,6 +97,7 @@ export interface Line {
 export type Frame = Pick<Line, 'at' | 'members'>;
 
 export interface Startup {
+  title: 'Starting' | 'Waiting';
   text: string;
   applied: number;
   target: number;

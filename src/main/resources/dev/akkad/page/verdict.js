@@ -96,9 +96,9 @@ export function Disconnected({ now, broken: { status, text, wait = 0 } }) {
 }
 
 /** @param {{startup: Startup}} props */
-export function Starting({ startup: { text, applied, target, advice } }) {
-  return html`<section class="verdict accent" aria-label="Starting">
-    <div class="summary"><h2>Starting</h2><p aria-live="polite">${visible(text)}</p></div>
+export function Starting({ startup: { title, text, applied, target, advice } }) {
+  return html`<section class="verdict ${title === 'Waiting' ? 'failing' : 'accent'}" aria-label=${title}>
+    <div class="summary"><h2>${title}</h2><p aria-live="polite">${visible(text)}</p></div>
     <dl>
       ${applied < target && html`<dt>Applied</dt><dd>
         <progress aria-label="Applied" value=${applied} max=${target} /> entry ${number(applied)} of ${number(target)}

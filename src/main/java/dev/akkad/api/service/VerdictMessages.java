@@ -1,6 +1,5 @@
 package dev.akkad.api.service;
 
-import dev.akkad.member.Startup;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.Finding;
@@ -15,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 final class VerdictMessages {
     private VerdictMessages() {}
 
-    static VerdictResponse starting(long clusterId, Startup startup) {
+    static VerdictResponse starting(long clusterId, Finding verdict) {
         return VerdictResponse.newBuilder()
                 .setCluster(Long.toHexString(clusterId))
-                .addFindings(finding(Verdicts.starting(startup.phase().text())))
+                .addFindings(finding(verdict))
                 .build();
     }
 

@@ -10,6 +10,7 @@ import dev.akkad.raft.Entry;
 import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
+import dev.akkad.raft.WitnessState;
 import dev.akkad.store.OfflineStore;
 import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.EntryCodec;
@@ -102,8 +103,15 @@ final class LogDump {
         return "\"hardState\":{\"term\":" + state.term() + ",\"vote\":\"" + GoText.hex(state.votedFor()) + "\"}";
     }
 
-    private static String membership(Membership membership) {
-        return "\"voters\":" + ids(membership.voters()) + ",\"learners\":" + ids(membership.learners());
+    static String membership(Membership membership) {
+        return "\"voters\":" + ids(membership.voters()) + ",\"learners\":" + ids(membership.learners())
+                + (membership.witness().exists() ? witness(membership.witness()) : "");
+    }
+
+    private static String witness(WitnessState witness) {
+        return ",\"witness\":{\"id\":\"" + GoText.hex(witness.id()) + "\",\"lastChange\":\"" + witness.lastChange()
+                + "\",\"changeIndex\":" + witness.changeIndex() + ",\"pairingIndex\":" + witness.pairingIndex()
+                + ",\"absent\":\"" + GoText.hex(witness.absent()) + "\"}";
     }
 
     private static String ids(Collection<Long> members) {
@@ -118,7 +126,8 @@ final class LogDump {
         }
         if (entry.kind() == Entry.Kind.CONFIG) {
             ConfigChange change = ConfigChange.decode(entry.data());
-            line(begin + ",\"kind\":\"config\",\"change\":\"" + change.type() + "\",\"member\":\""
+            String subject = change.type() == ConfigChange.Type.WITNESS ? "witness" : "member";
+            line(begin + ",\"kind\":\"config\",\"change\":\"" + change.type() + "\",\"" + subject + "\":\""
                     + GoText.hex(change.memberId()) + "\"}");
         } else if (entry.data().isEmpty()) {
             line(begin + ",\"kind\":\"empty\"}");

@@ -58,7 +58,9 @@ final class Observer {
                 settings.autopilot().enabled(),
                 node.meters().autopilot().isPaused(),
                 member.peerState().histories.lineage(),
-                member.peerState().histories.foreign());
+                member.peerState().histories.foreign(),
+                member.raftState().witness(),
+                node.pair());
     }
 
     BackupState backup() {

@@ -70,7 +70,10 @@ final class StatusRules {
         PairView view = facts.view();
         PairReport peer = facts.peer().orElse(null);
         if (peer == null || view.leader() == 0 || facts.outageLength() >= 1) {
-            return new PairStatus.NoFailover(Obstacle.SILENT, view.peer(), "");
+            // Its own obstacle says why no takeover ends the outage.
+            return obstacle(view.self(), facts.own())
+                    .filter(own -> !passesByItself(own.obstacle()))
+                    .orElse(new PairStatus.NoFailover(Obstacle.SILENT, view.peer(), ""));
         }
         boolean isSettled = view.mayClaim()
                 && view.isConfirmed()

@@ -1,6 +1,7 @@
 package dev.akkad.member.state;
 
 import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.raft.WitnessState;
 
 /** The writer's side of {@link RaftState}. RaftMember makes every transition but {@link #markRemoved}. */
 public final class MutableRaftState implements RaftState {
@@ -16,6 +17,7 @@ public final class MutableRaftState implements RaftState {
     private volatile boolean isRemoved;
     private volatile boolean awaitsStartCheck;
     private volatile long rejoining;
+    private volatile WitnessState witness = WitnessState.NONE;
     private volatile boolean isJournalReplayed;
     private volatile boolean wasJournalNew;
     private volatile boolean mustForceNewCluster;
@@ -80,6 +82,15 @@ public final class MutableRaftState implements RaftState {
     @Override
     public long rejoining() {
         return rejoining;
+    }
+
+    public void publishWitness(WitnessState inForce) {
+        witness = inForce;
+    }
+
+    @Override
+    public WitnessState witness() {
+        return witness;
     }
 
     /** Called by the guardian. */

@@ -1,5 +1,7 @@
 package dev.akkad.member.state;
 
+import dev.akkad.raft.WitnessState;
+
 /** What the other actors may read of Raft. Thread-safe; outlives every actor. */
 public interface RaftState {
     RaftView view();
@@ -32,6 +34,9 @@ public interface RaftState {
 
     /** The member of a pair that a takeover has demoted, until its promotion is confirmed; 0 = none. */
     long rejoining();
+
+    /** As the membership in force has it. */
+    WitnessState witness();
 
     CommitStall stall();
 }

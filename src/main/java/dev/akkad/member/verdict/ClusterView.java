@@ -5,8 +5,10 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.codec.MemberReport;
+import dev.akkad.raft.WitnessState;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
  * @param elections the unplanned changes of leader in the last ten minutes
  * @param lineage this member's
  * @param otherHistories the ids that differ from its id, by the peer that announces them
+ * @param pair empty on a learner, which knows only what the log says of the witness
  */
 public record ClusterView(
         long now,
@@ -33,7 +36,9 @@ public record ClusterView(
         boolean hasAutopilot,
         boolean isAutopilotPaused,
         Lineage lineage,
-        SortedMap<Long, Long> otherHistories) {
+        SortedMap<Long, Long> otherHistories,
+        WitnessState witness,
+        Optional<PairStatus> pair) {
     /** @param cause what held this member up before it; empty = nothing */
     public record Election(long at, long term, String cause) {}
 
@@ -86,12 +91,32 @@ public record ClusterView(
         return all().anyMatch(member -> member.id() == own().leader() && member.isHeard());
     }
 
+    /** The member list keeps the absent member of a pair as a voter, but Raft does not count it. */
+    public boolean votes(MemberView member) {
+        return member.isVoter() && member.id() != witness.absent();
+    }
+
+    /** Whether the witness is in use. */
+    boolean isPair() {
+        return witness.exists() && voters() <= 2;
+    }
+
+    /** The only voter of a pair. */
+    public Optional<MemberView> survivor() {
+        return isPair() && voters() == 1 ? all().filter(this::votes).findFirst() : Optional.empty();
+    }
+
+    /** That explains both the silence of the other member and the lack of a leader. */
+    boolean waitsForPair() {
+        return pair.orElse(null) instanceof PairStatus.Waiting;
+    }
+
     long voters() {
-        return all().filter(MemberView::isVoter).count();
+        return all().filter(this::votes).count();
     }
 
     long votersHeard() {
-        return all().filter(member -> member.isVoter() && member.isHeard()).count();
+        return all().filter(member -> votes(member) && member.isHeard()).count();
     }
 
     long quorum() {

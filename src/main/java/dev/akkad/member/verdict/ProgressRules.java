@@ -148,7 +148,7 @@ final class ProgressRules {
                 .toList();
         List<MemberView> fast =
                 seen.members(member -> member.isWorkingVoter() && member.isCurrent() && !slow.contains(member));
-        if (!leader.isEmpty() && !fast.isEmpty()) {
+        if (!leader.isEmpty() && !fast.isEmpty() && !seen.isPair()) {
             advice.add(Advice.of(
                     "Meanwhile, make " + fast.get(0).name() + " the leader:",
                     ClusterView.commandAt(leader, "move-leader " + fast.get(0).hexId())));
@@ -156,7 +156,8 @@ final class ProgressRules {
         return Optional.of(Finding.about(
                 slow,
                 Kind.SLOW_DISK,
-                "The disk of " + Words.names(slow) + " is slow, and every write waits for a majority's disks.",
+                "The disk of " + Words.names(slow) + " is slow, and every write waits for "
+                        + (seen.isPair() ? "the disk of each voter." : "a majority's disks."),
                 member -> "%s took up to %d ms for a write in the last minute; 10 ms is normal."
                         .formatted(member.name(), member.reported().syncMicros() / 1000),
                 advice.toArray(Advice[]::new)));

@@ -25,10 +25,13 @@ final class ReachRules {
     ReachRules(ClusterView seen) {
         this.seen = seen;
         this.self = seen.self().name();
-        this.silentVoters = seen.members(member -> member.isVoter() && !member.isHeard());
+        this.silentVoters = seen.members(member -> seen.votes(member) && !member.isHeard());
     }
 
     List<Optional<Finding>> findings() {
+        if (seen.waitsForPair()) {
+            return List.of(learnerGone());
+        }
         return List.of(lacksMajority() ? Optional.of(noMajority()) : memberGone(), learnerGone(), linkDown());
     }
 
@@ -49,9 +52,8 @@ final class ReachRules {
                 ? Words.names(silentVoters) + " fell silent at the same moment: look at the network of " + self
                         + " first, then at whether they run."
                 : remedy(silentVoters) + " Writes resume by themselves.";
-        String headline = "%s hears %s. A write needs %d of the %d voting members."
-                .formatted(
-                        self, heard.isEmpty() ? "nobody" : "only " + Words.names(heard), seen.quorum(), seen.voters());
+        String headline = "%s hears %s. %s"
+                .formatted(self, heard.isEmpty() ? "nobody" : "only " + Words.names(heard), needOfWrite());
         return Finding.about(
                         silentVoters,
                         Kind.NO_MAJORITY,
@@ -59,8 +61,17 @@ final class ReachRules {
                         this::lastHeard,
                         Advice.of(advice),
                         STALE_READS,
-                        LOST_FOR_GOOD)
+                        seen.isPair() ? FailoverRules.BEFORE_FORCING : LOST_FOR_GOOD)
                 .withSince(times.getMax());
+    }
+
+    private String needOfWrite() {
+        if (!seen.isPair()) {
+            return "A write needs %d of the %d voting members.".formatted(seen.quorum(), seen.voters());
+        }
+        return seen.survivor()
+                .map(survivor -> "A write needs " + survivor.name() + ", which has gone on alone.")
+                .orElse("A write needs both members of the pair, until one of them has taken over.");
     }
 
     private Optional<Finding> memberGone() {

@@ -90,7 +90,9 @@ final class SpaceRules {
     private List<Advice> advice() {
         List<Advice> advice = new ArrayList<>();
         if (!fullDisks.isEmpty()) {
-            advice.add(Advice.of("Free space on the disk of " + Words.names(fullDisks) + ", or stop that member."));
+            boolean mayStop = seen.survivor().filter(fullDisks::contains).isEmpty();
+            advice.add(Advice.of("Free space on the disk of " + Words.names(fullDisks)
+                    + (mayStop ? ", or stop that member." : ".")));
         }
         if (!seen.alarmed(Request.AlarmType.CORRUPT).isEmpty()) {
             advice.add(Advice.of("Replace the member whose data differ first: ending NOSPACE ends CORRUPT too."));

@@ -21,6 +21,7 @@ public final class Verdicts {
         List<Finding> found = Stream.of(
                         new ReachRules(seen).findings(),
                         new LeaderRules(seen).findings(),
+                        List.of(failover(seen)),
                         new ProgressRules(seen).findings(),
                         new SpaceRules(seen).findings(),
                         new HeapRules(seen).findings(),
@@ -47,6 +48,15 @@ public final class Verdicts {
                 List.of(Advice.of("If this lasts, ask the other members, and start those that are stopped.")));
     }
 
+    /** Like {@link #starting}, so it has no name, revision or error of the storage. */
+    public static Finding waitingAtStart(PairStatus.Waiting status) {
+        return FailoverRules.waitingAtStart(status);
+    }
+
+    private static Optional<Finding> failover(ClusterView seen) {
+        return seen.isPair() || seen.pair().isPresent() ? new FailoverRules(seen).finding() : Optional.empty();
+    }
+
     private static Optional<Finding> corrupt(ClusterView seen) {
         List<Long> alarmed = seen.alarmed(Request.AlarmType.CORRUPT);
         if (alarmed.isEmpty()) {
@@ -60,6 +70,13 @@ public final class Verdicts {
             cause = "No majority of the members has the same data";
             advice.add(Advice.of(
                     "The leader's log has all hashes. Decide which member is right, and replace the others."));
+            if (seen.isPair()) {
+                advice.add(Advice.of(
+                        "Neither member takes over during this alarm, so remove the wrong one before you stop it."));
+            }
+        } else if (seen.survivor().filter(members::contains).isPresent()) {
+            advice.add(
+                    Advice.of("The only voter cannot be replaced. Recover the cluster as docs/deploy/pair.md says."));
         } else if (!members.isEmpty()) {
             advice.add(new Advice(
                     "Stop " + Words.names(members) + ", keep the directory for analysis, and replace the member:",
@@ -109,13 +126,22 @@ public final class Verdicts {
                                 : "If this lasts, read the log there.")));
     }
 
-    private static Finding good(ClusterView seen) {
+    private static String tolerance(ClusterView seen) {
+        if (seen.isPair()) {
+            return seen.pair().orElse(null) instanceof PairStatus.Healthy
+                    ? "Either member may fail."
+                    : "Both members of the pair answer. Ask one of them whether either may fail.";
+        }
         long spare = seen.voters() - seen.quorum();
-        String members = "%d of %d voting members; tolerates %s."
+        return "%d of %d voting members; tolerates %s."
                 .formatted(
                         seen.votersHeard(),
                         seen.voters(),
                         spare <= 0 ? "no failure" : Words.count(spare, "failure", "failures"));
+    }
+
+    private static Finding good(ClusterView seen) {
+        String members = tolerance(seen);
         if (seen.mode() == StandbyState.Mode.STANDBY) {
             return new Finding(
                     Kind.STANDBY,
@@ -128,6 +154,9 @@ public final class Verdicts {
         long leader = seen.own().leader();
         List<String> because = new ArrayList<>();
         because.add(leader == 0 ? "A leader is being elected." : seen.name(leader) + " is the leader.");
+        if (seen.pair().orElse(null) instanceof PairStatus.Suspended) {
+            because.add("The witness is not used while there are more than two voters.");
+        }
         aboutBackup(seen).ifPresent(because::add);
         return new Finding(Kind.HEALTHY, members, 0, List.of(), because, List.of());
     }

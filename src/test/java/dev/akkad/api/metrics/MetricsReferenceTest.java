@@ -19,6 +19,7 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.meter.PeerMeters;
 import dev.akkad.member.settings.QueueLimits;
+import dev.akkad.member.verdict.PairStatus;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -75,6 +77,7 @@ final class MetricsReferenceTest {
         try (FakeMember member = new FakeMember();
                 AuditLog audit = AuditLog.start(new AuditPolicy(false, List.of()), new NoStorage(), name -> false)) {
             member.status = FakeMember.with(1, false, List.of(new Response.AlarmMember(1, Request.AlarmType.NOSPACE)));
+            member.pair = Optional.of(new PairStatus.Healthy());
             addSeries(member.meters());
             metrics.bind(member);
             metrics.bindAudit(audit);

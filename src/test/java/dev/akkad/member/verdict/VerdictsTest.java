@@ -8,11 +8,11 @@ import dev.akkad.machine.request.LastBackup;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyState;
-import dev.akkad.member.codec.SampleReport;
-import dev.akkad.member.state.PeerReports;
 import dev.akkad.member.verdict.Finding.Kind;
+import dev.akkad.raft.WitnessState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** A healthy cluster of three as m1 sees it, with one thing after the other going wrong. */
 final class VerdictsTest {
-    private static final long NOW = 1_000_000;
+    private static final long NOW = Seen.NOW;
 
     private final Seen m1 = new Seen(1);
     private final Seen m2 = new Seen(2);
@@ -36,45 +36,6 @@ final class VerdictsTest {
     private final SortedMap<Long, Long> otherHistories = new TreeMap<>();
     private long compactRevision;
 
-    private static final class Seen extends SampleReport {
-        final long id;
-        boolean isVoter = true;
-        long heardAt = NOW;
-        long reportAge;
-        long behind;
-
-        Seen(long id) {
-            this.id = id;
-            durable = 10;
-            committed = 10;
-            applied = 10;
-            lastIndex = 10;
-            revision = 10;
-            leader = 2;
-            uptimeMillis = 1;
-            quotaBytes = 1000;
-            heard = List.of(1L, 2L, 3L);
-        }
-
-        MemberView memberView() {
-            boolean isHeard = heardAt == NOW;
-            return new MemberView(
-                    id,
-                    "m" + id,
-                    "http://m" + id,
-                    isVoter,
-                    isHeard,
-                    heardAt,
-                    false,
-                    1,
-                    toReport(),
-                    reportAge,
-                    isHeard && reportAge <= PeerReports.CURRENT_MILLIS,
-                    behind,
-                    false);
-        }
-    }
-
     private List<Finding> findings() {
         return Verdicts.of(new ClusterView(
                 NOW,
@@ -89,7 +50,9 @@ final class VerdictsTest {
                 hasAutopilot,
                 isPaused,
                 lineage,
-                otherHistories));
+                otherHistories,
+                WitnessState.NONE,
+                Optional.empty()));
     }
 
     private Finding says(Kind kind, String... phrases) {
