@@ -19,9 +19,11 @@ groups:
         annotations:
           summary: "{{ $value }} member(s) of {{ $labels.job }} are down"
       - alert: InsufficientMembers
+        # The survivor of a pair is a quorum by itself.
         expr: |
           sum by (job, namespace) (up{job="akkad"} == bool 1)
             < ((count by (job, namespace) (up{job="akkad"}) + 1) / 2)
+          unless max by (job, namespace) (akkad_pair_state{job="akkad", state="one_copy"}) == 1
         for: 3m
         labels:
           severity: critical
@@ -78,6 +80,31 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} gets no Akka heartbeats from {{ $value }} node(s)"
+
+  # Only members with a witness have this metric; see docs/deploy/pair.md.
+  - name: akkad-pair
+    rules:
+      - alert: PairWaiting
+        expr: akkad_pair_state{job="akkad", state="waiting"} == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} waits for the other member: start that; forcing loses the writes that it took alone"
+      - alert: PairHasOneCopy
+        expr: akkad_pair_state{job="akkad", state="one_copy"} == 1
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "new writes to the pair of {{ $labels.instance }} depend on one disk: start or replace the absent member"
+      - alert: PairHasNoFailover
+        expr: akkad_pair_state{job="akkad", state="no_failover"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "the pair of {{ $labels.instance }} might not survive the loss of a member; akkadctl status says why"
 
   - name: akkad-requests
     rules:

@@ -86,6 +86,7 @@ final class ObserveIT {
         holdUpAutopilot();
         failAGuardAndRefuseConnections();
         lackABackup();
+        lackAPeerForThePair();
         try (TestCluster withCertificate = TestCluster.create(1, "--peer-auto-tls")) {
             withCertificate.member(0).peersOverTls();
             fence(withCertificate.started());
@@ -167,6 +168,17 @@ final class ObserveIT {
             }
             assertThat(member.metric("akkad_server_backup_missing")).isZero();
             look(cluster);
+        }
+    }
+
+    private void lackAPeerForThePair() throws IOException {
+        Path witness = Files.createDirectory(directory.resolve("witness"));
+        Path file = Files.writeString(directory.resolve("witness.yml"), "target: " + witness);
+        try (TestCluster cluster = TestCluster.of(1, "--witness-file=" + file)) {
+            Eventually.holds("it has a state", LIMIT, () -> {
+                look(cluster);
+                return moved.contains("akkad_pair_state");
+            });
         }
     }
 
