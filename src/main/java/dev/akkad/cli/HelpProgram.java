@@ -19,6 +19,7 @@ public final class HelpProgram {
     private static final List<String> SHELLS = List.of("bash", "zsh", "fish", "powershell");
     private static final List<Flag> LOCAL = List.of(
             Flag.integer("members", 3, "members of the cluster, 1 to 7"),
+            Flag.bool("pair", "two members, with a witness in the data directory"),
             Flag.integer("base-port", 0, "client port of the first member; each further member adds 10"),
             Flag.text("data-dir", "akkad.local", "parent directory of the members' data"),
             Flag.bool("ephemeral", "keep the data in a temporary directory and delete it at the end"));

@@ -3,11 +3,14 @@ package dev.akkad.lab;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.akkad.base.EnumNames;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.RaftMeters;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.member.state.LogTail;
+import dev.akkad.member.verdict.PairStatus;
+import dev.akkad.raft.WitnessState;
 import java.util.concurrent.TimeUnit;
 
 /** What the playground draws of one member, as JSON; {@code model.d.ts} has the types. It holds no key or value. */
@@ -20,7 +23,9 @@ final class Scene {
         LogTail tail = inspection.tail();
         ObjectNode scene = JsonNodeFactory.instance
                 .objectNode()
-                .put("role", tail.roleText(status.learner()))
+                .put(
+                        "role",
+                        tail.roleText(status.learner() || inspection.witness().absent() == status.memberId()))
                 .put("term", status.raft().term())
                 .put("commit", status.raft().committed())
                 .put("last", tail.lastIndex())
@@ -42,6 +47,7 @@ final class Scene {
                     .put("isEnabled", member.isAuthEnabled())
                     .put("revision", inspection.authRevision());
         }
+        member.pair().ifPresent(pair -> writePair(pair, inspection, scene));
         ArrayNode messages = scene.putArray("messages");
         for (SentMessages.Sent sent : lab.sent().recent(status.leaderId() == status.memberId())) {
             messages.addObject()
@@ -51,5 +57,19 @@ final class Scene {
                     .put("kind", sent.kind());
         }
         return scene + "\n";
+    }
+
+    private static void writePair(PairStatus status, Inspection inspection, ObjectNode scene) {
+        WitnessState witness = inspection.witness();
+        ObjectNode pair = scene.putObject("pair")
+                .put("state", EnumNames.of(status.state()))
+                .put("changeIndex", witness.changeIndex());
+        boolean hasLost =
+                status instanceof PairStatus.Waiting waiting && waiting.obstacle() == PairStatus.Obstacle.CLAIM_LOST;
+        if (hasLost || witness.absent() == inspection.settings().memberId()) {
+            pair.put("claim", "lost");
+        } else if (witness.lastChange() == WitnessState.Change.TAKEOVER) {
+            pair.put("claim", "won");
+        }
     }
 }

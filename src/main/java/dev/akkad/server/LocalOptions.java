@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * peers one port higher; with {@code --base-port P} on P + 10 × i and one higher. Its page is three ports higher.
  *
  * @param members 1..7
+ * @param pair whether they are two, with a witness beside their data
  * @param basePort 0 = the ports above
  * @param dataDir one directory per member in it, {@code n1} to {@code n7}
  * @param ephemeral whether the data is thrown away at the end
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
  */
 public record LocalOptions(
         int members,
+        boolean pair,
         int basePort,
         Path dataDir,
         boolean ephemeral,
@@ -41,6 +43,7 @@ public record LocalOptions(
         OptionalInt child,
         List<String> others) {
     static final int MEMBERS_MAX = 7;
+    static final String WITNESS_FILE = "witness.yml";
 
     private static final String CHILD = "child=";
     private static final String DATA_DIR_DEFAULT = "akkad.local";
@@ -54,7 +57,8 @@ public record LocalOptions(
 
     /** @throws StartupException when they cannot be parsed */
     public static LocalOptions parse(List<String> arguments) {
-        int members = 3;
+        boolean pair = arguments.contains("--pair") || arguments.contains("-pair");
+        int members = pair ? 2 : 3;
         int basePort = 0;
         Path dataDir = Path.of(DATA_DIR_DEFAULT);
         boolean ephemeral = false;
@@ -84,18 +88,22 @@ public record LocalOptions(
                 training = true;
             } else if (body.startsWith(CHILD)) {
                 child = OptionalInt.of(number("child", body.substring(CHILD.length()), 0, members - 1));
-            } else {
+            } else if (!body.equals("pair")) {
                 others.add(argument);
             }
         }
         var unused = CommandLine.parse(
                 others,
                 "akkad local",
-                Stream.concat(OWN_FLAGS.stream(), Stream.of("ephemeral")).toList());
+                Stream.concat(OWN_FLAGS.stream(), Stream.of("ephemeral", "pair"))
+                        .toList());
+        if (pair && members != 2) {
+            throw StartupException.flags("--pair has two members; leave out --members");
+        }
         if (training && basePort == 0) {
             basePort = Ports.freeRun(PORTS_APART * members);
         }
-        return new LocalOptions(members, basePort, dataDir, ephemeral, training, child, List.copyOf(others));
+        return new LocalOptions(members, pair, basePort, dataDir, ephemeral, training, child, List.copyOf(others));
     }
 
     /** Fixes the labs' ports, which the playground must know and a restart must keep. They follow each other. */
@@ -103,7 +111,7 @@ public record LocalOptions(
         int port = first.port() == 0 ? Ports.freeRun(members) : first.port();
         List<String> flags = new ArrayList<>(others);
         flags.add(labFlag(first, port));
-        return new LocalOptions(members, basePort, dataDir, ephemeral, training, child, List.copyOf(flags));
+        return new LocalOptions(members, pair, basePort, dataDir, ephemeral, training, child, List.copyOf(flags));
     }
 
     private static String labFlag(EtcdUrl url, int port) {
@@ -114,6 +122,9 @@ public record LocalOptions(
     List<String> ofChild(int member, Path directory) {
         List<String> arguments =
                 new ArrayList<>(List.of("--members=" + members, "--" + CHILD + member, "--data-dir=" + directory));
+        if (pair) {
+            arguments.add("--pair");
+        }
         if (basePort != 0) {
             arguments.add("--base-port=" + basePort);
         }
@@ -139,6 +150,9 @@ public record LocalOptions(
                     "--listen-page-url=http://127.0.0.1:" + (clientPort(i) + PAGE_ABOVE_CLIENTS),
                     "--initial-cluster=" + initialCluster(),
                     "--initial-cluster-token=akkad-local"));
+            if (pair) {
+                arguments.add("--witness-file=" + directory.resolve(WITNESS_FILE));
+            }
             arguments.addAll(others);
             ServerSettings settings = ServerSettings.of(arguments, Map.of());
             OversightFlags.Audit audit = settings.oversight().audit();
@@ -156,6 +170,11 @@ public record LocalOptions(
             all.add(settings);
         }
         return all;
+    }
+
+    /** What must stay the same for one data directory. */
+    String identity() {
+        return initialCluster() + (pair ? " with --pair" : "");
     }
 
     String initialCluster() {

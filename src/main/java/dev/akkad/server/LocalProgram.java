@@ -1,6 +1,7 @@
 package dev.akkad.server;
 
 import dev.akkad.base.DaemonThreads;
+import dev.akkad.base.JsonStrings;
 import dev.akkad.server.config.LabFlags;
 import dev.akkad.server.config.LogSettings;
 import dev.akkad.server.config.ServerSettings;
@@ -51,6 +52,9 @@ final class LocalProgram {
                 && "default".equals(all.get(0).flags().get("log-outputs"));
         Logging.apply(isInteractive ? toFile(log, directory) : log);
         verifySameCluster(directory);
+        if (options.pair()) {
+            prepareWitness(directory);
+        }
         int exitCode = all.get(0).lab() != null && all.size() > 1
                 ? runChildren(all, directory, isInteractive, stopper)
                 : runHere(all, directory, isInteractive, stopper, trainer);
@@ -138,6 +142,13 @@ final class LocalProgram {
         }
     }
 
+    /** At every start, because the file has an absolute path, and the directory may have moved. */
+    private static void prepareWitness(Path directory) {
+        Path witness = directory.resolve("witness").toAbsolutePath().normalize();
+        createDirectory(witness);
+        write(directory, LocalOptions.WITNESS_FILE, "target: " + JsonStrings.quote(witness.toString()));
+    }
+
     private static LogSettings toFile(LogSettings log, Path directory) {
         createDirectory(directory);
         return new LogSettings(log.level(), List.of(directory.resolve(LOG_FILE).toString()), log.console(), null);
@@ -168,10 +179,13 @@ final class LocalProgram {
     private void verifySameCluster(Path directory) {
         Path file = directory.resolve(CLUSTER_FILE);
         try {
-            String kept = Files.exists(file) ? Files.readString(file).strip() : options.initialCluster();
-            if (!kept.equals(options.initialCluster())) {
+            String kept = Files.exists(file) ? Files.readString(file).strip() : options.identity();
+            if (!kept.equals(options.identity())) {
+                String flags = options.pair() || kept.endsWith("--pair")
+                        ? "--members, --pair and --base-port"
+                        : "--members and --base-port";
                 throw StartupException.refused(directory + " holds another cluster: " + kept
-                        + "; start it with the same --members and --base-port, or choose another --data-dir");
+                        + "; start it with the same " + flags + ", or choose another --data-dir");
             }
         } catch (IOException e) {
             throw StartupException.refused("cannot read " + file + ": " + e.getMessage());
@@ -179,8 +193,12 @@ final class LocalProgram {
     }
 
     private void writeCluster(Path directory) {
+        write(directory, CLUSTER_FILE, options.identity());
+    }
+
+    private static void write(Path directory, String name, String line) {
         try {
-            Files.writeString(directory.resolve(CLUSTER_FILE), options.initialCluster() + "\n");
+            Files.writeString(directory.resolve(name), line + "\n");
         } catch (IOException e) {
             throw StartupException.refused("cannot write to " + directory + ": " + e.getMessage());
         }

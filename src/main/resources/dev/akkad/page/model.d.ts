@@ -177,6 +177,8 @@ export interface SceneMember {
     electionIn?: number;
     /** Present once it has the cluster's state. */
     auth?: object;
+    /** Present with a witness. `changeIndex` is that of the last change of voters that it knows of. */
+    pair?: { state: 'healthy' | 'no-failover' | 'one-copy' | 'waiting' | 'suspended'; changeIndex: number; claim?: 'won' | 'lost' };
     links: { peer: string; direction: 'in' | 'out'; lossPercent: number; delayMillis: number }[];
     messages: { number: number; age: number; to: string; kind: string }[];
     actors: Actors;

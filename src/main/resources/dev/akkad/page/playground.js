@@ -109,7 +109,7 @@ function LiveRing({ stage, member, onChoose }) {
   useFrames(true, () => redraw({}));
   const time = momentOf(stage);
   return html`<${Ring} film=${stage.film} members=${membersAt(stage.film, time)} time=${time}
-    chosen=${member.name} onChoose=${onChoose} />`;
+    witness=${stage.witness} chosen=${member.name} onChoose=${onChoose} />`;
 }
 
 /** @param {{stage: Stage}} props */
@@ -165,7 +165,7 @@ function Actors({ stage, member: { name, pid, scene }, onChoose, client }) {
 
 /** @param {{stage: Stage}} props */
 function Verdict({ stage }) {
-  const [tone, title, reason] = verdictOf(stage.scene);
+  const [tone, title, reason] = verdictOf(stage);
   return html`<p class="status" role="status">
     <span class="badge ${tone}"><${Icon} name=${tone} />${visible(title)}</span><span class="muted">${reason}</span>
   </p>`;

@@ -1,5 +1,6 @@
 // The members on a ring, with their election timers and the messages in flight between them.
 /** @import { Film, Message, NamedState, Timer } from './film.js' */
+/** @import { Witness } from './pair.js' */
 import { html } from './preact.js';
 import { latest, upTo } from './film.js';
 import { toneOf } from './parts.js';
@@ -62,10 +63,28 @@ const pressable = (label, isPressed, onClick) => ({
   onKeyDown: (/** @type {KeyboardEvent} */ { key }) => ['Enter', ' '].includes(key) && onClick(),
 });
 
-/** @param {{film: Film, members: NamedState[], time: number, chosen?: string, onChoose?: (name: string) => void}} props */
-export function Ring({ film, members, time, chosen, onChoose }) {
+/** It is storage and no member, so it is a box. @param {{witness: Witness, members: (NamedState & Point)[]}} props */
+function WitnessBox({ witness: { claimant }, members }) {
+  const top = CENTRE - RADIUS;
+  return html`<g class="witness ${claimant ? 'warning' : ''}">
+    ${members.map(({ name, x, y }) =>
+      html`<line class=${name === claimant ? 'claim' : ''} x1=${CENTRE} y1=${top} x2=${x} y2=${y} />`)}
+    <g transform="translate(${CENTRE} ${top})">
+      <rect x="-56" y="-28" width="112" height="56" rx="8" />
+      <text class="name" y="-3">witness</text>
+      <text y="14">${claimant ? `claimed by ${shortened(visible(claimant))}` : 'no claim'}</text>
+    </g>
+  </g>`;
+}
+
+/**
+ * @param {{film: Film, members: NamedState[], time: number, witness?: Witness, chosen?: string,
+ *   onChoose?: (name: string) => void}} props
+ */
+export function Ring({ film, members, time, witness, chosen, onChoose }) {
   const placed = members.map((member, i) => {
-    const angle = (2 * Math.PI * i) / members.length;
+    // A witness takes the place at the top.
+    const angle = 2 * Math.PI * (witness ? -(i + 1) / (members.length + 1) : i / members.length);
     return { ...member, x: CENTRE + RADIUS * Math.sin(angle), y: CENTRE - RADIUS * Math.cos(angle) };
   });
   const named = new Map(placed.map((member) => [member.name, member]));
@@ -78,6 +97,7 @@ export function Ring({ film, members, time, chosen, onChoose }) {
   const bottom = Math.max(CENTRE, ...placed.map(({ y }) => y)) + HALO + 4;
   return html`<svg class="ring" viewBox="0 0 ${2 * CENTRE} ${bottom}" role=${onChoose ? 'group' : 'img'}
       aria-label=${placed.map(({ name, role }) => `${visible(name)} ${role}`).join(', ') || 'No member yet'}>
+    ${witness && html`<${WitnessBox} witness=${witness} members=${placed} />`}
     ${placed.flatMap((one, i) => placed.slice(i + 1).map((other) => html`<line
       class=${isCut(one.name, other.name) ? 'cut' : ''} x1=${one.x} y1=${one.y} x2=${other.x} y2=${other.y} />`))}
     ${placed.map(({ name, role, term, x, y }) => html`<g transform="translate(${x} ${y})">

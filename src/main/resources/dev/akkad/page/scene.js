@@ -1,8 +1,10 @@
 // Turns the playground's answers, ten a second, into a film of the last seconds and a list of events.
 /** @import { Film } from './film.js' */
 /** @import { Scene, SceneMember } from './model.js' */
+/** @import { Witness } from './pair.js' */
 import { EVENT_TONES } from './actors.js';
 import { append, change, empty } from './film.js';
+import { verdictOfPair, witnessOf } from './pair.js';
 import { toneOf } from './parts.js';
 
 /**
@@ -10,6 +12,7 @@ import { toneOf } from './parts.js';
  * @typedef {object} Stage
  * @property {Scene} scene
  * @property {Film} film
+ * @property {Witness} [witness]
  * @property {Happening[]} events
  * @property {Map<string, number>} seen the number of the last message and event of each process
  * @property {number} skew how far the playground's clock is ahead of the browser's
@@ -41,13 +44,15 @@ export const isCutOff = ({ scene }) => Boolean(scene?.links.some(({ lossPercent 
 /** @param {SceneMember} member */
 export const isDelayed = ({ scene }) => Boolean(scene?.links.some(({ delayMillis }) => delayMillis > 0));
 
-/** Whether writes can commit, and why. @param {Scene} scene @returns {[string, string, string]} tone, title, reason */
-export function verdictOf({ members }) {
+/** Whether writes can commit, and why. @param {Stage} stage @returns {[string, string, string]} tone, title, reason */
+export function verdictOf(stage) {
+  const { members } = stage.scene;
   const quorum = Math.floor(members.length / 2) + 1;
   const running = members.filter(({ scene }) => scene);
   /** @param {SceneMember} one */
   const reach = (one) => running.filter((other) => !isCut(one, other) && !isCut(other, one)).length;
   const most = Math.max(0, ...running.map(reach));
+  if (stage.witness) return verdictOfPair(stage.scene, stage.witness, most === 2);
   const leader = running.find((each) => roleOf(each) === 'leader' && reach(each) >= quorum);
   const reason = `${most} of ${members.length} members are connected, and a quorum is ${quorum}.`;
   if (leader) return ['good', `${leader.name} is the leader`, reason];
@@ -87,6 +92,15 @@ function record(stage, member) {
   }
 }
 
+/** @param {Stage} stage */
+function noteClaim(stage) {
+  const last = stage.witness?.claimant;
+  stage.witness = witnessOf(stage.witness, stage.scene);
+  const claimant = stage.witness?.claimant;
+  if (last && last !== claimant) note(stage, last, 'has made the other a voter again', 'good');
+  if (claimant && last !== claimant) note(stage, claimant, 'has won the claim at the witness', 'warning');
+}
+
 /** @param {Stage | undefined} before is used up @param {Scene} scene @returns {Stage} */
 export function advance(before, scene) {
   const stage = { film: empty(), events: [], seen: new Map(), ...before, scene, skew: scene.at - Date.now() };
@@ -96,6 +110,7 @@ export function advance(before, scene) {
     const [text, last] = [describe(member), before?.scene.members[i]];
     if (!last || text !== describe(last)) note(stage, member.name, text, toneOf(roleOf(member)));
   });
+  noteClaim(stage);
   const { film, events } = stage;
   film.cuts = members.flatMap((from) => members.filter((to) => isCut(from, to))
     .map((to) => ({ at: 0, until: Infinity, from: from.name, to: to.name })));

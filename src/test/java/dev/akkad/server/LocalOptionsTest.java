@@ -30,6 +30,16 @@ class LocalOptionsTest {
     }
 
     @Test
+    void aPairIsTwoMembersThatShareAWitnessAlsoAsChildren() {
+        LocalOptions child = LocalOptions.parse(of("--pair").ofChild(1, Path.of("d")));
+
+        assertThat(child.settings(Path.of("d")))
+                .extracting(settings -> settings.witness().file())
+                .containsExactly(Path.of("d/witness.yml"), Path.of("d/witness.yml"));
+        assertThatThrownBy(() -> of("--members=3", "--pair")).hasMessageContaining("--pair has two members");
+    }
+
+    @Test
     void aBasePortPutsMembersTenApart() {
         assertThat(of("--members=2", "--base-port", "5000").initialCluster())
                 .isEqualTo("n1=http://127.0.0.1:5001,n2=http://127.0.0.1:5011");

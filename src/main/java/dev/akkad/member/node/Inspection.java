@@ -20,6 +20,7 @@ import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.watch.SessionsCommand;
 import dev.akkad.member.watch.StreamSummary;
 import dev.akkad.mvcc.KeyRange;
+import dev.akkad.raft.WitnessState;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -94,6 +95,10 @@ public final class Inspection implements Diagnosis {
     /** This member's role and the end of its log. */
     public LogTail tail() {
         return member.raftState().tail();
+    }
+
+    public WitnessState witness() {
+        return member.raftState().witness();
     }
 
     /** When a peer last answered a ping, by {@link #clock}. */

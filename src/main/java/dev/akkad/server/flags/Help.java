@@ -15,7 +15,7 @@ public final class Help {
           akkad [flags]
             Start a member of a cluster, with the flags of etcd.
 
-          akkad local [--members N] [--base-port P] [--data-dir DIR] [--ephemeral] [flags]
+          akkad local [--members N | --pair] [--base-port P] [--data-dir DIR] [--ephemeral] [flags]
             Start a whole cluster of 1 to 7 members on loopback (default 3). --lab adds a playground.
 
           akkad bench COMMAND

@@ -49,6 +49,37 @@ final class PagePlaygroundIT {
         }
     }
 
+    @Test
+    void aPairTakesOverWaitsAndRejoins(@TempDir Path directory) throws IOException {
+        try (LocalProcess local = LocalProcess.start(directory, Ports.freePairs(2), "--lab", "--pair");
+                Browser browser = new Browser()) {
+            local.awaitReady(2);
+            browser.open(local.url("playground"))
+                    .shows("either member may fail", "no claim")
+                    .audit("playground-pair");
+
+            choose(browser, "n1").click("Crash").shows("One copy", "claimed by n2", "n2 has won the claim");
+            choose(browser, "n2").click("Write").shows("n2 acknowledged put").audit("playground-one-copy");
+
+            browser.click("Crash").shows("n2 exited with 2");
+            choose(browser, "n1").click("Restart").shows("Waiting", "n2 owns the claim");
+            Eventually.holds(
+                    "n1 answers",
+                    () -> browser.texts("[data-role=follower], [data-role=pre-candidate]")
+                                    .size()
+                            == 1);
+            browser.open(local.url("page"))
+                    .shows("Waiting", "may have gone on alone", "Forcing")
+                    .audit("pair-waiting");
+
+            browser.open(local.url("playground")).shows("claimed by n2");
+            choose(browser, "n2").click("Restart").shows("a voter again", "either member may fail");
+            browser.click("Cut off").shows("One copy").click("Reconnect").shows("either member may fail");
+            browser.click("Actors").shows("PairKeeper").audit("playground-pair-actors");
+            browser.open(local.url("page")).shows("took over, and goes on without", "n1 rejoined the pair");
+        }
+    }
+
     private static String awaitLeader(Browser browser, String except) {
         return Eventually.find(
                 "a leader",

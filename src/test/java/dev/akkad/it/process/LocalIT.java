@@ -9,6 +9,7 @@ import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.cluster.FileTree;
+import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.server.flags.ExitCode;
 import java.io.IOException;
@@ -41,6 +42,32 @@ final class LocalIT {
     @BeforeEach
     void onlyAkkadHasIt() {
         assumeTrue(Program.underTest() == Program.AKKAD);
+    }
+
+    @Test
+    void aPairIsHealthyAgainAfterAStopAndKeepsItsWitness() {
+        int basePort = Ports.freePairs(2);
+        for (int start = 1; start <= 2; start++) {
+            try (LocalProcess local = LocalProcess.start(directory, basePort, "--pair")) {
+                local.awaitReady(2);
+                Etcdctl both = new Etcdctl(local.endpoints(2));
+                both.run("put", "k" + start, "v").ok();
+                assertThat(both.run("get", "k1").ok()).contains("v");
+                for (int port : List.of(basePort, basePort + 10)) {
+                    Eventually.holds(
+                            "the pair is healthy",
+                            () -> HttpPage.get("http://127.0.0.1:" + port + "/metrics")
+                                    .body()
+                                    .contains("akkad_pair_state{state=\"healthy\"} 1"));
+                }
+                assertThat(local.terminate(STOP_LIMIT)).isEqualTo(ExitCode.STOPPED);
+                assertThat(local.leftOutsideItsData()).isEmpty();
+            }
+        }
+        try (LocalProcess plain = LocalProcess.start(directory, basePort, "--members=2")) {
+            assertThat(plain.awaitExit(REFUSAL_LIMIT)).isEqualTo(ExitCode.STARTUP);
+            assertThat(plain.stderr()).contains("with --pair");
+        }
     }
 
     @ParameterizedTest(name = "{0} members")
