@@ -56,7 +56,8 @@ final class FactFinder {
         PairReport own = new PairReport(
                 member.peerState().histories.own(),
                 view.witness().changeIndex(),
-                view.committed(),
+                // Until a restarted member has heard a leader, its store knows of more commits than Raft does.
+                Math.max(view.committed(), member.machineState().appliedIndex()),
                 view.isSoleVoter() && !view.awaitsStartCheck(),
                 member.peerState().pair.isLeaving(),
                 fitness(view),
