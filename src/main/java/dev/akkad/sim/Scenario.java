@@ -6,6 +6,7 @@ import dev.akkad.sim.loop.Chance;
 import dev.akkad.sim.options.DataLoss;
 import dev.akkad.sim.options.Fault;
 import dev.akkad.sim.options.Options;
+import dev.akkad.sim.pair.PairScript;
 import dev.akkad.sim.script.CatchUps;
 import java.util.EnumSet;
 import java.util.Map;
@@ -471,6 +472,79 @@ public enum Scenario {
     PREFERRED_LEADER(Script.PREFERRED_LEADER.setting() + " tick-millis=200", EnumSet.noneOf(Defect.class)),
     /** For an hour, the preferred member crashes whenever it leads, and the others restart too. */
     FLAPPING_LEADER(Script.FLAPPING_LEADER.setting() + " tick-millis=500", EnumSet.of(Defect.TRANSFERS_NOT_SHARED)),
+    /** A pair and its witness suffer random faults, and then a single failure, a power cut or a forcing. */
+    PAIR(PairScript.RANDOM.settings(), EnumSet.noneOf(Defect.class)),
+    /** A pair suffers random faults while members are added, promoted and removed. */
+    PAIR_MEMBERS(PairScript.RANDOM.settings() + " add-learner=6 promote=40 remove=8", EnumSet.noneOf(Defect.class)),
+    /** A member of a healthy pair, its disk or the link fails in every way, at the default time-outs. */
+    PAIR_FAILURES(PairScript.FAILURES.settings() + " fast-failover=0|1", EnumSet.noneOf(Defect.class)),
+    /** The members of a pair take over in turn, with a snapshot in between. */
+    PAIR_TURNS(
+            PairScript.TURNS.settings() + " snapshot-entries=10 catch-up-entries=2",
+            EnumSet.of(Defect.ONE_CLAIM_FOR_ALL)),
+    /** The members of a pair are stopped in turn under writes, and then together. */
+    PAIR_STOPS(PairScript.STOPS.settings(), EnumSet.of(Defect.STOP_AWAITS_NO_TAKEOVER, Defect.STOP_PROMOTES_NOBODY)),
+    /** Both members of a pair lose power, and one returns. */
+    PAIR_POWER_CUT(
+            PairScript.POWER_CUT.settings() + " snapshot-entries=10 catch-up-entries=2",
+            EnumSet.of(Defect.TRIM_DROPS_WITNESS, Defect.WITNESS_IS_NO_CHANGE)),
+    /** The survivor of a pair and its absent peer restart while the witness is down. */
+    PAIR_DEAD_WITNESS(PairScript.DEAD_WITNESS.settings(), EnumSet.noneOf(Defect.class)),
+    /** The link of a pair fails while one member could not serve alone. */
+    PAIR_SICK_MEMBER(
+            PairScript.SICK_MEMBER.settings(),
+            EnumSet.of(Defect.CLAIMS_WITHOUT_SYNC, Defect.STRAINED_CLAIMS_FIRST, Defect.UNFIT_CLAIMS)),
+    /** A member of a pair crashes at one journal write between claim and promotion; 640 seeds try them all. */
+    PAIR_CRASH_POINTS(
+            PairScript.CRASH_POINTS.settings() + " snapshot-entries=10 catch-up-entries=2 election-ticks=10",
+            EnumSet.noneOf(Defect.class)),
+    /** The link of a pair fails, and both members claim. */
+    PAIR_SPLIT(
+            PairScript.SPLIT.settings(),
+            EnumSet.of(
+                    Defect.CLAIM_OVERWRITTEN,
+                    Defect.CLAIM_OWNER_UNREAD,
+                    Defect.TAKEOVER_KEEPS_TERM,
+                    Defect.TAKEOVER_CUTS_LOG)),
+    /** The witness is emptied between the claims of the two members. */
+    PAIR_EMPTIED_WITNESS(
+            PairScript.EMPTIED_WITNESS.settings(), EnumSet.of(Defect.MARKER_IGNORED, Defect.MARKER_READ_FIRST)),
+    /** The winner of a claim crashes in its takeover, and returns beside a healthy peer. */
+    PAIR_OPEN_CLAIM(
+            PairScript.OPEN_CLAIM.settings(), EnumSet.of(Defect.TAKEOVER_NOT_DURABLE, Defect.OPEN_CLAIM_FORGOTTEN)),
+    /** The witness shows writes late, or begins to ignore their conditions. */
+    PAIR_BAD_STORAGE(PairScript.BAD_STORAGE.settings(), EnumSet.of(Defect.RACE_UNJUDGED, Defect.CONDITIONS_UNCHECKED)),
+    /** The survivor of a pair crashes while it promotes its peer. */
+    PAIR_TORN_PROMOTION(
+            PairScript.TORN_PROMOTION.settings(),
+            EnumSet.of(Defect.UNCOMMITTED_PAIRING_CLAIMED, Defect.PROMOTION_NOT_DURABLE)),
+    /** The survivor of a pair takes a write while it promotes its peer, and dies. */
+    PAIR_BUSY_PROMOTION(
+            PairScript.BUSY_PROMOTION.settings() + " disk-micros=5000", EnumSet.of(Defect.COMMITS_PAST_PROMOTION)),
+    /** A member of a pair is cut off while a third voter is promoted. */
+    PAIR_GROWING(PairScript.GROWING.settings(), EnumSet.of(Defect.LATER_CHANGE_IGNORED, Defect.TAKEOVER_UNCHECKED)),
+    /** The leader of three voters with a witness is cut off while it removes one. */
+    PAIR_SHRINKING(PairScript.SHRINKING.settings(), EnumSet.of(Defect.REMOVAL_IS_PAIRING)),
+    /** A third voter joins a pair and leaves, and then a disk from before that returns. */
+    PAIR_THIRD_VOTER(PairScript.THIRD_VOTER.settings(), EnumSet.of(Defect.REPLACED_ID_UNFENCED)),
+    /** The absent member of a pair is replaced. */
+    PAIR_REPLACEMENT(PairScript.REPLACEMENT.settings(), EnumSet.noneOf(Defect.class)),
+    /** Rolling restarts take the witness from a pair, and bring it back. */
+    PAIR_DROPPED_FLAG(PairScript.DROPPED_FLAG.settings(), EnumSet.noneOf(Defect.class)),
+    /** A member of a pair returns on a disk from before its peer took over. */
+    PAIR_OLD_DISK(PairScript.OLD_DISK.settings(), EnumSet.of(Defect.LATER_CLAIM_IGNORED, Defect.START_UNCHECKED)),
+    /** A member of a pair returns on an old disk, and nobody has taken over since. */
+    PAIR_SHORT_LOG(PairScript.SHORT_LOG.settings(), EnumSet.of(Defect.VETO_IGNORED)),
+    /** The survivor of a pair is lost or out of sight, and the absent member is forced. */
+    PAIR_LOST_SURVIVOR(PairScript.LOST_SURVIVOR.settings(), EnumSet.of(Defect.SURVIVOR_IGNORES_FENCE)),
+    /** A member of a pair is forced while the witness is down. */
+    PAIR_FORCING(PairScript.FORCING.settings(), EnumSet.of(Defect.FORCING_UNFENCED, Defect.FENCE_NOT_REPEATED)),
+    /** A member of a pair is forced without a fence, and the other returns. */
+    PAIR_UNFENCED(PairScript.UNFENCED.settings(), EnumSet.of(Defect.FORCED_OUT_GOES_ON)),
+    /** The witness loses a claim but keeps its marker. */
+    PAIR_LOST_CLAIM(
+            PairScript.LOST_CLAIM.settings() + " snapshot-entries=10 catch-up-entries=2",
+            EnumSet.of(Defect.CLAIM_NOT_RESTORED, Defect.RIVAL_OBEYED)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

@@ -6,6 +6,7 @@ import dev.akkad.sim.judge.Recovery;
 import dev.akkad.sim.loop.Chance;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.options.Setting;
+import dev.akkad.sim.pair.PairScript;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.report.Report;
 import dev.akkad.sim.report.Trace;
@@ -43,6 +44,8 @@ public final class Simulation {
         try (World world = new World(options, trace)) {
             if (world.hasAutopilot()) {
                 new AutopilotRun(world).run();
+            } else if (options.of(Setting.PAIR) != 0) {
+                PairScript.play(world);
             } else if (options.of(Setting.SCRIPT) == 0) {
                 runWithFaults(world);
             } else {

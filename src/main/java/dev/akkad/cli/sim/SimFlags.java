@@ -4,6 +4,7 @@ import dev.akkad.base.EnumNames;
 import dev.akkad.sim.options.Fault;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.options.Setting;
+import dev.akkad.sim.pair.PairScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,8 @@ final class SimFlags {
                 .filter(fault -> options.perMinute(fault) == 0)
                 .forEach(fault ->
                         warnings.add("--only " + fault.key() + " has no effect, because --without names it too"));
-        if (options.of(Setting.SCRIPT) != 0 && !(set.isEmpty() && only.isEmpty() && without.isEmpty())) {
+        boolean isScripted = options.of(Setting.SCRIPT) != 0 || PairScript.isFixed(options);
+        if (isScripted && !(set.isEmpty() && only.isEmpty() && without.isEmpty())) {
             warnings.add("this scenario plays a script, which may ignore the clients, faults and seconds that you set");
         }
         return warnings;

@@ -20,6 +20,7 @@ final class WorldOptions {
             Setting.USERS,
             Setting.OUTAGES,
             Setting.AUTOPILOT,
+            Setting.PAIR,
             Setting.SCRIPT);
 
     /** Off unless asked for: a program would have to cope with a full store and with tiny queues. */

@@ -8,6 +8,7 @@ import dev.akkad.raft.Entry;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
+import dev.akkad.raft.WitnessState;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.report.Tally;
 import dev.akkad.store.journal.JournalLog;
@@ -20,13 +21,15 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks Raft's safety properties from the members' journals, without trusting the members' own bookkeeping: each term
  * has one leader, elected by durable votes of a majority; an entry that any member applies is durable on a majority,
- * identical everywhere, and never replaced.
+ * identical everywhere, and never replaced. In a pair, the owner of a claim stands in for the majority when it takes
+ * over.
  */
 public final class RaftInvariants {
     /** What was committed at an index: known as soon as one member has applied it. */
@@ -71,6 +74,10 @@ public final class RaftInvariants {
     /** Keyed by the index at which each takes effect. */
     private final TreeMap<Long, Membership> memberships = new TreeMap<>();
 
+    /** Who has taken over, by the index of its entry ALONE. */
+    private final TreeMap<Long, JournalState> takeovers = new TreeMap<>();
+
+    private BiPredicate<Long, WitnessState> ownsClaim = (member, pairing) -> false;
     private Consumer<ConfigChange> whenChanged = change -> {};
     private Consumer<Entry> whenCommitted = entry -> {};
     private long newestTerm;
@@ -94,6 +101,16 @@ public final class RaftInvariants {
     /** @param listener called once for each entry, before any client hears of it */
     public void whenCommitted(Consumer<Entry> listener) {
         whenCommitted = listener;
+    }
+
+    /** @param witness tells whether a member has won the claim of a pairing */
+    public void acceptTakeovers(BiPredicate<Long, WitnessState> witness) {
+        ownsClaim = witness;
+    }
+
+    /** The last membership that is durable on a member, committed or not. */
+    public Membership journaledMembership(long id) {
+        return journal(id).log.membership();
     }
 
     /** The membership after all committed changes. */
@@ -214,8 +231,30 @@ public final class RaftInvariants {
         }
         journal.log.apply(event);
         if (event instanceof RaftEvent.EntriesAppended appended) {
+            appended.entries().forEach(entry -> checkTakeover(id, journal, entry));
             oneChangeAtATime(journal, appended.entries());
         }
+    }
+
+    private void checkTakeover(long id, JournalState journal, Entry entry) {
+        boolean isAlone = entry.kind() == Entry.Kind.CONFIG
+                && ConfigChange.decode(entry.data()).type() == ConfigChange.Type.ALONE;
+        if (!isAlone
+                || takeovers.containsKey(entry.index())
+                        && !journal.log.membershipAt(entry.index()).isVoter(id)) {
+            return; // a learner only copies it
+        }
+        if (!ownsClaim.test(id, journal.log.membershipAt(entry.index()).witness())) {
+            violation("%s takes over at %d without owning the claim".formatted(journal.name, entry.index()));
+        }
+        takeovers.put(entry.index(), journal);
+        newestTerm = Math.max(newestTerm, entry.term());
+    }
+
+    /** A takeover commits the whole log of its member. */
+    private boolean isTakenOver(long index, long term) {
+        Map.Entry<Long, JournalState> takeover = takeovers.ceilingEntry(index);
+        return takeover != null && takeover.getValue().holds(index, term);
     }
 
     /** A log may hold a membership change only if the previous change is committed (thesis 4.1). */
@@ -228,7 +267,7 @@ public final class RaftInvariants {
                 if (before != null && before > committed.size() && before > journal.log.baseIndex()) {
                     long term = journal.log.term(before);
                     Membership voters = journal.log.membershipAt(before - 1);
-                    if (holders(before, term, voters) < voters.quorum()) {
+                    if (holders(before, term, voters) < voters.quorum() && !isTakenOver(before, term)) {
                         violation("%s has a change at %d, but the one at %d is not committed"
                                 .formatted(journal.name, entry.index(), before));
                     }
@@ -349,7 +388,7 @@ public final class RaftInvariants {
     private void checkDurable(JournalState by, long index, long term) {
         Membership membership = membershipAt(index - 1);
         long holders = holders(index, term, membership);
-        if (holders < membership.quorum()) {
+        if (holders < membership.quorum() && !isTakenOver(index, term)) {
             violation("%s applied entry %d of term %d, which is durable on %d of %d"
                     .formatted(
                             by.name, index, term, holders, membership.voters().size()));

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -155,6 +156,7 @@ public final class Network {
     private final Set<Link> rejecting = new HashSet<>();
     private Consumer<Link> whenReplayed = link -> {};
     private Observer observer = new Observer() {};
+    private BiPredicate<Link, Bytes> isLost = (link, payload) -> false;
     private long packets;
     private boolean isCalm;
 
@@ -282,7 +284,7 @@ public final class Network {
         tally.count("packets");
         observer.sent(++packets, link, payload);
         Endpoint target = listening(link.to());
-        if (happens(Setting.LOSS_PERMILLE)) {
+        if (happens(Setting.LOSS_PERMILLE) || isLost.test(link, payload)) {
             tally.count("packets lost");
             return;
         }
@@ -322,11 +324,15 @@ public final class Network {
      * after the change was refused. All other messages may be repeated freely.
      */
     private static boolean isProposal(Bytes payload) {
+        PeerMessage message = decode(payload);
+        return message instanceof PeerMessage.ChangeAsked
+                || message instanceof PeerMessage.RaftBatch batch
+                        && batch.messages().stream().anyMatch(Message.ForwardedProposal.class::isInstance);
+    }
+
+    private static PeerMessage decode(Bytes payload) {
         try {
-            PeerMessage message = PeerCodec.decode(payload);
-            return message instanceof PeerMessage.ChangeAsked
-                    || message instanceof PeerMessage.RaftBatch batch
-                            && batch.messages().stream().anyMatch(Message.ForwardedProposal.class::isInstance);
+            return PeerCodec.decode(payload);
         } catch (CodecException e) {
             throw new IllegalStateException("a member sent an undecodable message", e);
         }
@@ -437,6 +443,11 @@ public final class Network {
         return broken;
     }
 
+    /** Loses the chosen messages until {@link #mend()}. */
+    public void lose(Predicate<PeerMessage> isChosen) {
+        isLost = (link, payload) -> isChosen.test(decode(payload));
+    }
+
     /** Cuts all links to a member. */
     public void cutTo(long to) {
         endpoints.keySet().stream().filter(other -> other != to).forEach(other -> cut(other, to));
@@ -470,6 +481,7 @@ public final class Network {
 
     /** Restores cut and clogged links. Random loss and delay continue. */
     public void mend() {
+        isLost = (link, payload) -> false;
         rejecting.clear();
         inOrder(cut.keySet()).forEach(link -> mend(link.from(), link.to()));
         inOrder(clogged.keySet()).forEach(link -> unclog(link.from(), link.to()));

@@ -109,6 +109,8 @@ public enum Setting {
     REPLICAS(random -> 0),
     /** Which {@link DataLoss} members with autopilot suffer, from 1; 0 = no autopilot. Set by scenarios. */
     AUTOPILOT(random -> 0),
+    /** Which {@code PairScript} two members with a witness play, from 1; 0 = no witness. Set by scenarios. */
+    PAIR(random -> 0),
     /** Which {@code Script} is played in place of clients and faults, from 1; 0 = none. */
     SCRIPT(random -> 0);
 

@@ -55,16 +55,22 @@ public final class Stage {
 
     /** Starts the members, without clients or faults, and plays {@code script} once they are quiet. */
     public static void play(World world, Consumer<Stage> script) {
-        Stage stage = new Stage(world);
-        world.nemesis().stop();
-        world.members().forEach(SimMember::start);
-        try {
+        playUnstarted(world, stage -> {
+            world.members().forEach(SimMember::start);
             stage.await(
                     "all members are ready",
                     () -> world.members().stream()
                             .allMatch(member -> member.node().whenReady().isDone()));
             stage.pass(Duration.ofSeconds(5));
             script.accept(stage);
+        });
+    }
+
+    /** Plays a script that starts the members itself. */
+    public static void playUnstarted(World world, Consumer<Stage> script) {
+        world.nemesis().stop();
+        try {
+            script.accept(new Stage(world));
         } catch (Abort e) {
             world.tell("abort", "", world::states);
         }
@@ -97,16 +103,20 @@ public final class Stage {
     public void await(String what, Duration limit, BooleanSupplier condition) {
         world.loop().run(world.loop().nowNanos() + limit.toNanos(), condition);
         if (!condition.getAsBoolean()) {
-            world.findings().add(Findings.Kind.LIVENESS, "not within %d ms: %s".formatted(limit.toMillis(), what));
-            throw new Abort();
+            fail(Findings.Kind.LIVENESS, "not within %d ms: %s".formatted(limit.toMillis(), what));
         }
     }
 
     public void expect(String what, boolean holds) {
         if (!holds) {
-            world.findings().add(Findings.Kind.SAFETY, "does not hold: " + what);
-            throw new Abort();
+            fail(Findings.Kind.SAFETY, "does not hold: " + what);
         }
+    }
+
+    /** Ends the script with a finding. */
+    public void fail(Findings.Kind kind, String text) {
+        world.findings().add(kind, text);
+        throw new Abort();
     }
 
     /** Runs work in the member's process, as a thread of its client port would. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The faults that the nemesis has set on one member's disk. */
 public final class InjectedDiskFaults implements DiskFaults, DeleteRoom.Disk {
     /** When a process crashes, relative to a write. */
-    enum Point {
+    public enum Point {
         BEFORE,
         AFTER
     }
@@ -32,6 +32,7 @@ public final class InjectedDiskFaults implements DiskFaults, DeleteRoom.Disk {
     private final Map<File, Boolean> failing = new EnumMap<>(File.class);
     private final Set<File> full = EnumSet.noneOf(File.class);
     private @Nullable Place crashPoint;
+    private int writesBeforeCrash;
     private @Nullable Runnable duringRead;
     private long stalledUntil;
     private long capacityBytes = UNLIMITED;
@@ -50,7 +51,13 @@ public final class InjectedDiskFaults implements DiskFaults, DeleteRoom.Disk {
 
     /** Crashes the process at the next write to this file. */
     void crashAt(File file, Point point) {
+        crashAt(file, point, 0);
+    }
+
+    /** The same, but lets so many writes pass first. */
+    public void crashAt(File file, Point point, int writes) {
         crashPoint = new Place(file, point);
+        writesBeforeCrash = writes;
     }
 
     /**
@@ -217,7 +224,7 @@ public final class InjectedDiskFaults implements DiskFaults, DeleteRoom.Disk {
     }
 
     private void dieIf(File file, Point point) {
-        if (new Place(file, point).equals(crashPoint)) {
+        if (new Place(file, point).equals(crashPoint) && writesBeforeCrash-- == 0) {
             crashPoint = null;
             world.tally().count("died " + point.name().toLowerCase(java.util.Locale.ROOT) + " a write");
             world.nemesis().restartLater(member);

@@ -125,6 +125,9 @@ public final class Recruiter {
             }
             case PROMOTE -> world.tally().count("learners promoted");
             case REMOVE -> world.tally().count("members removed");
+            case WITNESS -> world.tally().count("witnesses changed");
+            case ALONE -> world.tally().count("takeovers");
+            case REJOIN -> world.tally().count("members rejoined");
             case UPDATE, CONFIRM -> {}
         }
     }

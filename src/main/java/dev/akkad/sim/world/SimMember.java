@@ -5,6 +5,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.machine.storage.MetaRecords;
 import dev.akkad.member.ExitReason;
+import dev.akkad.member.Startup;
 import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -86,6 +87,9 @@ public final class SimMember {
 
     private long lastTermLed;
     private boolean gone;
+    /** The number of the process that has {@code --force-new-cluster}; 0 = none. */
+    private int forced;
+
     private @Nullable ExitReason expectedExit;
     private AutopilotSettings autopilot = AutopilotSettings.OFF;
 
@@ -220,6 +224,10 @@ public final class SimMember {
         return pilot != null && pilot.volume().isOfOtherFounding;
     }
 
+    private boolean isObserved() {
+        return world.observesDisks() && !isOfOtherFounding();
+    }
+
     public long storedHistory() {
         return disk.lineage().id();
     }
@@ -255,7 +263,12 @@ public final class SimMember {
                 && !running.host().isBusyAt(now)
                 && !isHeldUp()
                 && trouble.isHealthy()
+                && !awaitsWitness()
                 && !disk.isWiped();
+    }
+
+    private boolean awaitsWitness() {
+        return node().pair().isPresent() && node().startup().phase() == Startup.Phase.AWAITING_WITNESS;
     }
 
     /** Whether it is still blocked by a long apply, by opening a store, or by an access that began in a disk stall. */
@@ -334,6 +347,7 @@ public final class SimMember {
                 new Process(starts, host, hosted, new Strikes(new Deaths(world, this)), directory, directory.journal());
         process = started;
         keepBusy(openingNanos()); // clients can call before the store is open
+        world.booting(this, started);
         boot(started);
         world.started(this);
     }
@@ -342,6 +356,32 @@ public final class SimMember {
     public void restartWith(AutopilotSettings flags) {
         autopilot = flags;
         crash();
+        start();
+    }
+
+    /** Restarts it once with {@code --force-new-cluster}. */
+    public void force() {
+        crash();
+        forced = starts + 1;
+        start();
+    }
+
+    boolean isForced() {
+        return forced == starts;
+    }
+
+    /** What a snapshot of its volume would hold now. */
+    public Disk copyDisk() {
+        Disk copy = newDisk();
+        copy.fillFrom(disk);
+        return copy;
+    }
+
+    /** Restarts it on the contents of a {@link #copyDisk}. */
+    public void restartFrom(Disk copy) {
+        crash();
+        mount(newDisk(), id, founder);
+        disk.fillFrom(copy);
         start();
     }
 
@@ -475,7 +515,7 @@ public final class SimMember {
             case DAMAGED -> pilot != null; // which judges it
             case INVARIANT -> broken == starts;
             case FORGOTTEN -> disk.isWiped();
-            case REMOVED, REPLACED -> !world.consensus().membership().contains(id);
+            case REMOVED, REPLACED -> !world.consensus().membership().contains(id) || !world.observesDisks();
             default -> why == expectedExit;
         };
     }
@@ -516,7 +556,7 @@ public final class SimMember {
         world.bounds().check(name, current.hosted().backlog());
         world.bounds()
                 .checkHub(name, world.loop().nowNanos(), current.node().meters().watches());
-        if (isOfOtherFounding()) {
+        if (!isObserved()) {
             return;
         }
         if (current.node().whenReady().isDone()) {
@@ -538,7 +578,7 @@ public final class SimMember {
         public void journaled(List<JournalLog.Record> records) {
             records.forEach(record -> world.loop().digest().add(record.payload().unsafeArray()));
             world.tally().count("journal writes");
-            if (!isOfOtherFounding()) {
+            if (isObserved()) {
                 world.consensus().journaled(id, records);
             }
             if (pilot != null) {
@@ -548,7 +588,7 @@ public final class SimMember {
 
         @Override
         public void opened(long index) {
-            if (!isOfOtherFounding()) {
+            if (isObserved()) {
                 world.consensus().opened(id, index);
             }
         }
@@ -556,7 +596,7 @@ public final class SimMember {
         @Override
         public void revised(Revision revision, boolean tombstone, Bytes encoded) {
             appliedRevision = revision.main();
-            if (!isOfOtherFounding()) {
+            if (isObserved()) {
                 world.revisions().revised(name, revision, tombstone, encoded);
             }
         }
@@ -564,7 +604,7 @@ public final class SimMember {
         @Override
         public void applied(long index, long term) {
             appliedIndex = index;
-            if (!isOfOtherFounding()) {
+            if (isObserved()) {
                 world.consensus().applied(id, index);
             }
         }
@@ -578,7 +618,7 @@ public final class SimMember {
         public void stored(long index) {
             storedIndex = Math.min(index, appliedIndex); // an adopted snapshot is stored before it is served
             world.tally().count("store writes");
-            if (!isOfOtherFounding()) {
+            if (isObserved()) {
                 world.consensus().stored(id, index);
             }
         }

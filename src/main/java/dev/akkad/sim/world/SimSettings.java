@@ -30,7 +30,7 @@ public final class SimSettings {
                 : new MemberSettings.Reconfiguration(
                         isStrict,
                         LEARNERS_MAX + options.count(Setting.REPLICAS),
-                        isForcedAlone,
+                        isForcedAlone || member.isForced(),
                         !founder && options.of(Setting.REPLICAS) > 0,
                         autopilot);
         return of(world, new Identity(SimMember.CLUSTER_ID, member.id(), member.name()), founding, reconfiguration);

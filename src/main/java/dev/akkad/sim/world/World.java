@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -67,6 +68,8 @@ public final class World implements AutoCloseable {
     /** The time of each moment of the history. Moments count from 1, because several may share a nanosecond. */
     private final List<Long> moments = new ArrayList<>();
 
+    private BiConsumer<SimMember, SimMember.Process> whenBooting = (member, process) -> {};
+    private boolean observesDisks = true;
     private int clientIds;
     private boolean working = true;
     private long calmSinceNanos = Long.MAX_VALUE;
@@ -422,6 +425,24 @@ public final class World implements AutoCloseable {
 
     void whenStarted(Consumer<SimMember> listener) {
         whenStarted.add(listener);
+    }
+
+    /** @param listener called for each process, before its actors start */
+    public void whenBooting(BiConsumer<SimMember, SimMember.Process> listener) {
+        whenBooting = listener;
+    }
+
+    void booting(SimMember member, SimMember.Process process) {
+        whenBooting.accept(member, process);
+    }
+
+    /** Ends the checks of journals and stores, which assume one history. The script judges from here on. */
+    public void stopObservingDisks() {
+        observesDisks = false;
+    }
+
+    boolean observesDisks() {
+        return observesDisks;
     }
 
     void started(SimMember member) {

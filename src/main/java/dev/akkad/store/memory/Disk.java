@@ -68,6 +68,14 @@ public final class Disk {
         wiped = true;
     }
 
+    /** Makes this empty disk a copy of another, which nobody may write meanwhile. */
+    public synchronized void fillFrom(Disk original) {
+        records.addAll(original.records);
+        original.received.forEach((index, contents) -> received.put(index, contents.copy()));
+        store = original.store.copy();
+        first = original.first;
+    }
+
     /** Silently removes all records of one bucket from the store. */
     public synchronized void lose(MachineStore.Bucket bucket) {
         List.copyOf(store.bucket(bucket).keySet()).forEach(key -> store.remove(bucket, key));

@@ -1,0 +1,177 @@
+package dev.akkad.sim.pair;
+
+import dev.akkad.member.codec.PeerMessage;
+import dev.akkad.member.verdict.PairStatus;
+import dev.akkad.sim.world.SimMember;
+import dev.akkad.store.memory.Disk;
+import java.util.Set;
+
+/** A disk or the witness loses data, or an operator forces a member. No more may be lost than the manual says. */
+final class DisasterScripts {
+    private DisasterScripts() {}
+
+    /** A member returns on disks from before and during its time alone, after its peer has taken over in turn. */
+    static void returnAfterLaterTakeover(SimPair pair) {
+        SimMember member = pair.recover();
+        SimMember survivor = pair.peerOf(member);
+        Disk paired = member.copyDisk();
+        pair.leaveAlone(member);
+        Disk alone = member.copyDisk();
+        pair.recover();
+        pair.leaveAlone(survivor);
+        pair.judgeByClients();
+
+        pair.split();
+        member.restartFrom(paired);
+        pair.ledger.expectOneHistoryAfter(SimPair.LONE_START);
+        pair.cutFromWitness(member);
+        member.restartFrom(alone);
+        pair.ledger.expectOneHistoryAfter(SimPair.FAILOVER);
+        pair.reconnectWitness(member);
+        pair.await("the witness stops the old disk", SimPair.NEXT_LONE_CHECK, () -> !member.isUp());
+
+        pair.cutFromWitness(member);
+        pair.world.network().mend();
+        member.restartFrom(alone);
+        pair.await("the peer stops the old disk", SimPair.FAILOVER, () -> !member.isUp());
+        pair.ledger.expectService(survivor, 1);
+        member.restartFrom(paired);
+        ClaimScripts.reunite(pair);
+    }
+
+    /** The witness cannot tell an old disk of the current pairing. Only a report of the peer does. */
+    static void returnWithinPairing(SimPair pair) {
+        SimMember leader = pair.recover();
+        SimMember member = pair.peerOf(leader);
+        pair.judgeByClients();
+        pair.ledger.write(leader, 1);
+        Disk old = member.copyDisk();
+        Set<String> onOldDisk = pair.ledger.acknowledged();
+        pair.ledger.write(leader, 1);
+        pair.cutFromWitness(leader);
+        pair.world.network().lose(PeerMessage.RaftBatch.class::isInstance);
+        member.restartFrom(old);
+        pair.pass(3);
+        leader.crash();
+        pair.ledger.expectOneHistoryAfter(SimPair.LONE_START);
+
+        member.restartFrom(old);
+        expectLoss(pair, member, onOldDisk);
+    }
+
+    /** The member must serve with these writes, and without some later one. */
+    private static void expectLoss(SimPair pair, SimMember member, Set<String> kept) {
+        pair.ledger.write(member, SimPair.LONE_START);
+        pair.stage.expect(
+                "writes are lost, as the manual warns",
+                !pair.ledger.missingAt(member).orElse(Set.of()).isEmpty());
+        pair.ledger.keepOnly(kept);
+        pair.ledger.expectService(member, 1);
+    }
+
+    /** The absent member waits until it is forced. The survivor has lost its disk, or is only out of sight. */
+    static void forceTheAbsent(SimPair pair) {
+        SimMember survivor = pair.recover();
+        SimMember absent = pair.peerOf(survivor);
+        pair.ledger.write(survivor, 1);
+        Set<String> onBoth = pair.ledger.acknowledged();
+        pair.leaveAlone(survivor);
+        pair.judgeByClients();
+        pair.split();
+        if (pair.variant(2) == 1) {
+            survivor.crash();
+        }
+        absent.start();
+        pair.ledger.expectOneHistoryAfter(SimPair.LONE_START);
+        pair.stage.expect("the absent member says that it waits", SimPair.says(absent, PairStatus.Waiting.class));
+        absent.force();
+        expectLoss(pair, absent, onBoth);
+        pair.ledger.expectOneHistoryAfter(SimPair.NEXT_LONE_CHECK);
+    }
+
+    static void forceWhileWitnessIsDown(SimPair pair) {
+        forceWhileWitnessIsDown(pair, pair.recover());
+    }
+
+    /** The forcing is refused until the operator insists. The fence follows when the witness is back. */
+    static void forceWhileWitnessIsDown(SimPair pair, SimMember forced) {
+        SimMember other = pair.peerOf(forced);
+        pair.world.tally().count("forcings without the witness");
+        pair.judgeByClients();
+        pair.running().forEach(SimMember::crash);
+        pair.cutFromWitness(forced);
+        forced.force();
+        boolean isRefused = pair.within(SimPair.FAILOVER, () -> !forced.isUp());
+        if (isRefused) {
+            pair.forceWithoutFence(forced);
+            pair.ledger.expectService(forced, SimPair.FAILOVER);
+            pair.reconnectWitness(forced);
+            pair.pass(SimPair.NEXT_LONE_CHECK);
+        }
+        pair.split();
+        other.start();
+        pair.ledger.expectOneHistoryAfter(SimPair.LONE_START);
+        pair.stage.expect("a forcing that cannot fence is refused", isRefused);
+    }
+
+    /** The member that was declared stopped returns before the fence. That makes two histories until they meet. */
+    static void returnBeforeTheFence(SimPair pair) {
+        SimMember forced = pair.recover();
+        SimMember other = pair.peerOf(forced);
+        pair.judgeByClients();
+        other.crash();
+        pair.cutFromWitness(forced);
+        pair.forceWithoutFence(forced);
+        pair.ledger.write(forced, SimPair.FAILOVER);
+        Set<String> ofForced = pair.ledger.acknowledged();
+        pair.split();
+        other.start();
+        pair.ledger.write(other, SimPair.LONE_START);
+        pair.ledger.keepOnly(ofForced);
+
+        pair.world.network().mend();
+        pair.ledger.expectOneHistoryAfter(SimPair.FAILOVER);
+        other.start();
+        pair.ledger.expectOneHistoryAfter(SimPair.FAILOVER);
+        pair.ledger.expectService(forced, 1);
+    }
+
+    /**
+     * The witness loses a claim but not its marker. The survivor repairs that once. The second time the absent member is
+     * faster, so there are two histories. Both members stop when they meet, and keep their writes.
+     */
+    static void loseTheClaim(SimPair pair) {
+        SimMember survivor = pair.recover();
+        SimMember rival = pair.peerOf(survivor);
+        pair.leaveAlone(survivor);
+        pair.judgeByClients();
+        pair.split();
+        pair.pass(2);
+        pair.witness.objects.loseClaims();
+        rival.start();
+        pair.ledger.expectOneHistoryAfter(SimPair.LONE_START);
+
+        Set<String> ofSurvivor = pair.ledger.acknowledged();
+        pair.cutFromWitness(survivor);
+        pair.pass(1);
+        pair.witness.objects.loseClaims();
+        for (int start = 0; start < 2; start++) { // the second gives it the higher term
+            rival.crash();
+            rival.start();
+            pair.ledger.write(rival, SimPair.LONE_START);
+        }
+        pair.ledger.outrunLog(rival);
+        pair.ledger.keepOnly(ofSurvivor);
+
+        pair.world.network().mend();
+        pair.world.network().lose(PeerMessage.OfPair.class::isInstance); // so that Raft meets its rival first
+        pair.pass(SimPair.FAILOVER);
+        pair.world.network().mend();
+        boolean haveStopped = pair.within(1, () -> pair.running().isEmpty());
+        rival.crash();
+        pair.reconnectWitness(survivor);
+        survivor.force();
+        pair.ledger.expectService(survivor, SimPair.FAILOVER);
+        pair.stage.expect("both members stop when they meet", haveStopped);
+    }
+}
