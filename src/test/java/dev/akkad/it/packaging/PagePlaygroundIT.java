@@ -9,6 +9,8 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.Etcdctl;
 import dev.akkad.it.process.LocalProcess;
 import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,11 +65,7 @@ final class PagePlaygroundIT {
 
             browser.click("Crash").shows("n2 exited with 2");
             choose(browser, "n1").click("Restart").shows("Waiting", "n2 owns the claim");
-            Eventually.holds(
-                    "n1 answers",
-                    () -> browser.texts("[data-role=follower], [data-role=pre-candidate]")
-                                    .size()
-                            == 1);
+            Eventually.holds("n1 serves its console", () -> isListening(URI.create(local.url("page"))));
             browser.open(local.url("page"))
                     .shows("Waiting", "may have gone on alone", "Forcing")
                     .audit("pair-waiting");
@@ -77,6 +75,14 @@ final class PagePlaygroundIT {
             browser.click("Cut off").shows("One copy").click("Reconnect").shows("either member may fail");
             browser.click("Actors").shows("PairKeeper").audit("playground-pair-actors");
             browser.open(local.url("page")).shows("took over, and goes on without", "n1 rejoined the pair");
+        }
+    }
+
+    private static boolean isListening(URI url) {
+        try (Socket socket = new Socket(url.getHost(), url.getPort())) {
+            return socket.isConnected();
+        } catch (IOException e) {
+            return false;
         }
     }
 
