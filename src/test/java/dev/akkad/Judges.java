@@ -123,6 +123,10 @@ public final class Judges {
         return find("minio", "AKKAD_MINIO", "minio/bin", FROM_CONDA);
     }
 
+    public static Path promtool() {
+        return findAnywhere("promtool", "AKKAD_PROMTOOL");
+    }
+
     /** The reference implementation of the encryption of backups. */
     public static Path age() {
         return findAnywhere("age", "AKKAD_AGE");

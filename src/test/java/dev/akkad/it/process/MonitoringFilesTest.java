@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.akkad.Group;
+import dev.akkad.Judges;
 import dev.akkad.backup.run.RunningBackup;
 import dev.akkad.follow.RoundTrip;
 import dev.akkad.it.cluster.MetricsPage;
+import dev.akkad.it.cluster.Program;
+import dev.akkad.it.cluster.Shell;
+import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -83,6 +89,18 @@ class MonitoringFilesTest {
     void rulesHaveTheFormOfPrometheus() {
         Stream.of(MonitoringFiles.rules(), MonitoringFiles.backupRules(), MonitoringFiles.followRules())
                 .forEach(MonitoringFilesTest::assertForm);
+    }
+
+    @Test
+    @Group.Monitoring
+    void prometheusFiresTheAlertsOfAPair() {
+        List<String> command = List.of(
+                Judges.promtool().toString(),
+                "test",
+                "rules",
+                Program.CHECKOUT + "/src/test/resources/prometheus/akkad-rules-test.yml");
+
+        assertThat(Shell.run(Duration.ofMinutes(2), Map.of(), command).ok()).contains("SUCCESS");
     }
 
     @Test
