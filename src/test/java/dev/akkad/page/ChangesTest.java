@@ -49,7 +49,7 @@ final class ChangesTest {
     }
 
     private static MemberView member(long id) {
-        return new MemberView(id, "m" + id, "", true, true, 0, false, 0, null, 0, false, 0, false);
+        return new MemberView(id, "m" + id, "", true, true, 0, false, false, 0, null, 0, false, 0, false);
     }
 
     private static List<String> events(Finding.Kind before, Finding.Kind after) {

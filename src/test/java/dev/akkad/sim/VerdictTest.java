@@ -164,6 +164,24 @@ final class VerdictTest {
     }
 
     @Test
+    void aLearnerThatWasJustAddedIsGoneOnlyIfItNeverAnswers() {
+        play(CALM, stage -> {
+            stage.pass(LASTING);
+            stage.world.recruiter().add(MemberChange.Kind.ADD_LEARNER);
+            stage.await("a learner is added", () -> stage.world.members().size() == 4);
+            stage.isolate(stage.world.members().get(3)); // the recruiter starts it
+            assertThat(verdict(stage.world, stage.leader()))
+                    .extracting(Finding::kind)
+                    .containsExactly(Kind.NOT_SERVING);
+
+            stage.pass(LASTING);
+            assertThat(verdict(stage.world, stage.leader()))
+                    .extracting(Finding::kind)
+                    .containsExactly(Kind.LEARNER_GONE);
+        });
+    }
+
+    @Test
     void aFollowerThatAppliesNothingIsNamedEverywhere() {
         play(CALM, stage -> {
             SimMember stuck = stage.followers().get(0);

@@ -95,6 +95,7 @@ final class Observer {
                 !info.learner(),
                 isHeard,
                 heard.isPresent() ? toWall(heard.getAsLong()) : 0,
+                heard.isEmpty() && member.peerState().connections.isAwaited(info.id(), monotonic),
                 roundTrip != null && !node.exchange.canReport(info.id()),
                 roundTrip == null ? 0 : TimeUnit.NANOSECONDS.toMicros(roundTrip),
                 received == null ? null : received.report(),

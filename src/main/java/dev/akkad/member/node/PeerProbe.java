@@ -150,6 +150,7 @@ final class PeerProbe {
         }
         long now = env.clock().monotonicNanos();
         link.sent(now);
+        peerState.connections.probed(peer, env.clock().monotonicMillis());
         ping(peer, now);
     }
 

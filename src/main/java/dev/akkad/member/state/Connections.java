@@ -20,6 +20,9 @@ public final class Connections {
     /** For this long after its start a member greets its peers, and hastens the first election once they answer. */
     public static final long MEETING_MILLIS = 5_000;
 
+    /** For a new member to start and to answer. */
+    private static final long ARRIVAL_MILLIS = 10_000;
+
     private record Heard(long sinceMillis, long lastMillis, boolean isBroken) {
         boolean isConnected(long nowMillis) {
             return !isBroken && nowMillis - lastMillis <= GAP_MILLIS_MAX;
@@ -27,6 +30,7 @@ public final class Connections {
     }
 
     private final Map<Long, Heard> heard = new ConcurrentHashMap<>();
+    private final Map<Long, Long> firstProbeMillis = new ConcurrentHashMap<>();
 
     public void heard(long peer, long nowMillis) {
         heard.compute(peer, (id, before) -> {
@@ -47,9 +51,19 @@ public final class Connections {
         heard.computeIfPresent(peer, (id, before) -> new Heard(before.sinceMillis(), before.lastMillis(), true));
     }
 
+    public void probed(long peer, long nowMillis) {
+        firstProbeMillis.putIfAbsent(peer, nowMillis);
+    }
+
+    /** Whether {@code peer} has never answered, and has not had the time to. */
+    public boolean isAwaited(long peer, long nowMillis) {
+        return !heard.containsKey(peer) && nowMillis - firstProbeMillis.getOrDefault(peer, nowMillis) < ARRIVAL_MILLIS;
+    }
+
     /** Forgets removed members. */
     public void keepOnly(Collection<Long> peers) {
         heard.keySet().retainAll(peers);
+        firstProbeMillis.keySet().retainAll(peers);
     }
 
     /** When {@code peer} last answered; empty if it never has. */

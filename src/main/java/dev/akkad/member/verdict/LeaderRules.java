@@ -62,8 +62,9 @@ final class LeaderRules {
     }
 
     private Optional<Finding> notServing() {
-        List<MemberView> members = seen.reporting(
-                report -> report.starting() || isJoining(report) || isLeaderless(report) && !isLeaderless(seen.own()));
+        List<MemberView> members = seen.members(member -> member.isAwaited() && !member.isVoter()
+                || member.reports(report ->
+                        report.starting() || isJoining(report) || isLeaderless(report) && !isLeaderless(seen.own())));
         if (members.isEmpty()) {
             return Optional.empty();
         }
@@ -71,7 +72,10 @@ final class LeaderRules {
                 members,
                 Kind.NOT_SERVING,
                 Words.subject(members, "takes", "take") + " no writes.",
-                member -> member.name() + whyNotServing(member.reported()),
+                member -> member.name()
+                        + (member.isAwaited()
+                                ? " is a learner that has not answered yet."
+                                : whyNotServing(member.reported())),
                 Advice.of("If this lasts, read the log there, and look at the network to the leader.")));
     }
 

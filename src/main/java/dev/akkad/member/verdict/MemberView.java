@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param endpoint its first client URL; empty = it has never started
  * @param heardAt its last answer to a ping; 0 = never
+ * @param isAwaited whether it has never answered, but has been pinged only for a few seconds
  * @param isOlder whether it answers pings but its release sends no report
  * @param report the last that it sent, however old; null = none
  * @param isCurrent whether it is heard, and that report is recent enough to be judged
@@ -23,6 +24,7 @@ public record MemberView(
         boolean isVoter,
         boolean isHeard,
         long heardAt,
+        boolean isAwaited,
         boolean isOlder,
         long roundTripMicros,
         @Nullable MemberReport report,

@@ -80,7 +80,7 @@ final class ReachRules {
     }
 
     private Optional<Finding> learnerGone() {
-        List<MemberView> silent = seen.members(member -> !member.isVoter() && !member.isHeard());
+        List<MemberView> silent = seen.members(member -> !member.isVoter() && !member.isHeard() && !member.isAwaited());
         return gone(
                 silent,
                 Kind.LEARNER_GONE,

@@ -180,7 +180,7 @@ final class PageNowIT {
                                     .exit()
                             != 0);
 
-            browser.shows("NOSPACE alarm raised for m1", "and 1 more finding", "alarm disarm")
+            browser.shows("NOSPACE alarm raised for m1", "and 1 more finding", "alarm disarm", "Learner gone")
                     .audit("now-findings");
             assertThat(browser.texts(".verdict h2")).containsExactly("Cannot write", "Learner gone");
             assertThat(browser.texts(".members [data-severity=warning] .badge")).containsExactly("unreachable");

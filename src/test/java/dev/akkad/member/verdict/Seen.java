@@ -37,6 +37,7 @@ final class Seen extends SampleReport {
                 isHeard,
                 heardAt,
                 false,
+                false,
                 1,
                 toReport(),
                 reportAge,
