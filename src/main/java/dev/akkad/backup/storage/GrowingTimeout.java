@@ -4,11 +4,16 @@ import java.time.Duration;
 
 /** Is short while the storage is fast, so that a lost packet hardly delays a failover, and grows while it is slow. */
 final class GrowingTimeout {
-    private static final int MILLIS_MIN = 1_000;
     private static final int MILLIS_MAX = 9_000;
     private static final int MARGIN = 3;
 
-    private volatile int millis = MILLIS_MIN;
+    private final int millisMin;
+    private volatile int millis;
+
+    GrowingTimeout(Duration first) {
+        this.millisMin = (int) first.toMillis();
+        this.millis = millisMin;
+    }
 
     int millis() {
         return millis;
@@ -16,6 +21,6 @@ final class GrowingTimeout {
 
     /** @param elapsed until the last request was answered, failed or timed out */
     void observe(Duration elapsed) {
-        millis = (int) Math.max(MILLIS_MIN, Math.min(MILLIS_MAX, MARGIN * elapsed.toMillis()));
+        millis = (int) Math.max(millisMin, Math.min(MILLIS_MAX, MARGIN * elapsed.toMillis()));
     }
 }

@@ -9,6 +9,7 @@ import java.net.HttpURLConnection;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -21,11 +22,10 @@ import software.amazon.awssdk.utils.Md5Utils;
 /** A witness under a prefix of a bucket. A write is sent once, and never without its condition. */
 final class S3Witness implements WitnessObjects {
     /** The SDK opens its sockets on the caller's thread, but does not say for which request. */
-    private static final ThreadLocal<GrowingTimeout> TIMEOUT = ThreadLocal.withInitial(GrowingTimeout::new);
+    private static final ThreadLocal<GrowingTimeout> TIMEOUT = new ThreadLocal<>();
 
     private enum Answer {
         CREATED,
-        EXISTS,
         CONFLICT,
         CONDITION_REFUSED
     }
@@ -33,14 +33,16 @@ final class S3Witness implements WitnessObjects {
     private final S3Settings settings;
     private final String bucket;
     private final String prefix;
-    private final GrowingTimeout reads = new GrowingTimeout();
-    private final GrowingTimeout writes = new GrowingTimeout();
+    private final GrowingTimeout reads;
+    private final GrowingTimeout writes;
     private @Nullable S3Connection connection;
 
-    S3Witness(S3Settings settings, Targets.Bucket target) {
+    S3Witness(S3Settings settings, Targets.Bucket target, Duration firstTimeout) {
         this.settings = settings;
         this.bucket = target.name();
         this.prefix = target.prefix();
+        this.reads = new GrowingTimeout(firstTimeout);
+        this.writes = new GrowingTimeout(firstTimeout);
     }
 
     @Override
@@ -52,7 +54,10 @@ final class S3Witness implements WitnessObjects {
         Answer answer = call(writes, name, s3 -> put(s3, open, name, content.getBytes(UTF_8)));
         if (answer == Answer.CONDITION_REFUSED) {
             throw new IOException(this + " cannot be a witness: the storage refuses writes with If-None-Match");
-        } else if (answer == Answer.CONFLICT && read(name).isEmpty()) { // the other write may yet fail
+        }
+        // The other write may yet fail. Also, MinIO drops the connection after a 412 without saying so, and only a read
+        // may be repeated when it finds that out.
+        if (answer == Answer.CONFLICT && read(name).isEmpty()) {
             throw new IOException(this + name + ": another write is under way");
         }
         return answer == Answer.CREATED;
@@ -74,8 +79,9 @@ final class S3Witness implements WitnessObjects {
                 return Answer.CONDITION_REFUSED;
             }
             return switch (e.statusCode()) {
-                case HttpURLConnection.HTTP_PRECON_FAILED, HttpURLConnection.HTTP_NOT_MODIFIED -> Answer.EXISTS;
-                case HttpURLConnection.HTTP_CONFLICT -> Answer.CONFLICT;
+                case HttpURLConnection.HTTP_PRECON_FAILED,
+                        HttpURLConnection.HTTP_NOT_MODIFIED,
+                        HttpURLConnection.HTTP_CONFLICT -> Answer.CONFLICT;
                 default -> throw e;
             };
         }
@@ -132,7 +138,8 @@ final class S3Witness implements WitnessObjects {
     /** Not before the first request, because the search for credentials may need the network, and may fail. */
     private synchronized S3Connection connection() throws IOException {
         if (connection == null) {
-            connection = new S3Connection(settings, () -> TIMEOUT.get().millis());
+            connection = new S3Connection(
+                    settings, () -> Objects.requireNonNull(TIMEOUT.get()).millis());
         }
         return connection;
     }

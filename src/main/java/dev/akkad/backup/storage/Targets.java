@@ -62,7 +62,7 @@ public final class Targets {
         return TypedPaths.of(target);
     }
 
-    /** Whether one is or contains the other, by their names. Endpoints do not count, because a server may have several. */
+    /** Whether one is or contains the other, by their names. Endpoints do not count: a server may have several. */
     public static boolean overlap(String one, String other) {
         return asPrefix(one).startsWith(asPrefix(other)) || asPrefix(other).startsWith(asPrefix(one));
     }

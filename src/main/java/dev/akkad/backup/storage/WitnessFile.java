@@ -24,6 +24,7 @@ public final class WitnessFile {
     /** It includes the time to load the SDK and to find credentials. */
     private static final Duration DEADLINE = Duration.ofSeconds(20);
 
+    private static final Duration S3_FIRST_TIMEOUT = Duration.ofSeconds(1);
     private static final int S3_THREADS_MAX = 8;
 
     private WitnessFile() {}
@@ -32,7 +33,7 @@ public final class WitnessFile {
         return open(file, null, List.of());
     }
 
-    /** Refuses a witness that overlaps the backup's target or the member's data. {@code WitnessHook} calls it by name. */
+    /** Refuses a witness that overlaps the backup or the member's data. {@code WitnessHook} calls it by name. */
     public static WitnessStore open(Path file, @Nullable Path backupFile, List<Path> dataDirectories)
             throws Failure, IOException {
         BackupFile witness = BackupFile.read(file);
@@ -55,7 +56,8 @@ public final class WitnessFile {
         Optional<Targets.Bucket> bucket = Targets.bucket(target);
         if (bucket.isPresent()) {
             S3Settings settings = S3Settings.of(flags, Typed.environment());
-            return new ThreadedWitness(new S3Witness(settings, bucket.get()), S3_THREADS_MAX, DEADLINE);
+            return new ThreadedWitness(
+                    new S3Witness(settings, bucket.get(), S3_FIRST_TIMEOUT), S3_THREADS_MAX, DEADLINE);
         }
         List<Path> directories = others.stream()
                 .filter(other -> Targets.bucket(other).isEmpty())

@@ -23,8 +23,8 @@ public record WitnessFlags(@Nullable Path file, boolean forcesWithoutFence) {
                     "--witness-file excludes --unsafe-no-fsync, because a takeover relies on what one disk has kept");
         }
         if (flags.forcesWithoutFence()) {
-            warnings.add(
-                    "--force-without-fence declares the witness's former members stopped for good; remove it once the witness is fenced");
+            warnings.add("--force-without-fence declares the witness's former members stopped for good;"
+                    + " remove it once the witness is fenced");
         }
         return flags;
     }

@@ -409,7 +409,8 @@ public final class Flags {
                         "witness-file",
                         TEXT,
                         "",
-                        "File that names a bucket or shared directory, by which two members survive the loss of either."),
+                        "File that names a bucket or shared directory,"
+                                + " by which two members survive the loss of either."),
                 honoured(
                         "force-without-fence",
                         BOOL,

@@ -129,6 +129,25 @@ public final class MinIo implements AutoCloseable {
         return line;
     }
 
+    /** For a user who has only the rights that the manual gives a witness. */
+    public Path witnessFile() throws IOException {
+        String section = Files.readString(Path.of("docs/reference/s3.md")).split("## A witness", -1)[1];
+        addUser("witness", section.split("```json", -1)[1].split("```", -1)[0].replace("BUCKET", BUCKET));
+        Files.writeString(
+                directory.resolve("keys"), "[default]\naws_access_key_id=witness\naws_secret_access_key=" + SECRET);
+        return Files.writeString(directory.resolve("witness.yml"), """
+        target: s3://%s/PREFIX
+        s3-endpoint: https://127.0.0.1:%d
+        s3-region: us-east-1
+        s3-credentials: keys
+        s3-cacert: %s
+        """.formatted(BUCKET, port, authority()));
+    }
+
+    public long pid() {
+        return process.pid();
+    }
+
     Path authority() {
         return pki.certificate();
     }
