@@ -51,6 +51,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Autopilot {}
 
+    @Tag("pair")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Pair {}
+
     @Tag("network")
     @Tag("faults")
     @Target({ElementType.TYPE, ElementType.METHOD})
