@@ -1,20 +1,21 @@
 package dev.akkad.member.pair;
 
+import static dev.akkad.member.pair.Setting.PAIRED;
+import static dev.akkad.member.pair.Setting.TAKEOVER;
+import static dev.akkad.member.pair.Setting.TWO;
+import static dev.akkad.member.pair.Setting.after;
+import static dev.akkad.member.pair.Setting.without;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.base.Bytes;
 import dev.akkad.member.pair.PairReport.Claim;
 import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.member.verdict.PairStatus.Healthy;
 import dev.akkad.member.verdict.PairStatus.Obstacle;
 import dev.akkad.member.verdict.PairStatus.OneCopy;
 import dev.akkad.member.verdict.PairStatus.Suspended;
-import dev.akkad.member.verdict.PairStatus.Takeover;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Membership;
-import dev.akkad.raft.PairView;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -25,83 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Member 1 follows member 2 in a healthy pair. Each row changes some of that. */
+/** Each row changes some of the {@link Setting}. */
 final class StatusRulesTest {
     private static final long REVISION = 42;
-    private static final double NOW = 100;
-    private static final Takeover TAKEOVER = new Takeover(1000, 40);
-    private static final Membership TWO = Membership.ofVoters(List.of(1L, 2L));
-    private static final Membership PAIRED = after(TWO, ConfigChange.Type.WITNESS, 7);
-
-    static final class Setting {
-        long self = 1;
-        long leader = 2;
-        Membership membership = PAIRED;
-        boolean mayClaim = true;
-        boolean isConfirmed = true;
-        boolean awaitsStartCheck;
-        boolean hearsPeer = true;
-        boolean isPeerLeaving;
-        double outage;
-        Fitness fitness = Fitness.FIT;
-        Claim claim = Claim.NONE;
-        Facts.Belonging belonging = Facts.Belonging.MEMBER;
-        OptionalLong older = OptionalLong.empty();
-
-        @Nullable
-        Obstacle access;
-
-        @Nullable
-        Obstacle peerAccess;
-
-        Setting losePeer() {
-            hearsPeer = false;
-            leader = 0;
-            outage = 2;
-            return this;
-        }
-
-        Facts facts() {
-            OptionalLong none = OptionalLong.empty();
-            PairReport own = report(false, fitness, claim, access);
-            PairReport peer = report(isPeerLeaving, Fitness.FIT, Claim.NONE, peerAccess);
-            return new Facts(
-                    NOW,
-                    new PairView(
-                            self,
-                            membership,
-                            mayClaim,
-                            isConfirmed,
-                            awaitsStartCheck,
-                            false,
-                            leader,
-                            none,
-                            9,
-                            9,
-                            9,
-                            0,
-                            none),
-                    own,
-                    hearsPeer ? Map.of(2L, new Facts.Heard(peer, NOW)) : Map.of(),
-                    belonging,
-                    new Check(own.access(), none, ""),
-                    new Outage(Outage.LastRole.FOLLOWER, NOW - outage, 9, NOW));
-        }
-
-        private PairReport report(boolean isLeaving, Fitness fit, Claim claimed, @Nullable Obstacle obstacle) {
-            return new PairReport(
-                    1,
-                    membership.witness().changeIndex(),
-                    9,
-                    false,
-                    isLeaving,
-                    fit,
-                    claimed,
-                    Optional.ofNullable(obstacle),
-                    PairReport.Race.NONE,
-                    "");
-        }
-    }
 
     static Stream<Arguments> setUps() {
         return Stream.of(
@@ -200,14 +127,5 @@ final class StatusRulesTest {
 
     private static PairStatus waiting(Obstacle obstacle) {
         return new PairStatus.Waiting(obstacle, 2, REVISION, "");
-    }
-
-    private static Membership without(long absent) {
-        return PAIRED.after(new ConfigChange(ConfigChange.Type.ALONE, absent, TAKEOVER.encode()), 9);
-    }
-
-    private static Membership after(Membership before, ConfigChange.Type type, long id) {
-        return before.after(
-                new ConfigChange(type, id, Bytes.EMPTY), before.witness().changeIndex() + 1);
     }
 }

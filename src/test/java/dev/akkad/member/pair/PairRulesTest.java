@@ -1,0 +1,157 @@
+package dev.akkad.member.pair;
+
+import static dev.akkad.member.pair.Setting.without;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.base.Bytes;
+import dev.akkad.lineage.Lineage;
+import dev.akkad.member.pair.PairReport.Claim;
+import dev.akkad.member.pair.PairRules.ClaimReason;
+import dev.akkad.member.verdict.PairStatus.Obstacle;
+import dev.akkad.member.witness.Marker;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The decisions, as changes to a healthy {@link Setting}. */
+final class PairRulesTest {
+    private final Setting pair = new Setting();
+
+    @ParameterizedTest
+    @CsvSource({"LEADER, FIT, 2", "FOLLOWER, FIT, 3", "NONE, FIT, 10", "LEADER, STRAINED, 12"})
+    void theWaitBeforeAClaim(Outage.LastRole role, Fitness fitness, int elections) {
+        pair.losePeer().lastRole = role;
+        pair.fitness = fitness;
+
+        pair.outage = elections - 0.1;
+        assertThat(PairRules.claimReason(pair.facts())).isEmpty();
+        pair.outage = elections;
+        assertThat(PairRules.claimReason(pair.facts())).contains(ClaimReason.PEER_FAILED);
+    }
+
+    static Stream<Named<Consumer<Setting>>> obstacles() {
+        return Stream.of(
+                Named.of("no committed pairing", s -> s.mayClaim = false),
+                Named.of("unfit", s -> s.fitness = Fitness.UNFIT),
+                Named.of("stopping", s -> s.isLeaving = true),
+                Named.of("beaten", s -> s.claim = Claim.LOST),
+                Named.of("a later change", s -> s.peerChangeLead = 1),
+                Named.of("a commit beyond the log", s -> s.peerCommitted++),
+                Named.of("removed", s -> s.belonging = Facts.Belonging.REMOVED),
+                Named.of("another history", s -> s.belonging = Facts.Belonging.CONTESTED));
+    }
+
+    @ParameterizedTest
+    @MethodSource("obstacles")
+    void noOutageIsLongEnough(Consumer<Setting> obstacle) {
+        pair.outage = 99;
+        obstacle.accept(pair);
+
+        assertThat(PairRules.claimReason(pair.facts())).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NONE, NONE, false, 0,",
+        "OPEN, NONE, false, 0, OPEN_CLAIM",
+        "NONE, LOST, false, 0, OPEN_CLAIM",
+        "NONE, NONE, true, 0, PEER_STOPS",
+        "NONE, LOST, true, -1,"
+    })
+    void aClaimBesideAWorkingPeer(Claim own, Claim peers, boolean peerStops, int lead, ClaimReason reason) {
+        pair.claim = own;
+        pair.peerClaim = peers;
+        pair.isPeerLeaving = peerStops;
+        pair.peerChangeLead = lead;
+
+        assertThat(PairRules.claimReason(pair.facts())).isEqualTo(Optional.ofNullable(reason));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        ", true, 0, true",
+        ", false, 0, false",
+        ", false, 99, true",
+        "UNCHECKED, true, 0, false",
+        "UNREACHABLE, true, 99, true",
+        "UNREACHABLE, false, 99, false",
+        "NOT_SET_UP, false, 99, false"
+    })
+    void theStartCheck(Obstacle witness, boolean hearsPeer, int now, boolean passes) {
+        pair.membership = without(2);
+        pair.access = witness;
+        pair.hearsPeer = hearsPeer;
+        pair.now = now;
+
+        assertThat(PairRules.passesStartCheck(pair.facts())).isEqualTo(passes);
+        assertThat(PairRules.exitReason(pair.facts())).isEmpty();
+    }
+
+    static Stream<Named<Consumer<Setting>>> rivals() {
+        return Stream.of(
+                Named.of("a fence", s -> s.access = Obstacle.FENCED),
+                Named.of("a later claim", s -> s.access = Obstacle.OUTDATED),
+                Named.of("another name in its claim", s -> s.owner = OptionalLong.of(2)),
+                Named.of("another sole voter", s -> s.isPeerAlone = true),
+                Named.of("a commit beyond the log", s -> s.peerCommitted++),
+                Named.of("a forcing", s -> s.belonging = Facts.Belonging.FORCED_OUT));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rivals")
+    void onlyASoleVoterExits(Consumer<Setting> rival) {
+        rival.accept(pair);
+        assertThat(PairRules.exitReason(pair.facts())).isEmpty();
+
+        pair.membership = without(2);
+        assertThat(PairRules.exitReason(pair.facts())).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "9, 0, false, false, false",
+        "10, 0, false, false, true",
+        "19, 1, false, false, false",
+        "60, 99, false, false, true",
+        "60, 0, false, true, false",
+        "0, 3, true, false, true"
+    })
+    void thePromotion(int inSync, int relapses, boolean stops, boolean peerStops, boolean promotes) {
+        pair.membership = without(2);
+        pair.isLeaving = stops;
+        pair.isPeerLeaving = peerStops;
+
+        assertThat(PairRules.promotes(pair.facts(), inSync, relapses)).isEqualTo(promotes);
+    }
+
+    /** This history is 6, was forced from 5, and was paired at the index 1. */
+    @ParameterizedTest
+    @CsvSource({"6, 0, true, FENCE", "6, 0, false, KEEP", "6, 1, true, KEEP", "5, 9, true, FENCE", "4, 0, true, FOREIGN"
+    })
+    void otherIdsInTheWitness(long history, long index, boolean isConfirmed, PairRules.OtherId fate) {
+        pair.isConfirmed = isConfirmed;
+        Lineage lineage = Lineage.ofId(5).forced(6, 1, 1, 1);
+
+        assertThat(PairRules.judge(new Marker(history, index), pair.facts().view(), lineage, false))
+                .isEqualTo(fate);
+    }
+
+    @Test
+    void aReportIsReadWithLaterFieldsButNotInPart() {
+        pair.access = Obstacle.FENCED;
+        PairReport report = pair.facts().own();
+        byte[] bytes = report.encode().toByteArray();
+
+        for (int length = 0; length < bytes.length + 3; length++) {
+            assertThat(PairReport.decode(Bytes.wrap(Arrays.copyOf(bytes, length))))
+                    .isEqualTo(length < bytes.length ? Optional.empty() : Optional.of(report));
+        }
+    }
+}
