@@ -80,8 +80,8 @@ final class OversightHook implements AutoCloseable {
         member = node;
         guards.forEach(node.meters().ports()::bindGuard);
         if (oversight.audit() != null) {
-            node.onClusterChange(oversight.audit()::clusterChange);
-            node.onOwnMemberChange(oversight.audit()::memberChange);
+            node.ownChanges().onClusterChange(oversight.audit()::clusterChange);
+            node.ownChanges().onOwnMemberChange(oversight.audit()::memberChange);
         }
     }
 

@@ -102,16 +102,11 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private static final DispatcherSelector BLOCKING = DispatcherSelector.fromConfig("akkad.blocking-dispatcher");
     private static final DispatcherSelector UPKEEP = DispatcherSelector.fromConfig("akkad.upkeep-dispatcher");
     private static final Props DEFAULT = Props.empty();
-    private static final int EXIT_DELAYS_MAX = 9;
-    private static final Duration EXIT_DELAY_MIN = Duration.ofSeconds(1);
     private static final Duration SPACE_RETRY = Duration.ofSeconds(1);
 
     /** The first message; carries what the guardian is built from. */
     record Start(MemberContext member, MemberPorts ports, MemberNode node, Supervision supervision)
             implements GuardianCommand.Internal {}
-
-    /** Timer of a removed member: exit now, or wait up to {@code left} more times. */
-    private record Leave(int left) implements GuardianCommand.Internal {}
 
     private record RetryAdoption(long index) implements GuardianCommand.Internal {}
 
@@ -128,7 +123,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                     .on(
                             PeerMessage.YouAreKnown.class,
                             (g, m) -> from -> g.raft.tell(new RaftCommand.PeerKnows(from, m.started())))
-                    .on(PeerMessage.YouAreRemoved.class, (g, m) -> from -> g.leave(true))
+                    .on(PeerMessage.YouAreRemoved.class, (g, m) -> from -> g.departure.leave(true))
                     .on(PeerMessage.RemovedByForce.class, (g, m) -> from -> g.onForcedRemoval(from, m))
                     .on(
                             PeerMessage.ChangeAsked.class,
@@ -173,6 +168,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private final ActorRef<ForwarderCommand> forwarder;
     private final ReportExchange reports;
     private final ForcedRemoval forcedRemoval;
+    private final Departure departure;
     private final Runnable noSpace;
     private final Runnable lowSpace;
     private final SnapshotStreams snapshotStreams;
@@ -180,8 +176,6 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private @Nullable ActorRef<PairKeeper.Command> pair;
     private Optional<Long> adopting = Optional.empty();
     private boolean isEstablished;
-    private boolean isLeaving;
-    private boolean othersKnow;
 
     static Behavior<GuardianCommand> create(
             MemberContext member, MemberPorts ports, MemberNode node, Supervision supervision) {
@@ -205,6 +199,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         this.ports = ports;
         this.reports = node.exchange;
         this.forcedRemoval = new ForcedRemoval(member);
+        this.departure = new Departure(member, context);
         this.noSpace = node.admission.alarms::raiseNoSpace;
         this.lowSpace = node.admission::onLowSpace;
         this.supervision = supervision;
@@ -384,7 +379,9 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                 })
                 .onMessage(Fatal.class, this::onFatal)
                 .onMessage(FromPeer.class, this::onFromPeer)
-                .onMessage(Leave.class, this::onLeave)
+                .onMessage(
+                        Departure.Leave.class,
+                        leave -> departure.onLeave(leave).map(this::onFatal).orElse(this))
                 .onMessage(Defragment.class, this::onDefragment)
                 .onMessage(OpenSnapshotStream.class, this::onOpenSnapshotStream)
                 .onMessageEquals(GuardianCommand.Campaign.INSTANCE, () -> {
@@ -433,55 +430,10 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                         .forEach(removed -> peerState.transport().resolve(removed, List.of()));
             }
             if (machine.removedMembers().contains(env.settings().memberId())) {
-                leave(raftState.isChangeConfirmed());
+                departure.leave(raftState.isChangeConfirmed());
             }
         }
         return this;
-    }
-
-    /**
-     * Schedules the exit of a removed member. As in etcd it is delayed: the others may need this member to learn that
-     * the removal is committed, and a client that requested the removal here is answered only when the entry is
-     * applied, which may be after a peer has reported it.
-     */
-    private void leave(boolean isKnownToOthers) {
-        othersKnow = othersKnow || isKnownToOthers;
-        if (!isLeaving) {
-            isLeaving = true;
-            raftState.markRemoved();
-            leaveLater(EXIT_DELAYS_MAX);
-        }
-    }
-
-    /**
-     * A removed member may be the only one that knows its removal is committed. It keeps running until a majority of
-     * the others knows too, and for one more interval.
-     */
-    private Behavior<GuardianCommand> onLeave(Leave leave) {
-        boolean isNeeded = raftState.leads() || !othersKnow;
-        othersKnow = othersKnow || raftState.isChangeConfirmed();
-        if (isNeeded && leave.left() > 0) {
-            leaveLater(leave.left() - 1);
-            return this;
-        }
-        ExitReason why = mayBeReplaced() ? ExitReason.REPLACED : ExitReason.REMOVED;
-        return onFatal(new Fatal(why, ExitReason.REMOVAL, null));
-    }
-
-    /** A member that has only been told of its removal does not know who asked for it. */
-    private boolean mayBeReplaced() {
-        var machine = machineState.opened();
-        long self = env.settings().memberId();
-        boolean isByOperator = machine != null
-                && machine.removedMembers().contains(self)
-                && !machine.meta().replaced().containsKey(self);
-        return env.settings().autopilot().enabled() && !isByOperator;
-    }
-
-    private void leaveLater(int left) {
-        Duration election = env.settings().timing().electionTimeout();
-        Duration delay = election.compareTo(EXIT_DELAY_MIN) > 0 ? election : EXIT_DELAY_MIN;
-        getContext().scheduleOnce(delay, getContext().getSelf(), new Leave(left));
     }
 
     private void resolvePeers(List<MemberInfo> members) {
@@ -574,7 +526,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
             forcedRemoval.onNotice(
                     from,
                     Lineage.decode(notice.lineage()),
-                    () -> leave(true),
+                    () -> departure.leave(true),
                     reason -> supervision.end(ExitReason.REFUSED, reason, null));
         } catch (IllegalArgumentException e) {
             env.dropped(Drops.Reason.MALFORMED, from);

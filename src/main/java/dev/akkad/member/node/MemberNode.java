@@ -6,7 +6,6 @@ import akka.actor.typed.DispatcherSelector;
 import dev.akkad.base.Bytes;
 import dev.akkad.heap.HeapPool;
 import dev.akkad.heap.ReadPins;
-import dev.akkad.machine.Applied;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
@@ -31,7 +30,6 @@ import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.autopilot.Admissions;
-import dev.akkad.member.autopilot.Autopilot;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.LeaseCommand;
@@ -46,7 +44,6 @@ import dev.akkad.member.state.MemberRecords;
 import dev.akkad.member.state.PendingRead;
 import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.RaftState;
-import dev.akkad.member.system.RequestIds;
 import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.member.watch.WatchStreamHandle;
 import java.util.List;
@@ -236,26 +233,8 @@ public final class MemberNode implements Member {
         return machine != null && machine.accounts().user(name) != null;
     }
 
-    /** Sets the one listener for the cluster's own entries that this member proposed or applies as the leader. */
-    public void onClusterChange(BiConsumer<Request, Applied> listener) {
-        machineState.onClusterEntry((command, applied) -> {
-            if (raftState.leads() || RequestIds.isOf(env.settings().memberId(), command.requestId())) {
-                listener.accept(command.request(), applied);
-            }
-        });
-    }
-
-    /** The same for the changes of membership that no client has asked for. */
-    public void onOwnMemberChange(Consumer<MemberChange> listener) {
-        machineState.onMemberChange((change, requestId) -> {
-            boolean isProposer =
-                    requestId == 0 || RequestIds.isOf(env.settings().memberId(), requestId);
-            if ((isProposer || raftState.leads())
-                    && (requestId == 0
-                            || Autopilot.hasAskedFor(change, RequestIds.isOf(change.memberId(), requestId)))) {
-                listener.accept(change);
-            }
-        });
+    public OwnChanges ownChanges() {
+        return new OwnChanges(env, raftState, machineState);
     }
 
     @Override
