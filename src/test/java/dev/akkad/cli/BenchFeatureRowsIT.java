@@ -132,6 +132,13 @@ final class BenchFeatureRowsIT {
     }
 
     @Test
+    void aPairIsMeasuredBesidePlainMembers() {
+        assertThat(succeeds("--rows=pair-puts --rounds=1 --seconds=0.5 --warmup-seconds=0"))
+                .containsPattern("puts a second \\| " + POSITIVE)
+                .containsPattern("puts a second with a witness \\| " + POSITIVE);
+    }
+
+    @Test
     void slowDisksDelayBothServers() {
         String out = succeeds("--rows=slow-disks --rounds=1 --seconds=0.5 --warmup-seconds=1");
 

@@ -19,6 +19,7 @@ import dev.akkad.bench.compare.rows.KubernetesRows;
 import dev.akkad.bench.compare.rows.LargeRows;
 import dev.akkad.bench.compare.rows.NumberedRows;
 import dev.akkad.bench.compare.rows.Overview;
+import dev.akkad.bench.compare.rows.PairRows;
 import dev.akkad.bench.compare.rows.RestoreRow;
 import dev.akkad.bench.compare.rows.ScaleRows;
 import dev.akkad.bench.compare.rows.SlowDiskRow;
@@ -59,6 +60,9 @@ record Rows(List<Row> list) {
                     feature("sessions", CrowdRows::sessions, "servers rounds"),
                     feature("killed-leader", IncidentRows::killedLeader, "servers rounds warmup-seconds"),
                     feature("incidents", IncidentRows::others, "servers rounds warmup-seconds"),
+                    feature("pair-puts", PairRows::puts, "rounds seconds warmup-seconds compact-seconds keys"),
+                    feature("pair-incidents", PairRows::incidents, "rounds warmup-seconds"),
+                    feature("pair-slow-witness", PairRows::slowWitness, "rounds warmup-seconds"),
                     feature("slow-disks", SlowDiskRow::run, "servers rounds seconds warmup-seconds rate keys"))
             .flatMap(List::stream)
             .toList());

@@ -66,7 +66,7 @@ public final class AuditRow {
         }
     }
 
-    private static Report puts(Trial trial, Cluster cluster, double seconds) throws IOException, InterruptedException {
+    static Report puts(Trial trial, Cluster cluster, double seconds) throws IOException, InterruptedException {
         Options options = trial.options();
         // Rounds may be shorter than the time between two compactions, and then none would ever come.
         return trial.load(cluster, options.count("value-size"))
