@@ -184,6 +184,7 @@ public enum Defect {
     STOP_PROMOTES_NOBODY(LIVENESS),
     TRIM_DROPS_WITNESS(LIVENESS),
     WITNESS_IS_NO_CHANGE(LIVENESS),
+    REPORT_IGNORES_STORE(LIVENESS),
     CLAIMS_WITHOUT_SYNC(LIVENESS),
     STRAINED_CLAIMS_FIRST(LIVENESS),
     UNFIT_CLAIMS(LIVENESS),
@@ -212,7 +213,10 @@ public enum Defect {
     FENCE_NOT_REPEATED(SAFETY),
     FORCED_OUT_GOES_ON(SAFETY),
     CLAIM_NOT_RESTORED(SAFETY),
-    RIVAL_OBEYED(SAFETY);
+    RIVAL_OBEYED(SAFETY),
+    RIVALS_GO_ON(SAFETY),
+    LOST_CLAIM_IGNORED(SAFETY),
+    READS_BEFORE_START_CHECK(SAFETY);
 
     /** Per thread, because each thread of a sweep runs a simulation of its own. */
     private static final ThreadLocal<@Nullable Defect> ON = new ThreadLocal<>();

@@ -489,12 +489,12 @@ public enum Scenario {
             PairScript.POWER_CUT.settings() + " snapshot-entries=10 catch-up-entries=2",
             EnumSet.of(Defect.TRIM_DROPS_WITNESS, Defect.WITNESS_IS_NO_CHANGE)),
     /** The survivor of a pair and its absent peer restart while the witness is down. */
-    PAIR_DEAD_WITNESS(PairScript.DEAD_WITNESS.settings(), EnumSet.noneOf(Defect.class)),
+    PAIR_DEAD_WITNESS(PairScript.DEAD_WITNESS.settings(), EnumSet.of(Defect.REPORT_IGNORES_STORE)),
     /** The link of a pair fails while one member could not serve alone. */
     PAIR_SICK_MEMBER(
             PairScript.SICK_MEMBER.settings(),
             EnumSet.of(Defect.CLAIMS_WITHOUT_SYNC, Defect.STRAINED_CLAIMS_FIRST, Defect.UNFIT_CLAIMS)),
-    /** A member of a pair crashes at one journal write between claim and promotion; 640 seeds try them all. */
+    /** A member of a pair crashes at one journal write between claim and promotion; 384 seeds try them all. */
     PAIR_CRASH_POINTS(
             PairScript.CRASH_POINTS.settings() + " snapshot-entries=10 catch-up-entries=2 election-ticks=10",
             EnumSet.noneOf(Defect.class)),
@@ -532,7 +532,9 @@ public enum Scenario {
     /** Rolling restarts take the witness from a pair, and bring it back. */
     PAIR_DROPPED_FLAG(PairScript.DROPPED_FLAG.settings(), EnumSet.noneOf(Defect.class)),
     /** A member of a pair returns on a disk from before its peer took over. */
-    PAIR_OLD_DISK(PairScript.OLD_DISK.settings(), EnumSet.of(Defect.LATER_CLAIM_IGNORED, Defect.START_UNCHECKED)),
+    PAIR_OLD_DISK(
+            PairScript.OLD_DISK.settings(),
+            EnumSet.of(Defect.LATER_CLAIM_IGNORED, Defect.START_UNCHECKED, Defect.READS_BEFORE_START_CHECK)),
     /** A member of a pair returns on an old disk, and nobody has taken over since. */
     PAIR_SHORT_LOG(PairScript.SHORT_LOG.settings(), EnumSet.of(Defect.VETO_IGNORED)),
     /** The survivor of a pair is lost or out of sight, and the absent member is forced. */
@@ -544,7 +546,7 @@ public enum Scenario {
     /** The witness loses a claim but keeps its marker. */
     PAIR_LOST_CLAIM(
             PairScript.LOST_CLAIM.settings() + " snapshot-entries=10 catch-up-entries=2",
-            EnumSet.of(Defect.CLAIM_NOT_RESTORED, Defect.RIVAL_OBEYED)),
+            EnumSet.of(Defect.CLAIM_NOT_RESTORED, Defect.RIVAL_OBEYED, Defect.RIVALS_GO_ON, Defect.LOST_CLAIM_IGNORED)),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
 

@@ -77,7 +77,7 @@ final class SetUp {
         long id = context.env().newHistoryId();
         Marker marker = new Marker(
                 facts.own().history(),
-                Math.max(facts.view().committed(), facts.own().changeIndex()));
+                Math.max(facts.own().committed(), facts.own().changeIndex()));
         markers.backOff();
         markers.send(
                 facts.now(),

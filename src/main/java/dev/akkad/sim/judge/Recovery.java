@@ -188,7 +188,7 @@ public final class Recovery {
     }
 
     /** Repeats, because an alarm may still be in flight when the first ones are cleared. */
-    private void clearAlarms() {
+    public void clearAlarms() {
         world.operator().clearAlarms();
         world.laterMillis(ATTEMPT_MILLIS, this::clearAlarms);
     }

@@ -23,7 +23,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -156,7 +155,7 @@ public final class Network {
     private final Set<Link> rejecting = new HashSet<>();
     private Consumer<Link> whenReplayed = link -> {};
     private Observer observer = new Observer() {};
-    private BiPredicate<Link, Bytes> isLost = (link, payload) -> false;
+    private Predicate<Bytes> isLost = payload -> false;
     private long packets;
     private boolean isCalm;
 
@@ -284,7 +283,7 @@ public final class Network {
         tally.count("packets");
         observer.sent(++packets, link, payload);
         Endpoint target = listening(link.to());
-        if (happens(Setting.LOSS_PERMILLE) || isLost.test(link, payload)) {
+        if (happens(Setting.LOSS_PERMILLE) || isLost.test(payload)) {
             tally.count("packets lost");
             return;
         }
@@ -445,7 +444,7 @@ public final class Network {
 
     /** Loses the chosen messages until {@link #mend()}. */
     public void lose(Predicate<PeerMessage> isChosen) {
-        isLost = (link, payload) -> isChosen.test(decode(payload));
+        isLost = payload -> isChosen.test(decode(payload));
     }
 
     /** Cuts all links to a member. */
@@ -481,7 +480,7 @@ public final class Network {
 
     /** Restores cut and clogged links. Random loss and delay continue. */
     public void mend() {
-        isLost = (link, payload) -> false;
+        isLost = payload -> false;
         rejecting.clear();
         inOrder(cut.keySet()).forEach(link -> mend(link.from(), link.to()));
         inOrder(clogged.keySet()).forEach(link -> unclog(link.from(), link.to()));

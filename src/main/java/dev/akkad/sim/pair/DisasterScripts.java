@@ -1,9 +1,12 @@
 package dev.akkad.sim.pair;
 
+import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.verdict.PairStatus;
+import dev.akkad.sim.world.LocalReader;
 import dev.akkad.sim.world.SimMember;
 import dev.akkad.store.memory.Disk;
+import java.util.List;
 import java.util.Set;
 
 /** A disk or the witness loses data, or an operator forces a member. No more may be lost than the manual says. */
@@ -26,7 +29,11 @@ final class DisasterScripts {
         pair.ledger.expectOneHistoryAfter(SimPair.LONE_START);
         pair.cutFromWitness(member);
         member.restartFrom(alone);
+        List<Outcome> read = pair.stage.send(member, LocalReader.READ);
         pair.ledger.expectOneHistoryAfter(SimPair.FAILOVER);
+        pair.stage.expect(
+                "no serializable read shows the old disk of a sole voter",
+                read.stream().noneMatch(Outcome.Done.class::isInstance));
         pair.reconnectWitness(member);
         pair.await("the witness stops the old disk", SimPair.NEXT_LONE_CHECK, () -> !member.isUp());
 
@@ -104,13 +111,13 @@ final class DisasterScripts {
         boolean isRefused = pair.within(SimPair.FAILOVER, () -> !forced.isUp());
         if (isRefused) {
             pair.forceWithoutFence(forced);
-            pair.ledger.expectService(forced, SimPair.FAILOVER);
+            pair.ledger.expectService(forced, SimPair.FAILOVER + pair.initialCheck());
             pair.reconnectWitness(forced);
             pair.pass(SimPair.NEXT_LONE_CHECK);
         }
         pair.split();
         other.start();
-        pair.ledger.expectOneHistoryAfter(SimPair.LONE_START);
+        pair.ledger.expectOneHistoryAfter(SimPair.LONE_START + pair.initialCheck());
         pair.stage.expect("a forcing that cannot fence is refused", isRefused);
     }
 
@@ -143,7 +150,9 @@ final class DisasterScripts {
     static void loseTheClaim(SimPair pair) {
         SimMember survivor = pair.recover();
         SimMember rival = pair.peerOf(survivor);
-        pair.leaveAlone(survivor);
+        rival.crash();
+        pair.pass(SimPair.FAILOVER); // without writes, so that neither takeover is later in the log than the other
+        pair.ledger.write(survivor, 1);
         pair.judgeByClients();
         pair.split();
         pair.pass(2);
@@ -161,13 +170,23 @@ final class DisasterScripts {
             pair.ledger.write(rival, SimPair.LONE_START);
         }
         pair.ledger.outrunLog(rival);
-        pair.ledger.keepOnly(ofSurvivor);
+        if (pair.variant(2) == 0) {
+            meet(pair, survivor, rival, ofSurvivor);
+        } else {
+            pair.reconnectWitness(survivor);
+            rival.crash();
+            pair.ledger.expectOneHistoryAfter(SimPair.NEXT_LONE_CHECK); // it has found the rival's id in its claim
+        }
+    }
 
+    private static void meet(SimPair pair, SimMember survivor, SimMember rival, Set<String> ofSurvivor) {
         pair.world.network().mend();
         pair.world.network().lose(PeerMessage.OfPair.class::isInstance); // so that Raft meets its rival first
         pair.pass(SimPair.FAILOVER);
         pair.world.network().mend();
         boolean haveStopped = pair.within(1, () -> pair.running().isEmpty());
+        pair.ledger.expectOneHistoryAfter(0);
+        pair.ledger.keepOnly(ofSurvivor);
         rival.crash();
         pair.reconnectWitness(survivor);
         survivor.force();

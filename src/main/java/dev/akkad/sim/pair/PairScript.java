@@ -44,7 +44,9 @@ public enum PairScript {
                     + " opening-millis=0|300 drift-permille=0|50 loss-permille=0|0|30 reorder-permille=0|100"
                     + " duplicate-permille=0|30 replay-permille=0|0|10 crash=0|3 crash-all=0|0|2 pause=0|6 partition=0|8"
                     + " one-way=0|0|6 clog=0|0|12 disk-stall=0|6 busy=0|0|4 hand-over=0|6 crash-before-journal=0|0|3"
-                    + " crash-after-journal=0|0|3 crash-at-snapshot=0|0|6 kill-raft-member=0|6 kill-keyspace=0|0|4 strike=0|12";
+                    + " crash-after-journal=0|0|3 crash-at-snapshot=0|0|6 kill-raft-member=0|6 kill-keyspace=0|0|4 strike=0|12"
+                    + " disk-full=0|0|0|4 store-stuck=0|0|0|4 journal-fails=0|0|0|2 false-alarm=0|0|6 compare-millis=0|0|3000"
+                    + " freeze-percent=0|0|50 link-mean-micros=1000|10000 throughput=1|5";
 
     private final Consumer<SimPair> steps;
 

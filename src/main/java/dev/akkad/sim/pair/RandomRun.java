@@ -57,7 +57,9 @@ final class RandomRun {
         if (pair.voters().size() > 1) {
             pair.witness.setAll(SimWitness.Access.UNREACHABLE);
         }
-        new Recovery(world).converge();
+        Recovery recovery = new Recovery(world);
+        recovery.clearAlarms();
+        recovery.converge();
     }
 
     private static void strikeLast(SimPair pair, SimMember member, SplittableRandom random) {

@@ -10,7 +10,9 @@ import dev.akkad.store.memory.DiskFaults;
 /** Failures after which a pair must go on by itself. */
 final class ServiceScripts {
     /** More journal writes than one member makes between a claim and the confirmed promotion. */
-    private static final int WRITES_MAX = 40;
+    private static final int WRITES_MAX = 24;
+    /** The cases of {@link #crashAtAWrite}. */
+    static final int CRASH_POINTS = 16 * WRITES_MAX;
 
     private ServiceScripts() {}
 
@@ -63,7 +65,7 @@ final class ServiceScripts {
         pair.witness.setAll(SimWitness.Access.WORKING);
         pair.running().forEach(member -> member.trouble().stickStore(!trims));
         SimMember member = pair.running().get(0);
-        pair.await("the pair is healthy", () -> SimPair.says(member, PairStatus.Healthy.class));
+        pair.awaitHealthy();
         if (trims) {
             pair.ledger.outrunLog(member);
         }
@@ -78,6 +80,7 @@ final class ServiceScripts {
         pair.pass(3);
         pair.running().forEach(SimMember::crash);
         pair.witness.setAll(SimWitness.Access.UNREACHABLE);
+        pair.peerOf(survivor).nextOpeningTakes(pair.time(1)); // so that its Raft starts without the store's index
         pair.voters().forEach(SimMember::start);
         pair.voters().forEach(member -> pair.ledger.expectService(member, SimPair.FAILOVER));
     }
@@ -87,7 +90,7 @@ final class ServiceScripts {
         pair.running().forEach(SimMember::crash);
         member.heal();
         member.start();
-        pair.ledger.expectService(member, SimPair.LONE_START);
+        pair.ledger.expectService(member, SimPair.LONE_START + pair.initialCheck());
     }
 
     /** The link fails while the member that would claim first could not serve. */
@@ -115,10 +118,10 @@ final class ServiceScripts {
 
     /**
      * One member crashes at one journal write between the claim and the confirmed promotion. Consecutive seeds take the
-     * member, the side of the write, a snapshot or none, and the write in turn.
+     * winner, the victim, the side of the write, a snapshot or none, and the write in turn.
      */
     static void crashAtAWrite(SimPair pair) {
-        int variant = pair.variant(16 * WRITES_MAX);
+        int variant = pair.variant(CRASH_POINTS);
         SimMember leader = pair.recover();
         SimMember winner = (variant & 1) == 0 ? leader : pair.peerOf(leader);
         SimMember loser = pair.peerOf(winner);
@@ -140,9 +143,7 @@ final class ServiceScripts {
             pair.pass(2);
         }
         loser.start();
-        pair.await(
-                "the pair is healthy",
-                () -> SimPair.says(loser, PairStatus.Healthy.class) && SimPair.says(winner, PairStatus.Healthy.class));
+        pair.awaitHealthy();
         if (variant / 16 == WRITES_MAX - 1 && pair.world.tally().of("crashes") > 1) {
             pair.stage.fail(Findings.Kind.NOT_COVERED, "a failover has more journal writes than the seeds try");
         }

@@ -4,6 +4,7 @@ import dev.akkad.member.ExitReason;
 import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.raft.Membership;
 import dev.akkad.sim.loop.Host;
+import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.world.SimMember;
@@ -31,11 +32,13 @@ final class SimPair {
     static final int STOP_MAX = 5;
     /** How long it then waits for the hand-over and for its disk. */
     private static final double LAST_STEPS_MAX = 0.5;
+    /** With two election time-outs, this is the request time-out. */
+    private static final Duration INITIAL_CHECK = Duration.ofSeconds(5);
 
     final Stage stage;
     final World world;
     final SimWitness witness;
-    final Ledger ledger = new Ledger(this);
+    final Ledger ledger;
     /** {@code --witness-file}, for the next starts. */
     boolean hasWitnessFile = true;
 
@@ -45,6 +48,7 @@ final class SimPair {
         this.stage = stage;
         this.world = stage.world;
         this.witness = new SimWitness(world);
+        this.ledger = new Ledger(this);
         world.consensus().acceptTakeovers(witness.objects::hasWon);
         world.whenBooting((member, process) -> process.hosted()
                 .witness(
@@ -59,6 +63,13 @@ final class SimPair {
 
     Duration time(double timeouts) {
         return Duration.ofNanos((long) (timeouts * world.electionTimeout().toNanos()));
+    }
+
+    /** For how long the initial corruption check of a member that starts alone waits for its peer. */
+    double initialCheck() {
+        return world.options().of(Setting.COMPARE_MILLIS) == 0
+                ? 0
+                : 2 + (double) INITIAL_CHECK.toNanos() / time(1).toNanos();
     }
 
     void pass(double timeouts) {
@@ -124,15 +135,19 @@ final class SimPair {
     SimMember recover() {
         heal();
         pass(1); // a status may date from before a pause
-        List<SimMember> members = world.members();
-        await("the pair is healthy", () -> {
-            int healthy = 0;
-            for (SimMember member : members) {
-                healthy += says(member, PairStatus.Healthy.class) ? 1 : 0;
-            }
-            return healthy == 2 && members.stream().anyMatch(SimMember::leads);
-        });
+        awaitHealthy();
         return stage.leader();
+    }
+
+    void awaitHealthy() {
+        List<SimMember> members = world.members();
+        await(
+                "the pair is healthy",
+                () -> members.stream()
+                                        .filter(member -> says(member, PairStatus.Healthy.class))
+                                        .count()
+                                == 2
+                        && members.stream().anyMatch(SimMember::leads));
     }
 
     /** Cuts all links between members. */
