@@ -4,8 +4,8 @@ import dev.akkad.base.Bytes;
 import java.util.List;
 
 /**
- * Makes this member the sole voter of a {@link Pair}, by one journal record. The new term exceeds any in which the other
- * member has led. The whole log is committed, because the other member may have acknowledged any of it to a client.
+ * Makes this member the sole voter of a {@link Pair}, by one journal record. The new term exceeds any in which the
+ * other member has led. The whole log is committed, because that member may have acknowledged any of it to a client.
  */
 final class TakingOver extends Role {
     private final ConfigChange demotion;

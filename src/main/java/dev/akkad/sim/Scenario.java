@@ -8,7 +8,6 @@ import dev.akkad.sim.options.Fault;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.pair.PairScript;
 import dev.akkad.sim.script.CatchUps;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -24,84 +23,76 @@ public enum Scenario {
     FIGURE_8(
             "members=5 isolate-leader=40 crash-all=20 crash=100 crash-after-journal=80 hand-over=20"
                     + " link-mean-micros=8000",
-            EnumSet.of(Defect.VOTE_FOR_SHORTER_LOG)),
+            Defect.VOTE_FOR_SHORTER_LOG),
     /** Isolated leaders keep appending, and return with entries that no other member has. */
-    DIVERGED_LOGS(
-            "members=3 isolate-leader=60 hand-over=240 clients=24 think-millis=2 read-percent=0",
-            EnumSet.noneOf(Defect.class)),
+    DIVERGED_LOGS("members=3 isolate-leader=60 hand-over=240 clients=24 think-millis=2 read-percent=0"),
     /** An isolated leader returns with uncommitted entries after two further elections. */
-    STALE_TAIL(Script.STALE_TAIL.setting(), EnumSet.of(Defect.APPEND_UNCHECKED)),
+    STALE_TAIL(Script.STALE_TAIL.setting(), Defect.APPEND_UNCHECKED),
     /** All members campaign at once, repeatedly. */
-    SPLIT_VOTE("members=5 crash-all=20 crash=30 pause=20 link-mean-micros=10000", EnumSet.of(Defect.VOTE_TWICE)),
+    SPLIT_VOTE("members=5 crash-all=20 crash=30 pause=20 link-mean-micros=10000", Defect.VOTE_TWICE),
     /** An isolated leader is asked for keys that its successor has overwritten. */
     STALE_READ(
             "isolate-leader=40 one-way=20 pause=60 drift-permille=300 read-percent=60 client-timeout-millis=300 keys=2",
-            EnumSet.of(Defect.READ_UNCONFIRMED, Defect.READ_LOCAL)),
+            Defect.READ_UNCONFIRMED,
+            Defect.READ_LOCAL),
     /** Members crash with votes and acknowledgements in flight. */
     FORGETFUL_VOTER(
             "crash=60 crash-before-journal=40 crash-all=10 disk-micros=5000",
-            EnumSet.of(Defect.VOTE_NOT_DURABLE, Defect.ACK_BEFORE_FSYNC, Defect.APPLIES_UNWRITTEN)),
+            Defect.VOTE_NOT_DURABLE,
+            Defect.ACK_BEFORE_FSYNC,
+            Defect.APPLIES_UNWRITTEN),
     /** A majority is cut from the rest, and the rest is asked to write. */
-    MINORITY(
-            "members=5 partition=40 isolate-leader=20 client-timeout-millis=500",
-            EnumSet.of(Defect.COMMIT_BY_MINORITY)),
+    MINORITY("members=5 partition=40 isolate-leader=20 client-timeout-millis=500", Defect.COMMIT_BY_MINORITY),
     /** Messages arrive late, twice, and from previous incarnations. */
     GHOSTS(
             "replay-permille=100 duplicate-permille=100 reorder-permille=300 ghosts=1 hand-over=30 crash=20",
-            EnumSet.of(Defect.STALE_TERM_OBEYED, Defect.OLD_APPEND_CUTS, Defect.HEARTBEAT_COMMITS_TOO_FAR)),
+            Defect.STALE_TERM_OBEYED,
+            Defect.OLD_APPEND_CUTS,
+            Defect.HEARTBEAT_COMMITS_TOO_FAR),
     /** Leaders change while disks stall, and entries that are being written are replaced. */
-    SLOW_DISKS(
-            "members=3 disk-stall=60 isolate-leader=40 one-way=30 disk-micros=5000 client-timeout-millis=300",
-            EnumSet.noneOf(Defect.class)),
+    SLOW_DISKS("members=3 disk-stall=60 isolate-leader=40 one-way=30 disk-micros=5000 client-timeout-millis=300"),
     /** One disk stalls: briefly, for long, under large writes, and under a change of the membership. */
     BOUNDED_LEAD(
             Script.BOUNDED_LEAD.setting() + " tick-millis=200 election-ticks=20",
-            EnumSet.of(
-                    Defect.AHEAD_OF_EQUAL_DISK,
-                    Defect.LEAD_UNBOUNDED_IN_TIME,
-                    Defect.LEAD_UNBOUNDED_IN_BYTES,
-                    Defect.MEMBERSHIP_AHEAD)),
+            Defect.AHEAD_OF_EQUAL_DISK,
+            Defect.LEAD_UNBOUNDED_IN_TIME,
+            Defect.LEAD_UNBOUNDED_IN_BYTES,
+            Defect.MEMBERSHIP_AHEAD),
     /** A member crashes ahead of its disk, and starts twice without a leader. */
     CRASH_AHEAD(
             Script.CRASH_AHEAD.setting() + " tick-millis=200 election-ticks=20 snapshot-entries=10 catch-up-entries=5",
-            EnumSet.of(
-                    Defect.STORE_AHEAD_OF_JOURNAL,
-                    Defect.SERVES_AFTER_CRASH_AHEAD,
-                    Defect.AHEAD_RECORD_TRIMMED,
-                    Defect.AHEAD_RECORD_CLEARED_EARLY)),
+            Defect.STORE_AHEAD_OF_JOURNAL,
+            Defect.SERVES_AFTER_CRASH_AHEAD,
+            Defect.AHEAD_RECORD_TRIMMED,
+            Defect.AHEAD_RECORD_CLEARED_EARLY),
     /** Disks stall often, while members crash, lose their leader, need snapshots and restart their actors. */
     AHEAD_OF_DISK(
             "seconds=30 disk-stall=60 election-ticks=50 crash=6 crash-all=1 kill-raft-member=6 kill-keyspace=6"
                     + " isolate-leader=3 hand-over=6 users=0|1 leases=2 compact-millis=1000 disk-micros=3000"
                     + " snapshot-entries=50 catch-up-entries=5",
-            EnumSet.of(Defect.AHEAD_UNRECORDED)),
+            Defect.AHEAD_UNRECORDED),
     /** The entries that a deposed leader is still writing are replaced. */
-    REPLACED_WRITE(Script.REPLACED_WRITE.setting(), EnumSet.of(Defect.OLD_WRITE_COUNTS)),
+    REPLACED_WRITE(Script.REPLACED_WRITE.setting(), Defect.OLD_WRITE_COUNTS),
     /** A single member acknowledged writes that were not yet durable. */
-    ETCD_14370(
-            "members=1 crash-before-journal=60 crash=30 disk-micros=5000", EnumSet.of(Defect.LEADER_COUNTS_UNWRITTEN)),
+    ETCD_14370("members=1 crash-before-journal=60 crash=30 disk-micros=5000", Defect.LEADER_COUNTS_UNWRITTEN),
     /** The applied index was ahead of what had been applied, and the entry was left out after a crash. */
-    ETCD_13766("crash-after-store=60 crash=40 crash-before-store=30", EnumSet.of(Defect.ENTRY_FORGOTTEN)),
+    ETCD_13766("crash-after-store=60 crash=40 crash-before-store=30", Defect.ENTRY_FORGOTTEN),
     /** The applied index was behind what had been applied, and the entry was applied again after a crash. */
-    ETCD_14685("crash-after-store=60 crash=40 defragment=30 kill-keyspace=30", EnumSet.of(Defect.APPLIED_TWICE)),
+    ETCD_14685("crash-after-store=60 crash=40 defragment=30 kill-keyspace=30", Defect.APPLIED_TWICE),
     /** After a crash in a compaction the revision was computed from what was left, and fell. */
-    ETCD_17780(
-            "compact-millis=100 compaction-batch=1000 crash=60 kill-keyspace=40 keys=1 read-percent=30"
-                    + " snapshot-entries=50 think-millis=150 clients=2",
-            EnumSet.noneOf(Defect.class)),
+    ETCD_17780("compact-millis=100 compaction-batch=1000 crash=60 kill-keyspace=40 keys=1 read-percent=30"
+            + " snapshot-entries=50 think-millis=150 clients=2"),
     /** A compaction at the revision of a delete hid the delete from watches that started there. */
-    ETCD_18089(
-            "compact-millis=50 watchers=6 disconnect=200 keys=2 read-percent=10 kill-watch-sessions=60 crash=10",
-            EnumSet.noneOf(Defect.class)),
+    ETCD_18089("compact-millis=50 watchers=6 disconnect=200 keys=2 read-percent=10 kill-watch-sessions=60 crash=10"),
     /** A new leader answered reads before it knew what was committed. */
     ETCD_7331(
             "hand-over=60 isolate-leader=20 crash=20 read-percent=60 keys=2 clients=8 think-millis=5 disk-micros=5000",
-            EnumSet.of(Defect.READ_BEFORE_OWN_COMMIT)),
+            Defect.READ_BEFORE_OWN_COMMIT),
     /** Answers to an earlier round confirmed a later read. */
     ETCD_20418(
             "pause=60 isolate-leader=30 one-way=60 clog=120 drift-permille=400 reorder-permille=300 read-percent=70"
                     + " keys=2 clients=8 think-millis=5 client-timeout-millis=2000 link-mean-micros=10000",
-            EnumSet.of(Defect.READ_JOINS_ROUND)),
+            Defect.READ_JOINS_ROUND),
     /**
      * RaftMember restarts while ReadIndex responses for its previous incarnations are in flight. Heartbeats of former
      * leaders are replayed too and delay elections, so requests may time out.
@@ -109,297 +100,280 @@ public enum Scenario {
     ANSWERS_TO_THE_DEAD(
             "seconds=20 kill-raft-member=60 replay-permille=1000 loss-permille=100 link-mean-micros=10000"
                     + " election-ticks=30 clients=80 think-millis=5 keys=1 read-percent=70 answers=0",
-            EnumSet.of(Defect.READ_NUMBERS_REUSED)),
+            Defect.READ_NUMBERS_REUSED),
     /** Progress was announced that had not been made. */
     ETCD_15220(
-            "watchers=6 kill-keyspace=40 disconnect=60 progress-millis=100 read-percent=10",
-            EnumSet.of(Defect.PROGRESS_TOO_EARLY)),
+            "watchers=6 kill-keyspace=40 disconnect=60 progress-millis=100 read-percent=10", Defect.PROGRESS_TOO_EARLY),
     /** Watches resume on other members. */
     RESUMED_WATCH(
             "watchers=6 disconnect=120 crash=20 kill-keyspace=30 kill-watch-sessions=30 read-percent=10",
-            EnumSet.of(Defect.WATCH_RESUMES_LATE, Defect.WATCH_RESUMES_EARLY, Defect.WATCH_SKIPS_AT_RESTART)),
+            Defect.WATCH_RESUMES_LATE,
+            Defect.WATCH_RESUMES_EARLY,
+            Defect.WATCH_SKIPS_AT_RESTART),
     /** A leader that was deposed without noticing revoked leases that clients renewed elsewhere. */
-    ETCD_15247(
-            "leases=6 isolate-leader=20 one-way=20 hand-over=30 seconds=30", EnumSet.of(Defect.LEASE_ENDED_BY_DEPOSED)),
+    ETCD_15247("leases=6 isolate-leader=20 one-way=20 hand-over=30 seconds=30", Defect.LEASE_ENDED_BY_DEPOSED),
     /** Leaders change more often than leases end. */
     LOST_LEASE(
             "leases=6 hand-over=60 crash=10 seconds=30",
-            EnumSet.of(Defect.LEASE_NOT_REARMED, Defect.LEASE_RENEWED_BY_FOLLOWER, Defect.LEASE_LEAVES_KEY)),
+            Defect.LEASE_NOT_REARMED,
+            Defect.LEASE_RENEWED_BY_FOLLOWER,
+            Defect.LEASE_LEAVES_KEY),
     /** New leaders continue from each lease's checkpointed remaining TTL. */
     LEASE_CHECKPOINTS(
             "leases=12 checkpoint-millis=1000 hand-over=30 kill-lease-manager=10 clients=1 seconds=30",
-            EnumSet.of(Defect.CHECKPOINT_NOT_CLEARED)),
+            Defect.CHECKPOINT_NOT_CLEARED),
     /** LeaseManager restarts while revocations are on their way to a slow log. */
     REBORN_LESSOR(
             "leases=20 kill-lease-manager=100 hand-over=2 loss-permille=100 link-mean-micros=30000 disk-micros=20000"
                     + " client-loss-permille=100 seconds=30",
-            EnumSet.of(Defect.LEASE_REVIVED)),
+            Defect.LEASE_REVIVED),
     /** Members fall behind until they need a snapshot, and crash while they install it. */
     SNAPSHOT_RACE(
             "blackhole=30 crash-at-snapshot=30 snapshot-entries=50 catch-up-entries=5 leases=4 seconds=30",
-            EnumSet.of(Defect.SNAPSHOT_WITHOUT_LEASES)),
+            Defect.SNAPSHOT_WITHOUT_LEASES),
     /** The actor that requested a snapshot's adoption restarts meanwhile, and requests it again. */
-    ADOPTED_ONCE(
-            "blackhole=120 disk-stall=60 kill-raft-journal=300 snapshot-entries=20 catch-up-entries=5"
-                    + " clients=12 think-millis=5 read-percent=0 disk-micros=3000 seconds=30",
-            EnumSet.noneOf(Defect.class)),
+    ADOPTED_ONCE("blackhole=120 disk-stall=60 kill-raft-journal=300 snapshot-entries=20 catch-up-entries=5"
+            + " clients=12 think-millis=5 read-percent=0 disk-micros=3000 seconds=30"),
     /** A journal is corrupted on disk. */
-    BIT_ROT("members=5 bit-rot=20 crash=10", EnumSet.of(Defect.CHECKSUM_IGNORED)),
+    BIT_ROT("members=5 bit-rot=20 crash=10", Defect.CHECKSUM_IGNORED),
     /** Members are added, promoted and removed, the leader too, while others are cut off. */
     CHANGING_MEMBERS(
             "strict=0 add-voter=30 add-learner=60 promote=90 remove=60 isolate-leader=30 hand-over=20 crash=10"
                     + " snapshot-entries=50 catch-up-entries=5 seconds=30",
-            EnumSet.of(Defect.CHANGES_OVERLAP, Defect.LEARNER_COUNTS)),
+            Defect.CHANGES_OVERLAP,
+            Defect.LEARNER_COUNTS),
     /** A learner that is far behind is promoted at the worst moment. */
     LEARNER_CATCH_UP(
             "strict=0 add-learner=60 promote=120 remove=60 blackhole=20 crash-at-snapshot=20 snapshot-entries=50"
-                    + " catch-up-entries=5 seconds=30",
-            EnumSet.noneOf(Defect.class)),
+                    + " catch-up-entries=5 seconds=30"),
     /** A member crashes right after its first start, when others may already know it. */
-    FIRST_STEPS(
-            "members=5 seconds=6 disk-stall=900 crash=300 election-ticks=20", EnumSet.of(Defect.PUBLISHED_UNWRITTEN)),
+    FIRST_STEPS("members=5 seconds=6 disk-stall=900 crash=300 election-ticks=20", Defect.PUBLISHED_UNWRITTEN),
     /** Kubernetes API servers: guarded writes, lists, resumed watches, and compaction close behind them. */
-    KUBERNETES(
-            "kubernetes=1 clients=8 watchers=4 keys=8 compact-millis=300 disconnect=60 crash=10 hand-over=10"
-                    + " kill-keyspace=10 kill-watch-sessions=20 client-timeout-millis=500",
-            EnumSet.noneOf(Defect.class)),
+    KUBERNETES("kubernetes=1 clients=8 watchers=4 keys=8 compact-millis=300 disconnect=60 crash=10 hand-over=10"
+            + " kill-keyspace=10 kill-watch-sessions=20 client-timeout-millis=500"),
     /** Any actor, helpers included, throws at a random message. */
-    ANY_ACTOR(
-            "strike=200 watchers=4 leases=4 disconnect=20 compact-millis=300 snapshot-entries=100 catch-up-entries=10"
-                    + " blackhole=10 hand-over=10 read-percent=60",
-            EnumSet.noneOf(Defect.class)),
+    ANY_ACTOR("strike=200 watchers=4 leases=4 disconnect=20 compact-millis=300 snapshot-entries=100 catch-up-entries=10"
+            + " blackhole=10 hand-over=10 read-percent=60"),
     /** Members of two releases replace Artery's actor system while clients wait. */
-    REBUILT(
-            "rebuild=120 disk-stall=40 disk-full=40 watchers=4 leases=4 disconnect=60 kill-watch-sessions=20"
-                    + " compact-millis=300 hand-over=10 snapshot-entries=100 catch-up-entries=10 read-percent=60"
-                    + " former-percent=50",
-            EnumSet.noneOf(Defect.class)),
+    REBUILT("rebuild=120 disk-stall=40 disk-full=40 watchers=4 leases=4 disconnect=60 kill-watch-sessions=20"
+            + " compact-millis=300 hand-over=10 snapshot-entries=100 catch-up-entries=10 read-percent=60"
+            + " former-percent=50"),
     /** A firewall forgets the connections of a link that it had cut. */
-    FIREWALL("freeze-percent=100 isolate-leader=40", EnumSet.of(Defect.SILENT_CONNECTION_KEPT)),
+    FIREWALL("freeze-percent=100 isolate-leader=40", Defect.SILENT_CONNECTION_KEPT),
     /** Members of two releases, which change with every restart. */
-    ROLLING_UPGRADE("former-percent=50 crash=30", EnumSet.of(Defect.FORMER_RELEASE_NOT_SERVED)),
+    ROLLING_UPGRADE("former-percent=50 crash=30", Defect.FORMER_RELEASE_NOT_SERVED),
     /** Only the leader's disk is faulty: it hangs. */
-    HANGING_LEADER("minority=1 seconds=5", EnumSet.of(Defect.HANGING_DISK_LEADS)),
+    HANGING_LEADER("minority=1 seconds=5", Defect.HANGING_DISK_LEADS),
     /** The leader's store refuses writes, while its journal works and its log fills. */
     STUCK_STORE(
             "minority=5 queues=1 seconds=2 election-ticks=100 read-percent=0 clients=12 client-timeout-millis=100",
-            EnumSet.of(Defect.LOG_UNBOUNDED, Defect.STUCK_STORE_LEADS)),
+            Defect.LOG_UNBOUNDED,
+            Defect.STUCK_STORE_LEADS),
     /** Queues are tiny, disks slow, and members without a leader for longer than a request may wait. */
     FULL_QUEUES(
             "queues=1 clients=24 think-millis=50 read-percent=0 client-timeout-millis=200 election-ticks=100"
                     + " isolate-one=10 disk-stall=20 nested-permille=50 seconds=20",
-            EnumSet.of(Defect.EXPIRED_STAY_QUEUED, Defect.JOURNAL_WRITE_UNBOUNDED)),
+            Defect.EXPIRED_STAY_QUEUED,
+            Defect.JOURNAL_WRITE_UNBOUNDED),
     /** The leader has much to apply, while leases are kept alive. */
-    BUSY_LEADER("busy=40 leases=1 election-ticks=20", EnumSet.of(Defect.RENEWAL_AWAITS_APPLY)),
+    BUSY_LEADER("busy=40 leases=1 election-ticks=20", Defect.RENEWAL_AWAITS_APPLY),
     /** Leaders hand over under load, and no request times out. */
-    HAND_OVER("hand-over=60 answers=2 catch-up-entries=500", EnumSet.of(Defect.PROPOSALS_STAY_LOST)),
+    HAND_OVER("hand-over=60 answers=2 catch-up-entries=500", Defect.PROPOSALS_STAY_LOST),
     /** The keyspace dies under reads and compactions, and no request times out. */
     REBORN_KEYSPACE(
             "kill-keyspace=120 compact-millis=300 compaction-batch=10 answers=2 disk-micros=3000",
-            EnumSet.of(Defect.READS_DIE_WITH_KEYSPACE, Defect.COMPACTION_FORGOTTEN)),
+            Defect.READS_DIE_WITH_KEYSPACE,
+            Defect.COMPACTION_FORGOTTEN),
     /** Raft dies while reads wait for their index. */
     REBORN_RAFT(
             "kill-raft-member=60 read-percent=90 link-mean-micros=5000 seconds=5 minority=4",
-            EnumSet.of(Defect.READS_DIE_WITH_RAFT)),
+            Defect.READS_DIE_WITH_RAFT),
     /** The actors that write the store and send snapshots die, and limits are so low that it soon shows. */
     DEAD_HELPERS(
             "kill-store-writer=6 kill-snapshot-sender=20 queues=1 isolate-one=12 minority=4 read-percent=20",
-            EnumSet.of(Defect.WRITER_FORGETS, Defect.SENDER_UNWATCHED)),
+            Defect.WRITER_FORGETS,
+            Defect.SENDER_UNWATCHED),
     /** Two replicas serve clients while members crash, are cut off, run out of space and need snapshots. */
-    REPLICAS(
-            "replicas=2 strict=0 watchers=4 leases=2 crash=20 isolate-one=20 isolate-leader=10 disk-full=10"
-                    + " compare-millis=1000 compact-millis=1000 snapshot-entries=50 catch-up-entries=5",
-            EnumSet.noneOf(Defect.class)),
+    REPLICAS("replicas=2 strict=0 watchers=4 leases=2 crash=20 isolate-one=20 isolate-leader=10 disk-full=10"
+            + " compare-millis=1000 compact-millis=1000 snapshot-entries=50 catch-up-entries=5"),
     /** Writes fill small volumes while clients delete, leases expire and members crash. */
-    SMALL_VOLUMES(
-            "small-volume=40 leases=4 watchers=2 read-percent=20 crash=10 hand-over=10", EnumSet.noneOf(Defect.class)),
+    SMALL_VOLUMES("small-volume=40 leases=4 watchers=2 read-percent=20 crash=10 hand-over=10"),
     /** Unauthenticated clients call starting members while authentication is on. */
-    STRANGERS("users=1 crash=30 opening-millis=1000 disk-micros=3000", EnumSet.of(Defect.UNGUARDED_AT_START)),
+    STRANGERS("users=1 crash=30 opening-millis=1000 disk-micros=3000", Defect.UNGUARDED_AT_START),
     /** Members crash with writes and changes of users that their stores lack, and are called as they start. */
-    JOURNAL_TAIL("users=1 crash=60 crash-all=10 opening-millis=50", EnumSet.of(Defect.SERVES_BEFORE_RECOVERY)),
+    JOURNAL_TAIL("users=1 crash=60 crash-all=10 opening-millis=50", Defect.SERVES_BEFORE_RECOVERY),
     /** Members join a cluster with authentication, and are called before they have its state. */
     EMPTY_JOINER(
             "users=1 strict=0 add-learner=30 add-voter=10 remove=20 opening-millis=1000",
-            EnumSet.of(Defect.SERVES_BEFORE_PUBLICATION)),
+            Defect.SERVES_BEFORE_PUBLICATION),
     /** A leader loses its majority with a write in flight, and restarts alone. */
-    LONE_RESTART(Script.LONE_RESTART.setting(), EnumSet.of(Defect.NEVER_FENCED)),
+    LONE_RESTART(Script.LONE_RESTART.setting(), Defect.NEVER_FENCED),
     /** Anonymous clients call a follower that has yet to apply that authentication is on. */
-    LAGGING_GUARDS(Script.LAGGING_GUARDS.setting(), EnumSet.of(Defect.FORWARDED_CALLS_TRUSTED)),
+    LAGGING_GUARDS(Script.LAGGING_GUARDS.setting(), Defect.FORWARDED_CALLS_TRUSTED),
     /** Others join a member started with {@code --force-new-cluster}, and then its RaftMember restarts. */
-    FORCED_ALONE(
-            "members=1 forced-alone=1 strict=0 add-voter=10 kill-raft-member=30",
-            EnumSet.of(Defect.FORCED_ALONE_AGAIN)),
+    FORCED_ALONE("members=1 forced-alone=1 strict=0 add-voter=10 kill-raft-member=30", Defect.FORCED_ALONE_AGAIN),
     /** Stores open slowly and members fall behind until they need a snapshot, so their clients wait. */
-    SLOW_STORES(
-            "opening-millis=1000 blackhole=20 kill-raft-member=20 kill-keyspace=20 kill-raft-journal=20"
-                    + " snapshot-entries=50 catch-up-entries=5 read-percent=70",
-            EnumSet.noneOf(Defect.class)),
+    SLOW_STORES("opening-millis=1000 blackhole=20 kill-raft-member=20 kill-keyspace=20 kill-raft-journal=20"
+            + " snapshot-entries=50 catch-up-entries=5 read-percent=70"),
     /** Actors of every kind throw an Error: their members exit, restart and have lost nothing. */
     BROKEN_INVARIANTS(
             "strike-error=100 watchers=4 leases=4 compact-millis=300 snapshot-entries=100 catch-up-entries=10"
                     + " blackhole=10 hand-over=10 read-percent=60",
-            EnumSet.of(Defect.ERROR_UNNOTICED)),
+            Defect.ERROR_UNNOTICED),
     /** Transactions nest as deep as etcd allows, or read more than a response may hold. */
     DEEP_TRANSACTIONS(
             "nested-permille=100 greedy-permille=20 crash=10 kill-keyspace=10",
-            EnumSet.of(Defect.ENTRY_TOO_DEEP, Defect.ANSWER_UNBOUNDED)),
+            Defect.ENTRY_TOO_DEEP,
+            Defect.ANSWER_UNBOUNDED),
     /** A member comes back with an empty disk while those who know it are slow to answer. */
-    LOST_DISK(
-            "wipe=60 crash=60 isolate-one=60 pause=60 partition=40 isolate-leader=30",
-            EnumSet.of(Defect.FOUNDS_UNANSWERED)),
+    LOST_DISK("wipe=60 crash=60 isolate-one=60 pause=60 partition=40 isolate-leader=30", Defect.FOUNDS_UNANSWERED),
     /** A member is removed while one of the remaining members is cut off. */
     REMOVED_IN_PARTITION(
             Script.REMOVED_IN_PARTITION.setting()
                     + " strict=0 tick-millis=100 election-ticks=50 snapshot-entries=1 catch-up-entries=0",
-            EnumSet.of(Defect.REMOVED_LEAVES_EARLY, Defect.UNCONFIRMED_CHANGE_COMPACTED)),
+            Defect.REMOVED_LEAVES_EARLY,
+            Defect.UNCONFIRMED_CHANGE_COMPACTED),
     /** A leader transfers leadership just after an up-to-date follower has crashed. */
-    DEAD_HEIR(Script.DEAD_HEIR.setting() + " members=5 election-ticks=50", EnumSet.of(Defect.HEIR_UNHEARD)),
+    DEAD_HEIR(Script.DEAD_HEIR.setting() + " members=5 election-ticks=50", Defect.HEIR_UNHEARD),
     /** Leaders die while their followers sync. */
-    SLOW_SYNCS(Script.SLOW_SYNCS.setting() + " election-ticks=50", EnumSet.of(Defect.SLOW_SYNC_RESTARTS_WAIT)),
+    SLOW_SYNCS(Script.SLOW_SYNCS.setting() + " election-ticks=50", Defect.SLOW_SYNC_RESTARTS_WAIT),
     /** The leader's process dies, and the voters learn of it at once, late or never. */
     KILLED_LEADER(
             Script.KILLED_LEADER.setting() + " fast-failover=1 election-ticks=50 link-min-micros=5000",
-            EnumSet.of(Defect.EARLY_PRE_VOTE_ONCE, Defect.EARLY_PRE_VOTE_POSTPONES, Defect.EARLY_PRE_VOTES_CROSS)),
+            Defect.EARLY_PRE_VOTE_ONCE,
+            Defect.EARLY_PRE_VOTE_POSTPONES,
+            Defect.EARLY_PRE_VOTES_CROSS),
     /** Proxies and firewalls make a live leader look dead. */
     FALSE_ALARMS(
             Script.FALSE_ALARMS.setting() + " fast-failover=1 tick-millis=100 election-ticks=50",
-            EnumSet.of(
-                    Defect.SUSPECTS_WITHOUT_REFUSAL,
-                    Defect.SUSPECTS_WHILE_CONNECTED,
-                    Defect.SUSPICION_OUTLIVES_MESSAGE,
-                    Defect.SUSPICION_UNCONFIRMED,
-                    Defect.EARLY_TERM_WITHOUT_PRE_VOTE,
-                    Defect.UNSUSPECTING_VOTER_COUNTS)),
+            Defect.SUSPECTS_WITHOUT_REFUSAL,
+            Defect.SUSPECTS_WHILE_CONNECTED,
+            Defect.SUSPICION_OUTLIVES_MESSAGE,
+            Defect.SUSPICION_UNCONFIRMED,
+            Defect.EARLY_TERM_WITHOUT_PRE_VOTE,
+            Defect.UNSUSPECTING_VOTER_COUNTS),
     /** Leaders are suspected, rightly and wrongly, while clients read and renew leases. */
     EARLY_ELECTIONS(
-            "fast-failover=1 members=3|5 election-ticks=50 false-alarm=60 crash=20 leases=3 checkpoint-millis=0|500",
-            EnumSet.noneOf(Defect.class)),
+            "fast-failover=1 members=3|5 election-ticks=50 false-alarm=60 crash=20 leases=3 checkpoint-millis=0|500"),
     /** Leaders die and hand over while another member loads its store. */
     LOADING_MEMBER(
             Script.LOADING_MEMBER.setting() + " election-ticks=50",
-            EnumSet.of(Defect.LOADING_CAMPAIGNS, Defect.LOADING_INHERITS, Defect.LOADING_LEADS)),
+            Defect.LOADING_CAMPAIGNS,
+            Defect.LOADING_INHERITS,
+            Defect.LOADING_LEADS),
     /** A member starts under load, and its initial corruption check waits for a dead peer. */
     CHECK_BESIDE_THE_DEAD(
             Script.CHECK_BESIDE_THE_DEAD.setting() + " members=5 election-ticks=100 compare-millis=60000 queues=1",
-            EnumSet.of(Defect.SNAPSHOT_RESTARTS_CHECK)),
+            Defect.SNAPSHOT_RESTARTS_CHECK),
     /** RaftMember fails at the message that wakes it for a read. */
-    LOST_WAKE_UP(Script.LOST_WAKE_UP.setting() + " tick-millis=100", EnumSet.of(Defect.READS_WAKE_NOBODY)),
+    LOST_WAKE_UP(Script.LOST_WAKE_UP.setting() + " tick-millis=100", Defect.READS_WAKE_NOBODY),
     /** Every message kills an actor. */
-    POISON(Script.POISON.setting(), EnumSet.of(Defect.RESTARTS_UNLIMITED)),
+    POISON(Script.POISON.setting(), Defect.RESTARTS_UNLIMITED),
     /** A compaction overtakes a watcher that asked for {@code prev_kv}. */
-    OVERTAKEN_WATCH(
-            Script.OVERTAKEN_WATCH.setting() + " compaction-batch=1000", EnumSet.of(Defect.WATCH_LOSES_FORMER_VALUES)),
+    OVERTAKEN_WATCH(Script.OVERTAKEN_WATCH.setting() + " compaction-batch=1000", Defect.WATCH_LOSES_FORMER_VALUES),
     /** A watch is created right behind a progress request. */
-    PROGRESS_AND_CREATE(Script.PROGRESS_AND_CREATE.setting(), EnumSet.of(Defect.PROGRESS_AWAITS_NEW_WATCH)),
+    PROGRESS_AND_CREATE(Script.PROGRESS_AND_CREATE.setting(), Defect.PROGRESS_AWAITS_NEW_WATCH),
     /** A revocation overtakes the answer to a renewal. */
-    RENEWAL_AND_REVOKE(
-            Script.RENEWAL_AND_REVOKE.setting() + " reorder-permille=1000", EnumSet.of(Defect.RENEWAL_REVISION_LATE)),
+    RENEWAL_AND_REVOKE(Script.RENEWAL_AND_REVOKE.setting() + " reorder-permille=1000", Defect.RENEWAL_REVISION_LATE),
     /** A member starts with the right keys and without a lease. */
-    OTHER_LEASES(Script.OTHER_LEASES.setting() + " compare-millis=60000", EnumSet.of(Defect.KEYS_COMPARED_ALONE)),
+    OTHER_LEASES(Script.OTHER_LEASES.setting() + " compare-millis=60000", Defect.KEYS_COMPARED_ALONE),
     /** A starting member compares its hash with a peer that applies nothing. */
-    LAGGING_PEER(Script.LAGGING_PEER.setting() + " compare-millis=60000", EnumSet.of(Defect.HASH_AWAITS_APPLY)),
+    LAGGING_PEER(Script.LAGGING_PEER.setting() + " compare-millis=60000", Defect.HASH_AWAITS_APPLY),
     /** More is written than memory holds while a follower receives a snapshot. */
-    SLOW_RECEIVER(Script.SLOW_RECEIVER.setting() + " queues=1 election-ticks=50", EnumSet.of(Defect.OVERFLOW_DROPPED)),
+    SLOW_RECEIVER(Script.SLOW_RECEIVER.setting() + " queues=1 election-ticks=50", Defect.OVERFLOW_DROPPED),
     /** A member joins under writes, on a slow link that fails for a second or two in every ten. */
-    FLAKY_JOIN(Script.FLAKY_JOIN.setting() + CatchUps.SLOW_LINK, EnumSet.of(Defect.TRANSFER_RESTARTS)),
+    FLAKY_JOIN(Script.FLAKY_JOIN.setting() + CatchUps.SLOW_LINK, Defect.TRANSFER_RESTARTS),
     /** A member that was away for long returns on a slow link that often fails. */
-    FLAKY_RETURN(Script.FLAKY_RETURN.setting() + CatchUps.SLOW_LINK, EnumSet.noneOf(Defect.class)),
+    FLAKY_RETURN(Script.FLAKY_RETURN.setting() + CatchUps.SLOW_LINK),
     /** A snapshot crosses a fast link with a long round trip. */
-    LONG_LINK(
-            Script.LONG_LINK.setting() + CatchUps.SLOW_LINK + " link-kilobits=1000000",
-            EnumSet.of(Defect.SNAPSHOT_WINDOW_FIXED)),
+    LONG_LINK(Script.LONG_LINK.setting() + CatchUps.SLOW_LINK + " link-kilobits=1000000", Defect.SNAPSHOT_WINDOW_FIXED),
     /** The receiver of a snapshot needs half a minute for its last chunks. */
-    SLOW_FINAL_SYNC(Script.SLOW_FINAL_SYNC.setting() + CatchUps.SLOW_LINK, EnumSet.of(Defect.FINAL_SYNC_NOT_AWAITED)),
+    SLOW_FINAL_SYNC(Script.SLOW_FINAL_SYNC.setting() + CatchUps.SLOW_LINK, Defect.FINAL_SYNC_NOT_AWAITED),
     /** The link fails between the last chunk of a snapshot and InstallSnapshot. */
-    LOST_INSTALL(Script.LOST_INSTALL.setting() + CatchUps.SLOW_LINK, EnumSet.of(Defect.INSTALL_NOT_REPEATED)),
+    LOST_INSTALL(Script.LOST_INSTALL.setting() + CatchUps.SLOW_LINK, Defect.INSTALL_NOT_REPEATED),
     /** A follower pauses while it loads a snapshot, and the leader trims its log. */
     PAUSED_LOADER(
             Script.PAUSED_LOADER.setting() + CatchUps.SLOW_LINK + " snapshot-entries=20 catch-up-entries=20",
-            EnumSet.of(Defect.PIN_ENDS_IN_PAUSE, Defect.PIN_ENDS_WHILE_BEHIND)),
+            Defect.PIN_ENDS_IN_PAUSE,
+            Defect.PIN_ENDS_WHILE_BEHIND),
     /** The log is trimmed for its size while a follower lacks a few entries. */
     SHORT_ABSENCE(
             Script.SHORT_ABSENCE.setting() + CatchUps.SLOW_LINK,
-            EnumSet.of(Defect.TRIM_IGNORES_FOLLOWERS, Defect.TRIM_WITHOUT_RESERVE)),
+            Defect.TRIM_IGNORES_FOLLOWERS,
+            Defect.TRIM_WITHOUT_RESERVE),
     /** A follower on a slow link is fed from the overflow file. */
     SLOW_OVERFLOW(
             Script.SLOW_OVERFLOW.setting() + CatchUps.SLOW_LINK,
-            EnumSet.of(Defect.OVERFLOW_REPEATED, Defect.OVERFLOW_WITHOUT_WINDOW)),
+            Defect.OVERFLOW_REPEATED,
+            Defect.OVERFLOW_WITHOUT_WINDOW),
     /** The actor that keeps entries on disk for the receiver of a snapshot dies. */
-    LOST_OVERFLOW(Script.LOST_OVERFLOW.setting() + " queues=1 election-ticks=50", EnumSet.noneOf(Defect.class)),
+    LOST_OVERFLOW(Script.LOST_OVERFLOW.setting() + " queues=1 election-ticks=50"),
     /** A follower is asked for a read while it opens the store of a snapshot. */
     READ_IN_ADOPTION(
             Script.READ_IN_ADOPTION.setting() + " snapshot-entries=10 catch-up-entries=5",
-            EnumSet.of(Defect.READS_LOST_IN_ADOPTION)),
+            Defect.READS_LOST_IN_ADOPTION),
     /** A leader is deposed before a change of voters is on its disk, and is elected again. */
     REELECTED_IN_CHANGE(
-            Script.REELECTED_IN_CHANGE.setting() + " strict=0 election-ticks=50",
-            EnumSet.of(Defect.NOTED_CHANGE_AWAITS_WRITE)),
+            Script.REELECTED_IN_CHANGE.setting() + " strict=0 election-ticks=50", Defect.NOTED_CHANGE_AWAITS_WRITE),
     /** The leader's point reader throws an Error while a lease is kept alive. */
-    DEAD_READER(Script.DEAD_READER.setting(), EnumSet.of(Defect.RENEWAL_AWAITS_DEAD_READER)),
+    DEAD_READER(Script.DEAD_READER.setting(), Defect.RENEWAL_AWAITS_DEAD_READER),
     /** A member becomes leader while it has yet to apply that a lease was revoked and granted again. */
-    BUSY_HEIR(Script.BUSY_HEIR.setting(), EnumSet.of(Defect.LEASE_ARMED_EARLY)),
+    BUSY_HEIR(Script.BUSY_HEIR.setting(), Defect.LEASE_ARMED_EARLY),
     /** A renewal arrives just in time, and the quorum that confirms it is slow. */
-    SLOW_RENEWAL(Script.SLOW_RENEWAL.setting() + " election-ticks=100", EnumSet.of(Defect.LEASE_ENDED_IN_RENEWAL)),
+    SLOW_RENEWAL(Script.SLOW_RENEWAL.setting() + " election-ticks=100", Defect.LEASE_ENDED_IN_RENEWAL),
     /** A watch resumes on a member that is still opening its store. */
-    WATCH_AT_START(Script.WATCH_AT_START.setting(), EnumSet.of(Defect.WATCH_REFUSED_AT_START)),
+    WATCH_AT_START(Script.WATCH_AT_START.setting(), Defect.WATCH_REFUSED_AT_START),
     /** The stores hold a lease with a remaining TTL, as one of etcd's snapshots may. */
-    IMPORTED_LEASE(Script.IMPORTED_LEASE.setting(), EnumSet.of(Defect.IMPORTED_CHECKPOINT_TRUSTED)),
+    IMPORTED_LEASE(Script.IMPORTED_LEASE.setting(), Defect.IMPORTED_CHECKPOINT_TRUSTED),
     /** The leader changes after a part of a lease's TTL has passed. */
-    INHERITED_LEASE(
-            Script.INHERITED_LEASE.setting() + " checkpoint-millis=1000", EnumSet.of(Defect.CHECKPOINT_GATE_IGNORED)),
+    INHERITED_LEASE(Script.INHERITED_LEASE.setting() + " checkpoint-millis=1000", Defect.CHECKPOINT_GATE_IGNORED),
     /** Members with autopilot lose data in any way. */
-    AUTOPILOT(DataLoss.anyOf(DataLoss.values()), EnumSet.noneOf(Defect.class)),
+    AUTOPILOT(DataLoss.anyOf(DataLoss.values())),
     /** Under autopilot, a disk is lost during the founding or just after it. */
-    AUTOPILOT_FOUNDING(
-            DataLoss.anyOf(DataLoss.IN_FOUNDING, DataLoss.FIRST_WRITES), EnumSet.of(Defect.FOUNDS_UNWRITTEN)),
+    AUTOPILOT_FOUNDING(DataLoss.anyOf(DataLoss.IN_FOUNDING, DataLoss.FIRST_WRITES), Defect.FOUNDS_UNWRITTEN),
     /** Under autopilot, a majority loses its disks. */
-    AUTOPILOT_MAJORITY(DataLoss.anyOf(DataLoss.MAJORITY), EnumSet.of(Defect.FOUNDS_WITH_MAJORITY)),
+    AUTOPILOT_MAJORITY(DataLoss.anyOf(DataLoss.MAJORITY), Defect.FOUNDS_WITH_MAJORITY),
     /** Under autopilot, a rejoining member loses its disk again while it is a learner. */
-    AUTOPILOT_LEARNER(DataLoss.anyOf(DataLoss.LEARNER), EnumSet.of(Defect.LOST_ID_REUSED, Defect.LOST_LEARNER_REUSED)),
+    AUTOPILOT_LEARNER(DataLoss.anyOf(DataLoss.LEARNER), Defect.LOST_ID_REUSED, Defect.LOST_LEARNER_REUSED),
     /** Under autopilot, a value silently changes on one member, or on all. */
-    AUTOPILOT_REPAIR(
-            DataLoss.anyOf(DataLoss.ONE_VALUE, DataLoss.ALL_VALUES), EnumSet.of(Defect.REPAIRS_WITHOUT_MAJORITY)),
+    AUTOPILOT_REPAIR(DataLoss.anyOf(DataLoss.ONE_VALUE, DataLoss.ALL_VALUES), Defect.REPAIRS_WITHOUT_MAJORITY),
     /** Under autopilot, two processes ask to join under one name. */
-    AUTOPILOT_TWINS(DataLoss.anyOf(DataLoss.TWINS), EnumSet.of(Defect.TWINS_SHARE_AN_ID)),
+    AUTOPILOT_TWINS(DataLoss.anyOf(DataLoss.TWINS), Defect.TWINS_SHARE_AN_ID),
     /** Under autopilot, host names lead to the wrong member. */
-    AUTOPILOT_NAMES(DataLoss.anyOf(DataLoss.STALE_NAMES), EnumSet.of(Defect.ANSWER_MISCREDITED)),
+    AUTOPILOT_NAMES(DataLoss.anyOf(DataLoss.STALE_NAMES), Defect.ANSWER_MISCREDITED),
     /** Under autopilot, an old volume returns after the cluster was founded again. */
-    AUTOPILOT_REFOUNDED(DataLoss.anyOf(DataLoss.REFOUNDED), EnumSet.of(Defect.HISTORY_IGNORED)),
+    AUTOPILOT_REFOUNDED(DataLoss.anyOf(DataLoss.REFOUNDED), Defect.HISTORY_IGNORED),
     /** Under autopilot, a snapshot copies a damaged value to a second member. */
-    AUTOPILOT_COPY(
-            DataLoss.anyOf(DataLoss.COPIED_VALUE) + " members=3 snapshot-entries=30",
-            EnumSet.of(Defect.COPY_IS_A_WITNESS)),
+    AUTOPILOT_COPY(DataLoss.anyOf(DataLoss.COPIED_VALUE) + " members=3 snapshot-entries=30", Defect.COPY_IS_A_WITNESS),
     /** Under autopilot, a disk is lost while another member needs a snapshot. */
     AUTOPILOT_LONE_COPY(
-            DataLoss.anyOf(DataLoss.LONE_COPY) + " members=3 snapshot-entries=30",
-            EnumSet.of(Defect.COPY_CONFIRMS_REMOVAL)),
+            DataLoss.anyOf(DataLoss.LONE_COPY) + " members=3 snapshot-entries=30", Defect.COPY_CONFIRMS_REMOVAL),
     /** Under autopilot, a process without a credential asks to join. */
-    AUTOPILOT_STRANGER(DataLoss.anyOf(DataLoss.STRANGER) + " users=1", EnumSet.of(Defect.JOINS_WITHOUT_CREDENTIAL)),
+    AUTOPILOT_STRANGER(DataLoss.anyOf(DataLoss.STRANGER) + " users=1", Defect.JOINS_WITHOUT_CREDENTIAL),
     /** Under autopilot, a process asks to join in the name of another. */
-    AUTOPILOT_IMPOSTOR(DataLoss.anyOf(DataLoss.IMPOSTOR), EnumSet.of(Defect.ASKER_NOT_FOUND)),
+    AUTOPILOT_IMPOSTOR(DataLoss.anyOf(DataLoss.IMPOSTOR), Defect.ASKER_NOT_FOUND),
     /** Under autopilot, a volume is attached after its member has started. */
-    AUTOPILOT_LATE_VOLUME(DataLoss.anyOf(DataLoss.LATE_VOLUME), EnumSet.of(Defect.REMOVES_WITHOUT_GRACE)),
+    AUTOPILOT_LATE_VOLUME(DataLoss.anyOf(DataLoss.LATE_VOLUME), Defect.REMOVES_WITHOUT_GRACE),
     /** Under autopilot, a volume returns after its member was replaced. */
-    AUTOPILOT_OLD_VOLUME(DataLoss.anyOf(DataLoss.OLD_VOLUME), EnumSet.of(Defect.REPLACED_STAYS_OUT)),
+    AUTOPILOT_OLD_VOLUME(DataLoss.anyOf(DataLoss.OLD_VOLUME), Defect.REPLACED_STAYS_OUT),
     /** Under autopilot, a damaged member has little room for a second copy of its data. */
-    AUTOPILOT_TIGHT_DISK(
-            DataLoss.anyOf(DataLoss.TIGHT_DISK), EnumSet.of(Defect.REBUILDS_WITHOUT_ROOM, Defect.REMOVAL_AWAITS_ROOM)),
+    AUTOPILOT_TIGHT_DISK(DataLoss.anyOf(DataLoss.TIGHT_DISK), Defect.REBUILDS_WITHOUT_ROOM, Defect.REMOVAL_AWAITS_ROOM),
     /** A member returns with a committed entry of another term than the leader's. */
-    DIVERGED_COMMIT(Script.DIVERGED_COMMIT.setting(), EnumSet.of(Defect.DIVERGENCE_UNNOTICED)),
+    DIVERGED_COMMIT(Script.DIVERGED_COMMIT.setting(), Defect.DIVERGENCE_UNNOTICED),
     /** KeyspaceActor restarts during a list, and its successor compacts what the list still needs. */
-    OLD_LIST(Script.OLD_LIST.setting() + " members=1", EnumSet.of(Defect.REPLACED_STORE_FATAL)),
+    OLD_LIST(Script.OLD_LIST.setting() + " members=1", Defect.REPLACED_STORE_FATAL),
     /** One payload acknowledges many appends while more entries wait for room in the window. */
-    FULL_WINDOW(
-            Script.FULL_WINDOW.setting() + " members=2 link-mean-micros=1",
-            EnumSet.of(Defect.NOTICE_OVERTAKES_ENTRIES)),
+    FULL_WINDOW(Script.FULL_WINDOW.setting() + " members=2 link-mean-micros=1", Defect.NOTICE_OVERTAKES_ENTRIES),
     /** Large values are deleted under watchers that asked for {@code prev_kv}. */
     DELETED_SECRETS(
             Script.DELETED_SECRETS.setting() + " members=1",
-            EnumSet.of(Defect.HUB_IGNORES_FORMER_BYTES, Defect.HISTORY_IGNORES_FORMER_BYTES)),
+            Defect.HUB_IGNORES_FORMER_BYTES,
+            Defect.HISTORY_IGNORES_FORMER_BYTES),
     /** One stream resumes thousands of watches of one key. */
     CROWDED_STREAM(
             Script.CROWDED_STREAM.setting() + " members=1",
-            EnumSet.of(Defect.JOIN_WALKS_EVERYTHING, Defect.WATCHES_OUTNUMBER_ROOM)),
+            Defect.JOIN_WALKS_EVERYTHING,
+            Defect.WATCHES_OUTNUMBER_ROOM),
     /** The cluster becomes a standby and serves again, over and over, while processes, actors and links fail. */
     CUT_OVERS(
             Script.CUT_OVERS.setting()
@@ -408,147 +382,132 @@ public enum Scenario {
                     + " crash-before-store=2 crash-after-store=2 crash-at-snapshot=2 kill-keyspace=8"
                     + " kill-lease-manager=8 strike=20 partition=2 isolate-leader=2 blackhole=2 pause=2 hand-over=6"
                     + " disconnect=20",
-            EnumSet.of(Defect.OUTDATED_FOLLOWER_WRITES, Defect.STANDBY_RENEWS)),
+            Defect.OUTDATED_FOLLOWER_WRITES,
+            Defect.STANDBY_RENEWS),
     /** Cut-overs with lease checkpoints, and with leaders that often stay from one cut-over to the next. */
     MOVED_LEASES(
             Script.CUT_OVERS.setting() + " seconds=40 checkpoint-millis=500 hand-over=10 kill-lease-manager=4",
-            EnumSet.of(Defect.EXPIRY_SURVIVES_HANDOVER, Defect.CHECKPOINT_SURVIVES_CUT_OVER)),
+            Defect.EXPIRY_SURVIVES_HANDOVER,
+            Defect.CHECKPOINT_SURVIVES_CUT_OVER),
     /** A standby with a lease and automatic compaction has no follower. */
-    IDLE_STANDBY(
-            Script.IDLE_STANDBY.setting()
-                    + " seconds=400 tick-millis=1000 progress-millis=600000 kept-millis=60000 checkpoint-millis=1000",
-            EnumSet.noneOf(Defect.class)),
+    IDLE_STANDBY(Script.IDLE_STANDBY.setting()
+            + " seconds=400 tick-millis=1000 progress-millis=600000 kept-millis=60000 checkpoint-millis=1000"),
     /** A standby has lost its disks and founds an empty cluster, while its fronts have clients and etcd serves. */
-    WIPED_STANDBY(Script.WIPED_STANDBY.setting() + " crash=20", EnumSet.of(Defect.FRONT_SERVES_UNPROVEN)),
+    WIPED_STANDBY(Script.WIPED_STANDBY.setting() + " crash=20", Defect.FRONT_SERVES_UNPROVEN),
     /** Cut-overs from etcd are abandoned, and somebody disarms their fence before or after the decision. */
     DISARMED_FENCE(
             Script.DISARMED_FENCE.setting() + " crash=10 isolate-leader=4 hand-over=10 kill-keyspace=10",
-            EnumSet.of(Defect.FENCE_UNCHECKED, Defect.FENCE_RAISED_ONCE, Defect.RELEASES_ONTO_FENCE)),
+            Defect.FENCE_UNCHECKED,
+            Defect.FENCE_RAISED_ONCE,
+            Defect.RELEASES_ONTO_FENCE),
     /** etcd is lost, its standby is promoted and takes writes, and etcd returns. */
-    RETURNING_SOURCE(
-            Script.RETURNING_SOURCE.setting() + " crash=10 hand-over=10", EnumSet.of(Defect.PROMOTION_MISTAKEN)),
+    RETURNING_SOURCE(Script.RETURNING_SOURCE.setting() + " crash=10 hand-over=10", Defect.PROMOTION_MISTAKEN),
     /** The member whose flags name only itself is wiped, restored, or given an old volume. */
     FIRST_MEMBER(
             Script.FIRST_MEMBER.setting() + OperatorActs.SETTINGS,
-            EnumSet.of(
-                    Defect.SUMMONS_IGNORED,
-                    Defect.SUCCESSOR_NOT_SUMMONED,
-                    Defect.SUPERSESSION_FORGOTTEN,
-                    Defect.OLD_FOUNDER_REJOINS,
-                    Defect.DISMISSAL_IGNORED,
-                    Defect.RESTORED_OBEYS_SUMMONS,
-                    Defect.GROWN_OBEYS_SUMMONS,
-                    Defect.YOUNGER_HISTORY_SUMMONS,
-                    Defect.LONE_FOUNDER_FOLLOWS,
-                    Defect.CONTESTED_FOUNDER_SERVES)),
+            Defect.SUMMONS_IGNORED,
+            Defect.SUCCESSOR_NOT_SUMMONED,
+            Defect.SUPERSESSION_FORGOTTEN,
+            Defect.OLD_FOUNDER_REJOINS,
+            Defect.DISMISSAL_IGNORED,
+            Defect.RESTORED_OBEYS_SUMMONS,
+            Defect.GROWN_OBEYS_SUMMONS,
+            Defect.YOUNGER_HISTORY_SUMMONS,
+            Defect.LONE_FOUNDER_FOLLOWS,
+            Defect.CONTESTED_FOUNDER_SERVES),
     /** The cluster is restored host by host, while old members run. */
     RESTORES(
             Script.RESTORES.setting() + OperatorActs.SETTINGS,
-            EnumSet.of(
-                    Defect.RESTORED_ADDRESSES_ALL,
-                    Defect.UNKNOWN_SNAPSHOT_TRUSTED,
-                    Defect.OTHER_SNAPSHOT_TRUSTED,
-                    Defect.EARLIER_RESTORE_TRUSTED)),
+            Defect.RESTORED_ADDRESSES_ALL,
+            Defect.UNKNOWN_SNAPSHOT_TRUSTED,
+            Defect.OTHER_SNAPSHOT_TRUSTED,
+            Defect.EARLIER_RESTORE_TRUSTED),
     /** A member is forced and the others return; a standby is promoted while a follower is away. */
     FORCINGS(
             Script.FORCINGS.setting() + OperatorActs.SETTINGS,
-            EnumSet.of(
-                    Defect.FORCING_KEEPS_HISTORY,
-                    Defect.FORCING_AWAITS_STORE,
-                    Defect.DIVERGED_MEMBER_LEAVES,
-                    Defect.FORCING_STOPS_MAJORITY,
-                    Defect.PROMOTION_CHANGES_ID)),
+            Defect.FORCING_KEEPS_HISTORY,
+            Defect.FORCING_AWAITS_STORE,
+            Defect.DIVERGED_MEMBER_LEAVES,
+            Defect.FORCING_STOPS_MAJORITY,
+            Defect.PROMOTION_CHANGES_ID),
     /** A standby is promoted as a drill, and somebody tries to fence etcd. */
-    DRILL(Script.DRILL.setting(), EnumSet.of(Defect.STRANGER_FENCED, Defect.LIVE_SOURCE_FENCED)),
+    DRILL(Script.DRILL.setting(), Defect.STRANGER_FENCED, Defect.LIVE_SOURCE_FENCED),
     /** An operator wipes, restores, forces and promotes, and old volumes return. */
-    OPERATOR_ACTS(Script.OPERATOR_ACTS.setting() + OperatorActs.SETTINGS, EnumSet.noneOf(Defect.class)),
+    OPERATOR_ACTS(Script.OPERATOR_ACTS.setting() + OperatorActs.SETTINGS),
     /** Under autopilot, history fills the quota and the leader changes; then live data fill it. */
-    FILLED_QUOTA(
-            Script.FILLED_QUOTA.setting() + " quota-bytes=20000 tick-millis=100",
-            EnumSet.of(Defect.ONLY_LEADER_SAMPLES)),
+    FILLED_QUOTA(Script.FILLED_QUOTA.setting() + " quota-bytes=20000 tick-millis=100", Defect.ONLY_LEADER_SAMPLES),
     /** Under autopilot, a full disk is emptied; then its member is removed with a full disk. */
-    FILLED_DISK(Script.FILLED_DISK.setting() + " tick-millis=100", EnumSet.noneOf(Defect.class)),
+    FILLED_DISK(Script.FILLED_DISK.setting() + " tick-millis=100"),
     /** Members have priorities, while one lags, a leader hands over, and an operator moves the leader. */
-    PREFERRED_LEADER(Script.PREFERRED_LEADER.setting() + " tick-millis=200", EnumSet.noneOf(Defect.class)),
+    PREFERRED_LEADER(Script.PREFERRED_LEADER.setting() + " tick-millis=200"),
     /** For an hour, the preferred member crashes whenever it leads, and the others restart too. */
-    FLAPPING_LEADER(Script.FLAPPING_LEADER.setting() + " tick-millis=500", EnumSet.of(Defect.TRANSFERS_NOT_SHARED)),
+    FLAPPING_LEADER(Script.FLAPPING_LEADER.setting() + " tick-millis=500", Defect.TRANSFERS_NOT_SHARED),
     /** A pair and its witness suffer random faults, and then a single failure, a power cut or a forcing. */
-    PAIR(PairScript.RANDOM.settings(), EnumSet.noneOf(Defect.class)),
+    PAIR(PairScript.RANDOM),
     /** A pair suffers random faults while members are added, promoted and removed. */
-    PAIR_MEMBERS(PairScript.RANDOM.settings() + " add-learner=6 promote=40 remove=8", EnumSet.noneOf(Defect.class)),
+    PAIR_MEMBERS(PairScript.RANDOM.settings() + " add-learner=6 promote=40 remove=8"),
     /** A member of a healthy pair, its disk or the link fails in every way, at the default time-outs. */
-    PAIR_FAILURES(PairScript.FAILURES.settings() + " fast-failover=0|1", EnumSet.noneOf(Defect.class)),
+    PAIR_FAILURES(PairScript.FAILURES),
     /** The members of a pair take over in turn, with a snapshot in between. */
-    PAIR_TURNS(
-            PairScript.TURNS.settings() + " snapshot-entries=10 catch-up-entries=2",
-            EnumSet.of(Defect.ONE_CLAIM_FOR_ALL)),
+    PAIR_TURNS(PairScript.TURNS, Defect.ONE_CLAIM_FOR_ALL),
     /** The members of a pair are stopped in turn under writes, and then together. */
-    PAIR_STOPS(PairScript.STOPS.settings(), EnumSet.of(Defect.STOP_AWAITS_NO_TAKEOVER, Defect.STOP_PROMOTES_NOBODY)),
+    PAIR_STOPS(PairScript.STOPS, Defect.STOP_AWAITS_NO_TAKEOVER, Defect.STOP_PROMOTES_NOBODY),
     /** Both members of a pair lose power, and one returns. */
-    PAIR_POWER_CUT(
-            PairScript.POWER_CUT.settings() + " snapshot-entries=10 catch-up-entries=2",
-            EnumSet.of(Defect.TRIM_DROPS_WITNESS, Defect.WITNESS_IS_NO_CHANGE)),
+    PAIR_POWER_CUT(PairScript.POWER_CUT, Defect.TRIM_DROPS_WITNESS, Defect.WITNESS_IS_NO_CHANGE),
     /** The survivor of a pair and its absent peer restart while the witness is down. */
-    PAIR_DEAD_WITNESS(PairScript.DEAD_WITNESS.settings(), EnumSet.of(Defect.REPORT_IGNORES_STORE)),
+    PAIR_DEAD_WITNESS(PairScript.DEAD_WITNESS, Defect.REPORT_IGNORES_STORE),
     /** The link of a pair fails while one member could not serve alone. */
     PAIR_SICK_MEMBER(
-            PairScript.SICK_MEMBER.settings(),
-            EnumSet.of(Defect.CLAIMS_WITHOUT_SYNC, Defect.STRAINED_CLAIMS_FIRST, Defect.UNFIT_CLAIMS)),
+            PairScript.SICK_MEMBER, Defect.CLAIMS_WITHOUT_SYNC, Defect.STRAINED_CLAIMS_FIRST, Defect.UNFIT_CLAIMS),
     /** A member of a pair crashes at one journal write between claim and promotion; 384 seeds try them all. */
-    PAIR_CRASH_POINTS(
-            PairScript.CRASH_POINTS.settings() + " snapshot-entries=10 catch-up-entries=2 election-ticks=10",
-            EnumSet.noneOf(Defect.class)),
+    PAIR_CRASH_POINTS(PairScript.CRASH_POINTS),
     /** The link of a pair fails, and both members claim. */
     PAIR_SPLIT(
-            PairScript.SPLIT.settings(),
-            EnumSet.of(
-                    Defect.CLAIM_OVERWRITTEN,
-                    Defect.CLAIM_OWNER_UNREAD,
-                    Defect.TAKEOVER_KEEPS_TERM,
-                    Defect.TAKEOVER_CUTS_LOG)),
+            PairScript.SPLIT,
+            Defect.CLAIM_OVERWRITTEN,
+            Defect.CLAIM_OWNER_UNREAD,
+            Defect.TAKEOVER_KEEPS_TERM,
+            Defect.TAKEOVER_CUTS_LOG),
     /** The witness is emptied between the claims of the two members. */
-    PAIR_EMPTIED_WITNESS(
-            PairScript.EMPTIED_WITNESS.settings(), EnumSet.of(Defect.MARKER_IGNORED, Defect.MARKER_READ_FIRST)),
+    PAIR_EMPTIED_WITNESS(PairScript.EMPTIED_WITNESS, Defect.MARKER_IGNORED, Defect.MARKER_READ_FIRST),
     /** The winner of a claim crashes in its takeover, and returns beside a healthy peer. */
-    PAIR_OPEN_CLAIM(
-            PairScript.OPEN_CLAIM.settings(), EnumSet.of(Defect.TAKEOVER_NOT_DURABLE, Defect.OPEN_CLAIM_FORGOTTEN)),
+    PAIR_OPEN_CLAIM(PairScript.OPEN_CLAIM, Defect.TAKEOVER_NOT_DURABLE, Defect.OPEN_CLAIM_FORGOTTEN),
     /** The witness shows writes late, or begins to ignore their conditions. */
-    PAIR_BAD_STORAGE(PairScript.BAD_STORAGE.settings(), EnumSet.of(Defect.RACE_UNJUDGED, Defect.CONDITIONS_UNCHECKED)),
+    PAIR_BAD_STORAGE(PairScript.BAD_STORAGE, Defect.RACE_UNJUDGED, Defect.CONDITIONS_UNCHECKED),
     /** The survivor of a pair crashes while it promotes its peer. */
-    PAIR_TORN_PROMOTION(
-            PairScript.TORN_PROMOTION.settings(),
-            EnumSet.of(Defect.UNCOMMITTED_PAIRING_CLAIMED, Defect.PROMOTION_NOT_DURABLE)),
+    PAIR_TORN_PROMOTION(PairScript.TORN_PROMOTION, Defect.UNCOMMITTED_PAIRING_CLAIMED, Defect.PROMOTION_NOT_DURABLE),
     /** The survivor of a pair takes a write while it promotes its peer, and dies. */
-    PAIR_BUSY_PROMOTION(
-            PairScript.BUSY_PROMOTION.settings() + " disk-micros=5000", EnumSet.of(Defect.COMMITS_PAST_PROMOTION)),
+    PAIR_BUSY_PROMOTION(PairScript.BUSY_PROMOTION, Defect.COMMITS_PAST_PROMOTION),
     /** A member of a pair is cut off while a third voter is promoted. */
-    PAIR_GROWING(PairScript.GROWING.settings(), EnumSet.of(Defect.LATER_CHANGE_IGNORED, Defect.TAKEOVER_UNCHECKED)),
+    PAIR_GROWING(PairScript.GROWING, Defect.LATER_CHANGE_IGNORED, Defect.TAKEOVER_UNCHECKED),
     /** The leader of three voters with a witness is cut off while it removes one. */
-    PAIR_SHRINKING(PairScript.SHRINKING.settings(), EnumSet.of(Defect.REMOVAL_IS_PAIRING)),
+    PAIR_SHRINKING(PairScript.SHRINKING, Defect.REMOVAL_IS_PAIRING),
     /** A third voter joins a pair and leaves, and then a disk from before that returns. */
-    PAIR_THIRD_VOTER(PairScript.THIRD_VOTER.settings(), EnumSet.of(Defect.REPLACED_ID_UNFENCED)),
+    PAIR_THIRD_VOTER(PairScript.THIRD_VOTER, Defect.REPLACED_ID_UNFENCED),
     /** The absent member of a pair is replaced. */
-    PAIR_REPLACEMENT(PairScript.REPLACEMENT.settings(), EnumSet.noneOf(Defect.class)),
+    PAIR_REPLACEMENT(PairScript.REPLACEMENT),
     /** Rolling restarts take the witness from a pair, and bring it back. */
-    PAIR_DROPPED_FLAG(PairScript.DROPPED_FLAG.settings(), EnumSet.noneOf(Defect.class)),
+    PAIR_DROPPED_FLAG(PairScript.DROPPED_FLAG),
     /** A member of a pair returns on a disk from before its peer took over. */
     PAIR_OLD_DISK(
-            PairScript.OLD_DISK.settings(),
-            EnumSet.of(Defect.LATER_CLAIM_IGNORED, Defect.START_UNCHECKED, Defect.READS_BEFORE_START_CHECK)),
+            PairScript.OLD_DISK, Defect.LATER_CLAIM_IGNORED, Defect.START_UNCHECKED, Defect.READS_BEFORE_START_CHECK),
     /** A member of a pair returns on an old disk, and nobody has taken over since. */
-    PAIR_SHORT_LOG(PairScript.SHORT_LOG.settings(), EnumSet.of(Defect.VETO_IGNORED)),
+    PAIR_SHORT_LOG(PairScript.SHORT_LOG, Defect.VETO_IGNORED),
     /** The survivor of a pair is lost or out of sight, and the absent member is forced. */
-    PAIR_LOST_SURVIVOR(PairScript.LOST_SURVIVOR.settings(), EnumSet.of(Defect.SURVIVOR_IGNORES_FENCE)),
+    PAIR_LOST_SURVIVOR(PairScript.LOST_SURVIVOR, Defect.SURVIVOR_IGNORES_FENCE),
     /** A member of a pair is forced while the witness is down. */
-    PAIR_FORCING(PairScript.FORCING.settings(), EnumSet.of(Defect.FORCING_UNFENCED, Defect.FENCE_NOT_REPEATED)),
+    PAIR_FORCING(PairScript.FORCING, Defect.FORCING_UNFENCED, Defect.FENCE_NOT_REPEATED),
     /** A member of a pair is forced without a fence, and the other returns. */
-    PAIR_UNFENCED(PairScript.UNFENCED.settings(), EnumSet.of(Defect.FORCED_OUT_GOES_ON)),
+    PAIR_UNFENCED(PairScript.UNFENCED, Defect.FORCED_OUT_GOES_ON),
     /** The witness loses a claim but keeps its marker. */
     PAIR_LOST_CLAIM(
-            PairScript.LOST_CLAIM.settings() + " snapshot-entries=10 catch-up-entries=2",
-            EnumSet.of(Defect.CLAIM_NOT_RESTORED, Defect.RIVAL_OBEYED, Defect.RIVALS_GO_ON, Defect.LOST_CLAIM_IGNORED)),
+            PairScript.LOST_CLAIM,
+            Defect.CLAIM_NOT_RESTORED,
+            Defect.RIVAL_OBEYED,
+            Defect.RIVALS_GO_ON,
+            Defect.LOST_CLAIM_IGNORED),
     /** Transactions compare keys that do not exist. */
-    GUARDS("keys=20 read-percent=10", EnumSet.of(Defect.COMPARE_MISSING_HOLDS));
+    GUARDS("keys=20 read-percent=10", Defect.COMPARE_MISSING_HOLDS);
 
     /** Each defect of a scenario must be found within this many seeds. */
     public static final int SEEDS_MAX = 20;
@@ -569,9 +528,13 @@ public enum Scenario {
     private final Set<Defect> defects;
 
     /** @param overrides {@code name=1}, or {@code name=1|2} for the seed to choose */
-    Scenario(String overrides, Set<Defect> defects) {
+    Scenario(String overrides, Defect... defects) {
         this.overrides = overrides;
-        this.defects = defects;
+        this.defects = Set.of(defects);
+    }
+
+    Scenario(PairScript script, Defect... defects) {
+        this(script.settings(), defects);
     }
 
     /** The name on the command line. */

@@ -144,7 +144,7 @@ final class DisasterScripts {
     }
 
     /**
-     * The witness loses a claim but not its marker. The survivor repairs that once. The second time the absent member is
+     * The witness loses a claim but not its marker. The survivor repairs that once. The second time its peer is
      * faster, so there are two histories. Both members stop when they meet, and keep their writes.
      */
     static void loseTheClaim(SimPair pair) {

@@ -82,7 +82,7 @@ final class PairFaults {
         });
     }
 
-    /** Cuts a link for about as long as a claim takes. It spares a member that catches up, so that pairings are many. */
+    /** Cuts a link for about as long as a claim takes. It spares a member that catches up, which can then rejoin. */
     private void beginOutage(SimMember member) {
         if (world.consensus().membership().voters().size() == 2) {
             pair.stage.isolate(member);

@@ -14,6 +14,16 @@ import java.util.concurrent.TimeUnit;
  */
 final class RandomRun {
 
+    static final String SETTINGS =
+            "seconds=25 election-ticks=10 clients=2 think-millis=250 keys=8 leases=0|1 compact-millis=0|3000"
+                    + " snapshot-entries=20|200 catch-up-entries=5 fast-failover=0|1 ghosts=0|1 disk-micros=200|3000"
+                    + " opening-millis=0|300 drift-permille=0|50 loss-permille=0|0|30 reorder-permille=0|100"
+                    + " duplicate-permille=0|30 replay-permille=0|0|10 crash=0|3 crash-all=0|0|2 pause=0|6"
+                    + " one-way=0|0|6 clog=0|0|12 disk-stall=0|6 busy=0|0|4 hand-over=0|6 crash-before-journal=0|0|3"
+                    + " crash-after-journal=0|0|3 crash-at-snapshot=0|0|6 kill-raft-member=0|6 kill-keyspace=0|0|4"
+                    + " strike=0|12 disk-full=0|0|0|4 store-stuck=0|0|0|4 journal-fails=0|0|0|2 false-alarm=0|0|6"
+                    + " compare-millis=0|0|3000 freeze-percent=0|0|50 link-mean-micros=1000|10000 throughput=1|5 partition=0|8";
+
     private RandomRun() {}
 
     static void play(SimPair pair) {
@@ -23,7 +33,6 @@ final class RandomRun {
         if (random.nextInt(4) != 0) {
             pair.recover();
         }
-        world.nemesis().allow();
         world.startClientsAndFaults();
         new PairFaults(pair).start();
         world.loop()

@@ -55,6 +55,7 @@ public final class Stage {
 
     /** Starts the members, without clients or faults, and plays {@code script} once they are quiet. */
     public static void play(World world, Consumer<Stage> script) {
+        world.nemesis().stop();
         playUnstarted(world, stage -> {
             world.members().forEach(SimMember::start);
             stage.await(
@@ -68,7 +69,6 @@ public final class Stage {
 
     /** Plays a script that starts the members itself. */
     public static void playUnstarted(World world, Consumer<Stage> script) {
-        world.nemesis().stop();
         try {
             script.accept(new Stage(world));
         } catch (Abort e) {

@@ -158,11 +158,6 @@ public final class Nemesis {
         stopped = true;
     }
 
-    /** Undoes {@link #stop} for a script that goes on with {@link World#startClientsAndFaults}. */
-    public void allow() {
-        stopped = false;
-    }
-
     /** Starts the faults in a script, which has none otherwise. */
     public void resume() {
         stopped = false;

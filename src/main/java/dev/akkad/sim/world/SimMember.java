@@ -27,8 +27,6 @@ import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.memory.DataDirectory;
 import dev.akkad.store.memory.Disk;
 import dev.akkad.store.memory.DiskListener;
-import dev.akkad.store.records.CheckpointStore;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -40,9 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimMember {
     static final long CLUSTER_ID = 0xC1;
 
-    private static final String KEYSPACE_DISPATCHER = "akkad.keyspace-dispatcher";
-    /** Opening a store costs between one and this many disk accesses. */
-    private static final int OPENING_ACCESSES_MAX = 20;
+    static final String KEYSPACE_DISPATCHER = "akkad.keyspace-dispatcher";
 
     private static final int REBUILD_MILLIS_MAX = 200;
     private static final long HELD_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -63,6 +59,7 @@ public final class SimMember {
     private final World world;
     private final String name;
     private final InjectedDiskFaults trouble;
+    private final StoreOpenings openings;
     private final SimClock clock;
     private final SplittableRandom random;
     private final @Nullable MemberPilot pilot;
@@ -71,10 +68,6 @@ public final class SimMember {
     private Disk disk;
     private @Nullable Process process;
 
-    /** When the store of the last adopted snapshot is open. */
-    private long adoptedNanos;
-
-    private long nextOpeningNanos;
     private long appliedIndex;
     private long storedIndex;
     private long startedFromIndex;
@@ -101,6 +94,7 @@ public final class SimMember {
         this.founder = founder;
         this.random = world.options().stream(name);
         this.trouble = new InjectedDiskFaults(world, this);
+        this.openings = new StoreOpenings(world, this, random);
         this.disk = newDisk();
         long drift = world.options().of(Setting.DRIFT_PERMILLE);
         double rate = 1 + (random.nextDouble() * 2 - 1) * drift / 1000;
@@ -186,11 +180,11 @@ public final class SimMember {
 
     /** Whether a snapshot is replacing its store. */
     boolean isAdopting() {
-        return isUp() && world.loop().nowNanos() < adoptedNanos;
+        return isUp() && world.loop().nowNanos() < openings.adoptedNanos();
     }
 
     public boolean hasAdoptedSince(long nanos) {
-        return adoptedNanos >= nanos;
+        return openings.adoptedNanos() >= nanos;
     }
 
     /** The highest index that it has both applied itself and written to its store. */
@@ -346,7 +340,7 @@ public final class SimMember {
         Process started =
                 new Process(starts, host, hosted, new Strikes(new Deaths(world, this)), directory, directory.journal());
         process = started;
-        keepBusy(openingNanos()); // clients can call before the store is open
+        keepBusy(openings.drawNanos()); // clients can call before the store is open
         world.booting(this, started);
         boot(started);
         world.started(this);
@@ -387,15 +381,7 @@ public final class SimMember {
 
     /** Lets a script slow down the next opening of the store, once. */
     public void nextOpeningTakes(Duration time) {
-        nextOpeningNanos = time.toNanos();
-    }
-
-    private long openingNanos() {
-        long scripted = nextOpeningNanos;
-        nextOpeningNanos = 0;
-        return scripted
-                + random.nextLong(
-                        1 + TimeUnit.MILLISECONDS.toNanos(world.options().of(Setting.OPENING_MILLIS)));
+        openings.delayNext(time);
     }
 
     private void boot(Process booting) {
@@ -434,36 +420,10 @@ public final class SimMember {
     }
 
     private MemberPorts ports(Process started) {
-        DataDirectory directory = started.directory();
-        MemberPorts.StoreSource stores = new MemberPorts.StoreSource() {
-            @Override
-            public CheckpointStore open() throws IOException {
-                CheckpointStore store = directory.openStore();
-                openingTakesTime();
-                return store;
-            }
-
-            @Override
-            public void adopt(long index) throws IOException {
-                directory.adopt(index);
-                world.tell("adopt", name, () -> "snapshot at " + index);
-                openingTakesTime();
-                adoptedNanos =
-                        started.host().freeAt(KEYSPACE_DISPATCHER, world.loop().nowNanos());
-            }
-
-            private void openingTakesTime() {
-                int accesses = 1 + random.nextInt(OPENING_ACCESSES_MAX);
-                for (int i = 0; i < accesses; i++) {
-                    world.loop().holdUp(started.host(), KEYSPACE_DISPATCHER);
-                }
-                keepBusy(openingNanos());
-            }
-        };
 
         return new MemberPorts(
-                new MemoryPorts(directory),
-                stores,
+                new MemoryPorts(started.directory()),
+                openings.of(started),
                 MemberPorts.Upkeep.NONE,
                 new NoGossip(),
                 (ending, reason) -> ended(started, ending, reason),
