@@ -1,13 +1,9 @@
 package dev.akkad.setup;
 
-import dev.akkad.base.Checks;
-import dev.akkad.input.TypedPaths;
 import dev.akkad.setup.SettingsText.Value;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * The directory's {@code backup.yml}, and what each folder gets of it.
@@ -30,32 +26,19 @@ public record BackupPlan(String target, Map<String, String> storage) {
             """;
 
     public BackupPlan {
-        Checks.require(
-                target.startsWith("s3://") || target.startsWith("/"),
-                "the backup's target must be an absolute path or s3://BUCKET/PREFIX");
-        Checks.require(
-                target.chars().noneMatch(Character::isISOControl), "the backup's target has a control character");
+        TargetText.requireValid("the backup's target", target);
     }
 
     /** Every host reaches a bucket, but a directory may be mounted on one only. */
     int usualHosts() {
-        return target.startsWith("s3://") ? 2 : 1;
+        return TargetText.isBucket(target) ? 2 : 1;
     }
 
     void writeTo(Draft directory, String recipient) throws IOException {
         SettingsText text = new SettingsText(HEAD + "# Any flag of akkadctl backup run may be added as a key.\n")
                 .with("target", Value.quoted(target))
                 .with("encrypt-to", Value.plain(recipient));
-        for (Map.Entry<String, String> flag : new TreeMap<>(storage).entrySet()) {
-            String name = flag.getKey();
-            if (name.equals("s3-cacert") || name.equals(CREDENTIALS)) {
-                directory.write(name, Files.readAllBytes(TypedPaths.of(flag.getValue())));
-                text = text.with(name, Value.plain(name));
-            } else {
-                text = text.with(name, Value.quoted(flag.getValue()));
-            }
-        }
-        directory.write(NAME, text.text());
+        directory.write(NAME, TargetText.withStorage(text, storage, directory).text());
     }
 
     /** For a host that runs the backup. */

@@ -46,7 +46,11 @@ public final class ClusterDirectory implements Closeable {
      * @param mayNeedRestart whether members may still run on the settings of release 0.2.0, which name no list
      */
     public record Outcome(
-            List<String> lines, List<String> foldersToInstall, List<String> backupHosts, boolean mayNeedRestart) {}
+            List<String> lines,
+            List<String> foldersToInstall,
+            List<String> backupHosts,
+            boolean mayNeedRestart,
+            boolean hasWitness) {}
 
     private final Draft draft;
     private final List<String> lines = new ArrayList<>();
@@ -69,35 +73,51 @@ public final class ClusterDirectory implements Closeable {
     }
 
     /** @param backupHosts empty = the usual ones */
-    public static Outcome create(
-            Path root,
+    public record Plan(
             List<Host> hosts,
             boolean isForKubernetes,
             @Nullable BackupPlan backup,
             List<String> backupHosts,
-            Optional<Duration> lifetime)
-            throws IOException {
-        Layout layout = new Layout(List.of(), Map.of(), List.of());
-        for (Host host : hosts) {
-            layout = layout.with(host);
+            @Nullable WitnessPlan witness) {
+        public Plan {
+            Checks.require(
+                    witness == null || hosts.size() == 2, "--witness needs exactly two members; three need no witness");
         }
-        Draft draft = new Draft(root);
-        if (backup != null) {
+
+        private Layout layout() {
+            Layout layout = new Layout(List.of(), Map.of(), List.of());
+            for (Host host : hosts) {
+                layout = layout.with(host);
+            }
+            if (backup == null) {
+                return layout;
+            }
+            // The backup has the only second copy of what a pair's survivor writes, whichever member that is.
+            List<String> names = hosts.stream().map(Host::name).toList();
             List<String> usual =
-                    hosts.stream().map(Host::name).limit(backup.usualHosts()).toList();
-            layout = layout.withBackupOn(
-                    backupHosts.isEmpty() ? usual : backupHosts,
-                    List.copyOf(layout.folders().keySet()));
+                    witness == null ? names.stream().limit(backup.usualHosts()).toList() : names;
+            return layout.withBackupOn(backupHosts.isEmpty() ? usual : backupHosts, names);
         }
+    }
+
+    public static Outcome create(Path root, Plan plan, Optional<Duration> lifetime) throws IOException {
+        Layout layout = plan.layout();
+        Draft draft = new Draft(root);
+        BackupPlan backup = plan.backup();
+        WitnessPlan witness = plan.witness();
         requireEmpty(root);
         if (backup != null) {
             Identities.Generated key = Identities.generate();
             draft.write("backup.key", key.file());
             backup.writeTo(draft, key.recipient());
         }
-        draft.write(MemberFile.SHARED, MemberFile.shared(isForKubernetes, /* waitsForLeader= */ true));
+        if (witness != null) {
+            witness.writeTo(draft);
+        }
+        String shared = MemberFile.shared(plan.isForKubernetes(), /* waitsForLeader= */ true);
+        draft.write(MemberFile.SHARED, witness == null ? shared : shared + WitnessPlan.SETTING);
         ClusterDirectory cluster = new ClusterDirectory(draft, layout, lifetime);
-        cluster.found(isForKubernetes);
+        cluster.found(plan.isForKubernetes());
         Directories.createPrivate(root);
         PrivateFile.create(root.resolve(LOCK)).close(); // fails if another process was first
         try {
@@ -241,6 +261,17 @@ public final class ClusterDirectory implements Closeable {
         requireEmpty(draft.path(host.name()));
         // The others now wait for it before a founding, which it could not take part in as "existing".
         writeMember(host, model.text("initial-cluster-token"), model.text("initial-cluster-state"));
+        List<String> trusted = trustedMembers();
+        if (hasWitness()
+                && layout.members().size() == 2
+                && !layout.backupHosts().isEmpty()) {
+            moveBackup(layout.withBackupOn(trusted, trusted));
+            lines.add("both hosts of the pair run the backup, so " + host.name() + " holds a key of root too");
+        }
+    }
+
+    private boolean hasWitness() throws IOException {
+        return WitnessPlan.isNamedIn(folders.settings.read());
     }
 
     private void writeMember(Host host, String token, String state) throws IOException {
@@ -402,7 +433,8 @@ public final class ClusterDirectory implements Closeable {
                         .map(folder -> folder.replace("/", ""))
                         .toList(),
                 layout.backupHosts(),
-                isAdopted);
+                isAdopted,
+                hasWitness());
     }
 
     /** It is not deleted, because on one machine it holds the member's data. */

@@ -85,6 +85,9 @@ final class Folders {
 
     /** @param revocations the members' list */
     void updateAll(Layout before, Layout layout, String revocations) throws IOException {
+        if (WitnessPlan.isNamedIn(settings.read())) {
+            checkWitness(layout);
+        }
         for (String folder : layout.memberFolders()) {
             update(folder, ofMember(layout, folder));
             draft.write(folder + REVOCATIONS, revocations);
@@ -102,6 +105,24 @@ final class Folders {
                 && shared.get("recipients-file") == null) {
             report.accept(
                     "warning: " + draft.path(BackupPlan.NAME) + " has no encrypt-to, so the backup is not encrypted");
+        }
+    }
+
+    private void checkWitness(Layout layout) throws IOException {
+        SettingsText witness = WitnessPlan.read(draft, "", settings.read());
+        if (!witness.keys().isEmpty()) {
+            WitnessPlan.requireUsable(witness, backup.read());
+        }
+        for (String named : SharedFile.filesNamedIn(witness)) {
+            if (!draft.exists(named)) {
+                report.accept("warning: the witness needs " + named + "; put it into " + draft.path(""));
+            }
+        }
+        if (layout.members().size() != 2) {
+            report.accept("warning: the witness gives failover only while exactly two members vote");
+        } else if (layout.backupHosts().size() == 1) {
+            report.accept("warning: only one host of the pair runs the backup;"
+                    + " name both with akkadutl update --backup-hosts");
         }
     }
 
@@ -145,6 +166,7 @@ final class Folders {
         contents.add(CLIENTS_AUTHORITY, authorities.trusted(Credential.CLIENT));
         contents.add(PEERS_AUTHORITY, authorities.trusted(Credential.PEER));
         add(contents, MemberFile.NAME, settings.read().below(MemberFile.derived(layout)));
+        addFilesNamedIn(contents, WitnessPlan.read(draft, "", settings.read()));
         if (draft.exists(BackupPlan.NAME)) {
             add(
                     contents,
@@ -167,6 +189,10 @@ final class Folders {
 
     private void add(Contents contents, String name, SettingsText text) throws IOException {
         contents.settings().put(name, text);
+        addFilesNamedIn(contents, text);
+    }
+
+    private void addFilesNamedIn(Contents contents, SettingsText text) throws IOException {
         for (String file : SharedFile.filesNamedIn(text)) {
             byte[] bytes = draft.read(file);
             if (bytes != null) {

@@ -19,8 +19,8 @@ public record Host(String name, String address, int clientPort, int peerPort) {
     private static final Pattern WITH_PORTS =
             Pattern.compile("(?:\\[(.*:.*)]|([^:]*))(?::(\\d{1,5})(?::(\\d{1,5}))?)?");
     private static final String LABEL = "[a-z0-9]([a-z0-9_-]{0,61}[a-z0-9])?";
-    private static final Set<String> RESERVED =
-            Set.of("root", "admin", "authority", "clients", "backup.key", "backup.yml", "settings.yml");
+    private static final Set<String> RESERVED = Set.of(
+            "root", "admin", "authority", "clients", "backup.key", "backup.yml", "settings.yml", WitnessPlan.NAME);
     private static final int CLIENT_PORT = 2379;
     private static final int PORT_MAX = 65_535;
     private static final int ADDRESS_LETTERS_MAX = 253;

@@ -94,11 +94,25 @@ record InstallChecks(Draft folder, Draft host) {
         }
     }
 
-    void requireUsableTarget(String target, boolean addsBackup) throws IOException {
-        if (target.matches("/(home|root|tmp|var/tmp|run/user|var/lib/akkad)(/.*)?")) {
-            throw new IOException(
-                    "systemd hides " + target + " from the services; choose another target in backup.yml");
+    /** Returns the target that this file of the host names. */
+    String requireUsableWitness(String file) throws IOException {
+        if (!host.exists(file)) {
+            throw new IOException("the member's witness-file " + host.path(file) + " is missing");
         }
+        SettingsText witness = SettingsText.read(host, file);
+        WitnessPlan.requireUsable(witness, SettingsText.read(host, Installation.SETTINGS + BackupPlan.NAME));
+        requireVisible(witness.orEmpty("target"), WitnessPlan.NAME);
+        return witness.orEmpty("target");
+    }
+
+    private static void requireVisible(String target, String file) throws IOException {
+        if (target.matches("/(home|root|tmp|var/tmp|run/user|var/lib/akkad)(/.*)?")) {
+            throw new IOException("systemd hides " + target + " from the services; choose another target in " + file);
+        }
+    }
+
+    void requireUsableTarget(String target, boolean addsBackup) throws IOException {
+        requireVisible(target, BackupPlan.NAME);
         if (target.chars().anyMatch(Character::isISOControl)) {
             throw new IOException("the target in backup.yml has a control character");
         }

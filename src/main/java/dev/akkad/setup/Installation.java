@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ public final class Installation {
         if (target.startsWith("/") && !Files.isDirectory(Path.of(target))) {
             lines.add("The backup, and a new cluster, wait until the user akkad has the directory " + target + ".");
         }
-        updateUnits(target);
+        updateUnits(Units.files(target, checkedWitness()));
         warnOfOwnLists();
         host.write(STAMP, folder.read(Folders.STAMP));
 
@@ -136,7 +137,7 @@ public final class Installation {
         updater.presumeLists(wanted);
         boolean ranBackup = runsBackup(original.settings(), name);
         String target = ranBackup ? targetIn(updater.writtenSettings(BackupPlan.NAME)) : "";
-        units.presume(new Contents(Map.of(), Units.files(target)));
+        units.presume(new Contents(Map.of(), Units.files(target, "")));
         if (host.exists(Units.MEMBER_DROP_IN)) {
             services.noteStarted(Units.MEMBER);
             if ((ranBackup || runsBackup) && host.text(Units.BACKUP_VARIABLES).contains(Units.BACKUP_TARGET)) {
@@ -163,14 +164,29 @@ public final class Installation {
                     .filter(key -> !key.matches(RELOADED_FILES))
                     .flatMap(key -> SharedFile.filesNamedBy(installed, key).stream())
                     .anyMatch(files::contains);
-            if (!keys.isEmpty() || hasNewFiles) {
+            Set<String> ofWitness = SharedFile.filesNamedIn(WitnessPlan.read(host, SETTINGS, installed));
+            if (!keys.isEmpty() || hasNewFiles || !Collections.disjoint(ofWitness, files)) {
                 services.noteChangedSettings(file.getKey().equals(MemberFile.NAME) ? Units.MEMBER : Units.BACKUP);
             }
         }
     }
 
-    private void updateUnits(String target) throws IOException {
-        Map<String, byte[]> wanted = Units.files(target);
+    /** Its target, as the member on this host will read it; empty if there is none. */
+    private String checkedWitness() throws IOException {
+        String named = SettingsText.read(host, SETTINGS + MemberFile.NAME).orEmpty(WitnessPlan.KEY);
+        if (named.isEmpty()) {
+            return "";
+        }
+        String witness = checks.requireUsableWitness(
+                Path.of("/" + SETTINGS).resolve(named).normalize().toString().substring(1));
+        if (witness.startsWith("/") && !Files.isDirectory(host.path(witness.substring(1)))) {
+            lines.add("The pair has no failover until the user akkad has the shared directory " + witness
+                    + ". Then restart the member, so that systemd lets it write there.");
+        }
+        return witness;
+    }
+
+    private void updateUnits(Map<String, byte[]> wanted) throws IOException {
         for (String file : Units.ALL) {
             // Any other file of that name belongs to a backup that was set up by hand.
             boolean isOurs = wanted.containsKey(file) || units.written(file) != null;

@@ -29,7 +29,8 @@ final class MemberFile {
             "listen-page-url",
             "initial-cluster-token",
             "initial-cluster-state",
-            "force-new-cluster");
+            "force-new-cluster",
+            "force-without-fence");
 
     static final Set<String> DERIVED_KEYS = Set.of("initial-cluster", REVOCATIONS_KEY, "backup-file", "backup-member");
 

@@ -14,8 +14,10 @@ final class MemberFolder {
     static Contents read(Draft draft, String folder) throws IOException {
         Contents contents = new Contents();
         SettingsText backup = SettingsText.read(draft, folder + BackupPlan.NAME);
+        Set<String> ofWitness = SharedFile.filesNamedIn(
+                WitnessPlan.read(draft, folder, SettingsText.read(draft, folder + MemberFile.NAME)));
         for (String name : draft.filesIn(folder)) {
-            byte[] bytes = isInstalled(name, backup) ? draft.read(folder + name) : null;
+            byte[] bytes = ofWitness.contains(name) || isInstalled(name, backup) ? draft.read(folder + name) : null;
             if (name.equals(MemberFile.NAME) || name.equals(BackupPlan.NAME)) {
                 contents.settings().put(name, SettingsText.read(draft, folder + name));
             } else if (bytes != null) {

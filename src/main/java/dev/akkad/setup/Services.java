@@ -95,12 +95,19 @@ record Services(HostSystem system, Draft host, Consumer<String> report) {
         host.commit();
     }
 
+    /** A member of a pair serves again before it votes again. */
+    private String paceOfRestarts() throws IOException {
+        return WitnessPlan.isNamedIn(SettingsText.read(host, Installation.SETTINGS + MemberFile.NAME))
+                ? ", on one host at a time, and not while akkadctl status says \"One copy\""
+                : ", on one host at a time";
+    }
+
     private void reportRestart(String service) throws IOException, InterruptedException {
         String outdated = host.text(RECORDS + service);
         long running = outdated.isEmpty() ? HostSystem.NOT_RUNNING : system.processOf(service);
         boolean isDue = running != HostSystem.NOT_RUNNING && outdated.equals(Long.toString(running));
         if (isDue) {
-            report.accept("A restart is due" + (service.equals(Units.MEMBER) ? ", on one host at a time" : "")
+            report.accept("A restart is due" + (service.equals(Units.MEMBER) ? paceOfRestarts() : "")
                     + ": systemctl restart " + service);
         }
         if (!isDue || running == HostSystem.UNKNOWN) {

@@ -25,6 +25,9 @@ final class Units {
             ExecStart=/usr/bin/akkad --config-file /etc/akkad/akkad.yml
             UnsetEnvironment=ETCD_DATA_DIR
             """;
+    /** With the dash, and without RequiresMountsFor, because a pair must start while its witness is away. */
+    private static final String WITNESS_TEXT = "ReadWritePaths=\"-%s\"\n";
+
     private static final String BACKUP_TEXT = """
             [Unit]
             RequiresMountsFor="%s"
@@ -35,17 +38,24 @@ final class Units {
 
     private Units() {}
 
-    /** @param target of the backup; empty = this host runs none */
-    static Map<String, byte[]> files(String target) {
+    /**
+     * @param target of the backup; empty = this host runs none
+     * @param witness empty = there is none
+     */
+    static Map<String, byte[]> files(String target, String witness) {
         Map<String, byte[]> files = new LinkedHashMap<>();
         if (!target.isEmpty()) {
             files.put(BACKUP_VARIABLES, BACKUP_TARGET.getBytes(UTF_8));
         }
         if (target.startsWith("/")) {
-            String escaped = target.replace("\\", "\\\\").replace("\"", "\\\"").replace("%", "%%");
-            files.put(BACKUP_DROP_IN, BACKUP_TEXT.formatted(escaped).getBytes(UTF_8));
+            files.put(BACKUP_DROP_IN, BACKUP_TEXT.formatted(escaped(target)).getBytes(UTF_8));
         }
-        files.put(MEMBER_DROP_IN, MEMBER_TEXT.getBytes(UTF_8));
+        String member = witness.startsWith("/") ? MEMBER_TEXT + WITNESS_TEXT.formatted(escaped(witness)) : MEMBER_TEXT;
+        files.put(MEMBER_DROP_IN, member.getBytes(UTF_8));
         return files;
+    }
+
+    private static String escaped(String path) {
+        return path.replace("\\", "\\\\").replace("\"", "\\\"").replace("%", "%%");
     }
 }

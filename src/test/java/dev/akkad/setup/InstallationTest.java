@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -113,6 +114,40 @@ final class InstallationTest implements HostSystem {
     }
 
     @Test
+    void theMemberMayWriteItsWitnessAndStartsWithoutIt() throws Exception {
+        prod = new Prod(directory.resolve("pair"));
+        prod.run("init n1=a n2=b --witness /home/w%");
+        isRefused(prod.path("n2"), "systemd hides /home/w%");
+        Files.delete(prod.path("n2/witness.yml"));
+        isRefused(prod.path("n2"), "witness.yml is missing");
+        prod.replace("witness.yml", "/home", "/mnt");
+        prod.run("update");
+
+        assertThat(install("n2")).contains("no failover until", "started akkad.");
+        assertThat(host.path(Units.MEMBER_DROP_IN))
+                .content()
+                .endsWith("ReadWritePaths=\"-/mnt/w%%\"\n")
+                .doesNotContain("Requires");
+    }
+
+    @Test
+    void aWitnessHasItsKeysWithoutABackupAndNewOnesNeedARestart() throws Exception {
+        prod = new Prod(directory.resolve("pair"));
+        prod.run("init n1=a n2=b --witness s3://b/w --s3-credentials "
+                + Files.writeString(directory.resolve("k"), "old"));
+        install("n2");
+        processes.put("akkad", 7L);
+        prod.replace("s3-credentials", "old", "new");
+        prod.run("update");
+
+        assertThat(install("n2")).contains("restart is due", "One copy");
+        assertThat(host.path("etc/akkad/s3-credentials")).hasContent("new");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(host.path("etc/akkad/s3-credentials"))))
+                .isEqualTo("rw-------");
+        assertThat(host.path(Units.MEMBER_DROP_IN)).content().doesNotContain("ReadWritePaths");
+    }
+
+    @Test
     void whatAFailureOrACleanUpHasLeftUndoneIsFinished() throws Exception {
         isSystemdBroken = true;
         assertThatThrownBy(() -> install("n2")).hasMessageContaining("not started");
@@ -190,7 +225,8 @@ final class InstallationTest implements HostSystem {
         host.replace(SETTINGS, "data-dir: data", "data-dir: /var/lib/akkad/data");
         host.replace(SETTINGS, "audit-log: audit.log\n", "client-crl-file: /etc/own.crl\n");
         Draft draft = new Draft(root());
-        for (var file : Units.files(member.equals("n1") ? "/mnt/backup" : "").entrySet()) {
+        for (var file :
+                Units.files(member.equals("n1") ? "/mnt/backup" : "", "").entrySet()) {
             draft.write(file.getKey(), file.getValue());
         }
         draft.commit();

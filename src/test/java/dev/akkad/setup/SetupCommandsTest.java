@@ -90,6 +90,15 @@ final class SetupCommandsTest {
                 "n1=a --backup /mnt/b --backup-hosts n2",
                 "n1=a --s3-region r",
                 "n1=a --backup s3://",
+                "n1=a --witness /mnt/w",
+                "n1=a n2=b n3=c --witness /mnt/w",
+                "n1=a n2=b --witness=",
+                "n1=a n2=b --witness relative",
+                "n1=a n2=b --witness s3://",
+                "n1=a n2=b --witness /mnt/w --s3-region r",
+                "n1=a n2=b --witness /mnt/b/w --backup /mnt/b/",
+                "n1=a n2=b --witness /mnt/x/.. --backup /mnt/b",
+                "n1=a n2=b --witness s3://b/w --backup s3://b",
                 "n1=a --valid-for 0s"
             })
     void aMistakeIsRefusedBeforeAnythingIsWritten(String words) throws InterruptedException {

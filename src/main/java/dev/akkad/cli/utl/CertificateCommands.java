@@ -141,11 +141,12 @@ final class CertificateCommands {
                             + " give it the folder before the others get theirs, which avoids an outage.");
             printRevocation(job, outcome);
         } else if (folder.equals("authority") && step >= 1 && step <= AFTER_STEP.size()) {
-            printInstall(
-                    job,
-                    change(job, lifetime(job), directory -> directory.replaceAuthorities((int) step))
-                            .foldersToInstall());
+            Outcome outcome = change(job, lifetime(job), directory -> directory.replaceAuthorities((int) step));
+            printInstall(job, outcome.foldersToInstall());
             job.io().out().println(AFTER_STEP.get((int) step - 1));
+            if (step == AFTER_STEP.size() && outcome.hasWitness()) {
+                job.io().out().println("Restart no member of a pair while akkadctl status says \"One copy\".");
+            }
         } else {
             throw Failure.arguments("the folder authority needs --step 1, 2 or 3, and no other folder takes it");
         }

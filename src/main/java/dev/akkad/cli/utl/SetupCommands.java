@@ -10,6 +10,7 @@ import dev.akkad.setup.ClusterDirectory.Outcome;
 import dev.akkad.setup.Host;
 import dev.akkad.setup.Installation;
 import dev.akkad.setup.Systemd;
+import dev.akkad.setup.WitnessPlan;
 import dev.akkad.toolkit.parser.Command;
 import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.toolkit.parser.Flag;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that prepare a production cluster, and change its settings and members. */
@@ -39,11 +41,17 @@ final class SetupCommands {
                     Flag.list(
                             "backup-hosts",
                             "",
-                            "the members whose hosts run it (default: the first, and with S3 the second)"))
+                            "the members whose hosts run it (default: the first; with S3 or a witness, two)"),
+                    Flag.text(
+                            "witness",
+                            "",
+                            "shared directory or s3://bucket/prefix, so that either of two members may fail"))
             .with(BackupFlags.STORAGE)
             .examples(
                     "init prod n1=10.0.0.1 n2=10.0.0.2 n3=10.0.0.3",
                     "three hosts",
+                    "init prod n1=10.0.0.1 n2=10.0.0.2 --witness s3://ops/witness",
+                    "two hosts",
                     "init trial n1=127.0.0.1:2379 n2=127.0.0.1:22379 n3=127.0.0.1:32379",
                     "one machine");
 
@@ -151,12 +159,18 @@ final class SetupCommands {
         Path directory = directory(job);
         List<Host> hosts = job.words().stream().skip(1).map(Host::parse).toList();
         BackupPlan backup = backup(job);
+        String witness = job.flags().text("witness");
+        WitnessPlan pair = job.flags().isGiven("witness")
+                ? new WitnessPlan(witness, storage(job, witness, job.flags().text("backup")))
+                : null;
         Outcome outcome = ClusterDirectory.create(
                 directory,
-                hosts,
-                job.flags().isSet("kubernetes"),
-                backup,
-                job.flags().list("backup-hosts"),
+                new ClusterDirectory.Plan(
+                        hosts,
+                        job.flags().isSet("kubernetes"),
+                        backup,
+                        job.flags().list("backup-hosts"),
+                        pair),
                 lifetime(job));
         PrintStream out = job.io().out();
         out.println("Prepared " + directory + ". Copy each member's folder to its host, and run one of these there:");
@@ -170,8 +184,23 @@ final class SetupCommands {
             runners.forEach(name -> out.println("  akkadctl backup run " + name + "/backup.yml"));
             printBackupHosts(out, outcome);
         }
+        if (pair != null) {
+            printPair(out, pair, backup);
+        }
         out.println("Keep " + directory + " safe and off those hosts: it has the authorities' keys"
                 + (backup == null ? "." : ", and the only key to the backup."));
+    }
+
+    private static void printPair(PrintStream out, WitnessPlan witness, @Nullable BackupPlan backup) {
+        out.println("The witness must exist in a third place."
+                + " Either member may fail once akkadctl status says \"Healthy\".");
+        if (backup == null) {
+            out.println("There is no backup, so while a member is alone, its disk has the only copy of new writes.");
+        }
+        Stream.of(witness.target(), backup == null ? "" : backup.target())
+                .filter(target -> target.startsWith("/"))
+                .forEach(target ->
+                        out.println(target + " must be the same storage on both hosts, with the same user id."));
     }
 
     private static void printBackupHosts(PrintStream out, Outcome outcome) {
@@ -183,15 +212,25 @@ final class SetupCommands {
         out.println("  sudo akkadutl install " + name + "\n  akkad --config-file " + name + "/akkad.yml");
     }
 
-    private static @Nullable BackupPlan backup(Job job) throws Failure {
+    /** The flags for S3 go to each target that is a bucket, and one of the two must be. */
+    private static Map<String, String> storage(Job job, String target, String other) throws Failure {
+        if (!target.startsWith("s3:") && other.startsWith("s3:")) {
+            return Map.of();
+        }
         Map<String, String> storage = BackupFlags.STORAGE.stream()
                 .map(Flag::name)
                 .filter(job.flags()::isGiven)
                 .collect(Collectors.toMap(name -> name, job.flags()::text));
-        String target = job.flags().text("backup");
+
         if (!storage.isEmpty() || target.startsWith("s3:")) {
             Targets.requireS3(target, job.flags());
         }
+        return storage;
+    }
+
+    private static @Nullable BackupPlan backup(Job job) throws Failure {
+        String target = job.flags().text("backup");
+        Map<String, String> storage = storage(job, target, job.flags().text("witness"));
         if (job.flags().isGiven("backup-hosts") && !job.flags().isGiven("backup")) {
             throw Failure.arguments("--backup-hosts needs --backup");
         }
