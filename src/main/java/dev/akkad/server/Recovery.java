@@ -47,15 +47,21 @@ public record Recovery(ServerSettings settings) {
         return staging();
     }
 
-    public void publish() throws IOException {
+    public void requirePublishable() throws IOException {
         requireNoOtherMember();
-        Path restored = new DataDirLayout(staging()).member();
 
         if (hasData()) {
             throw new IOException(settings.dataDir() + " has got data meanwhile");
         }
         if (Files.exists(member())) {
             DirectoryLock.take(member()).close();
+        }
+    }
+
+    public void publish() throws IOException {
+        requirePublishable();
+        Path restored = new DataDirLayout(staging()).member();
+        if (Files.exists(member())) {
             Directories.delete(member());
         }
         Directories.replace(mark(), new byte[0]);

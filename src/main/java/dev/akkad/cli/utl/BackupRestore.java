@@ -144,6 +144,12 @@ final class BackupRestore {
                 job,
                 hasMemberFlags ? job.words().size() : 1,
                 replay -> new BackupRestore(job, replay).toDirectory(directory, restored));
+        if (member.witness().file() != null) {
+            job.io()
+                    .err()
+                    .println("warning: its first start fences the witness, which ends the former pair's failover;"
+                            + " for a rehearsal, start it without witness-file");
+        }
     }
 
     /** By the member's own rules, with its variables. */
@@ -192,7 +198,16 @@ final class BackupRestore {
         BackupRestore restore = new BackupRestore(job, replay);
         try {
             restore.fill(recovery.prepare(), recovery.alone(), restore.bump(), revision -> {});
-            RecoveryClaim.make(replay, recovery.settings().name(), job.flags().text("instead-of"));
+            String name = recovery.settings().name();
+            String givenUp = job.flags().text("instead-of");
+            Path witness = recovery.settings().witness().file();
+            if (witness != null) { // A fence cannot be undone, and the restore may have taken long.
+                RecoveryClaim.requireFree(replay, name, givenUp);
+                recovery.requirePublishable();
+                new RecoveryFence(witness, job.flags().isSet("force-without-fence"))
+                        .write(job.io().out()::println);
+            }
+            RecoveryClaim.make(replay, name, givenUp);
             recovery.publish();
         } finally {
             recovery.cleanUp();

@@ -35,6 +35,8 @@ final class RecoverCommand {
                     Flag.text("config-file", "", "Required. The member's settings, with autopilot and backup-file"),
                     Flag.bool("compare", "only say whether this stopped member or the backup has more"),
                     Flag.text("instead-of", "", "the member of an earlier recovery, whose data are gone again"),
+                    Flag.bool(
+                            "force-without-fence", "go on without a pair's witness; its members are stopped for good"),
                     BackupFlags.IDENTITY,
                     BackupFlags.WORK_DIR)
             .with(BackupRestore.POINT)
@@ -65,12 +67,18 @@ final class RecoverCommand {
             throw Failure.arguments("recover needs the settings backup-file and autopilot")
                     .withHint("akkadutl: without them, run backup restore for each member");
         }
+        if (job.flags().isSet("force-without-fence") && member.witness().file() == null) {
+            throw Failure.arguments("--force-without-fence needs the setting witness-file");
+        }
         Recovery recovery = new Recovery(member);
         if (job.flags().isSet("compare")) {
             if (!recovery.hasData()) {
                 throw new Failure(Failure.ERROR, member.dataDir() + " holds no data to compare");
             }
             Survivor survivor = Survivor.read(job, member.dataDir());
+            if (member.witness().file() != null) {
+                job.io().out().println(Survivor.OF_A_PAIR);
+            }
             job.io()
                     .out()
                     .println(BackupCommands.<String>read(job, backup.file().toString(), replay -> {

@@ -7,6 +7,7 @@ import dev.akkad.backup.storage.Storage;
 import dev.akkad.input.FileText;
 import dev.akkad.toolkit.parser.Failure;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Notes in the backup which member is recovered from its newest generation. Two that were recovered while both were
@@ -17,26 +18,17 @@ final class RecoveryClaim {
 
     private RecoveryClaim() {}
 
+    /** Refuses as {@link #make} would, and writes nothing. */
+    static void requireFree(Replay replay, String member, String givenUp) throws Failure, IOException {
+        var unused = nextName(replay, member, givenUp);
+    }
+
     /** @param givenUp the member whose earlier claim does not count */
     static void make(Replay replay, String member, String givenUp) throws Failure {
-        Storage storage = replay.repository().storage();
-        String prefix = "recovery-" + replay.catalog().newestGeneration() + "-";
         try {
-            long claims = storage.list().keySet().stream()
-                    .filter(name -> name.startsWith(prefix))
-                    .count();
-            String holder = claims == 0 ? "" : new String(storage.head(prefix + claims, NAME_BYTES_MAX), UTF_8);
-            if (holder.equals(member)) {
-                return;
-            }
-            if (claims > 0 && !holder.equals(givenUp)) {
-                throw new Failure(
-                                Failure.ERROR,
-                                "the cluster has been recovered on " + holder + " already, which this member will join")
-                        .withHint("akkadutl: only if the data of " + holder + " are gone again, add --instead-of "
-                                + holder);
-            }
-            if (!storage.create(prefix + (claims + 1), out -> out.write(member.getBytes(UTF_8)))) {
+            Optional<String> name = nextName(replay, member, givenUp);
+            if (name.isPresent()
+                    && !replay.repository().storage().create(name.get(), out -> out.write(member.getBytes(UTF_8)))) {
                 throw new Failure(Failure.ERROR, "another member is being recovered at this moment");
             }
         } catch (IOException e) { // A backup that can only be read must still bring the cluster back.
@@ -44,5 +36,26 @@ final class RecoveryClaim {
                     .log("warning: cannot note the recovery in the backup, so nothing prevents a second one: "
                             + FileText.of(e));
         }
+    }
+
+    /** Empty if the member holds the last claim. */
+    private static Optional<String> nextName(Replay replay, String member, String givenUp) throws Failure, IOException {
+        Storage storage = replay.repository().storage();
+        String prefix = "recovery-" + replay.catalog().newestGeneration() + "-";
+        long claims = storage.list().keySet().stream()
+                .filter(name -> name.startsWith(prefix))
+                .count();
+        String holder = claims == 0 ? "" : new String(storage.head(prefix + claims, NAME_BYTES_MAX), UTF_8);
+        if (holder.equals(member)) {
+            return Optional.empty();
+        }
+        if (claims > 0 && !holder.equals(givenUp)) {
+            throw new Failure(
+                            Failure.ERROR,
+                            "the cluster has been recovered on " + holder + " already, which this member will join")
+                    .withHint(
+                            "akkadutl: only if the data of " + holder + " are gone again, add --instead-of " + holder);
+        }
+        return Optional.of(prefix + (claims + 1));
     }
 }

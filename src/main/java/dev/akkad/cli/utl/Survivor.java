@@ -13,6 +13,11 @@ import java.nio.file.Path;
  * @param unstored commands that only its journal has; a forcing applies them, and each makes at most one revision
  */
 record Survivor(Position stored, int unstored) {
+    static final String OF_A_PAIR = """
+        This member belongs to a pair. If it serves when you start it as usual, nothing is lost, and you are done.
+        If it waits, the other member may have gone on alone, so start that one if its disk has survived.
+        Otherwise go on as below, which loses whatever the other member wrote after the revision that you keep.""";
+
     private static final String FORCE = "Start it once with force-new-cluster: true, and then without.";
     private static final String RECOVER = "Move its data directory away, start it, and recover.";
 
