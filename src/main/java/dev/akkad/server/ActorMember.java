@@ -231,6 +231,7 @@ public final class ActorMember implements RunningMember {
             directory.found(joined);
             return joined;
         }
+        WitnessHook.requireNoLoneFounder(settings);
         Identity identity = MemberWiring.founder(settings);
         directory.found(identity);
         directory.restoredFrom(Lineage.NO_SNAPSHOT);

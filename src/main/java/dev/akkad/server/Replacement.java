@@ -32,8 +32,9 @@ final class Replacement {
     }
 
     static void advise(ServerSettings settings, ClusterInfo.Answer roster, MemberRecord member, boolean isDuplicate) {
-        List<String> lines =
-                isDuplicate ? linesForDuplicate(roster, member, settings) : lines(roster, member.id(), settings.name());
+        List<String> lines = isDuplicate
+                ? linesForDuplicate(roster, member, settings)
+                : lines(roster, member.id(), settings.name(), settings.witness().file() != null);
         if (!lines.isEmpty()) {
             LOG.warn("the commands below need ETCDCTL_USER exported if authentication is on, and with TLS"
                     + " ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY");
@@ -42,7 +43,7 @@ final class Replacement {
     }
 
     /** @param name this member's {@code --name}; the cluster may not know it */
-    static List<String> lines(ClusterInfo.Answer roster, long lost, String name) {
+    static List<String> lines(ClusterInfo.Answer roster, long lost, String name, boolean hasWitness) {
         MemberRecord old =
                 IdentityCheck.find(roster, member -> member.id() == lost).orElse(null);
         if (old == null) {
@@ -54,6 +55,9 @@ final class Replacement {
                 .toList();
         boolean isMajorityLost = !old.learner()
                 && after.stream().filter(member -> !member.learner()).count() <= 2;
+        if (hasWitness && !old.learner()) {
+            return linesWithWitness(lost, added, after);
+        }
         return List.of(
                 "this member has lost its data; add it again as a new member with these commands and settings"
                         + (isMajorityLost
@@ -63,6 +67,18 @@ final class Replacement {
                 akkadctl(after) + "member remove " + Long.toHexString(lost),
                 akkadctl(after) + memberAdd(added),
                 joinFlags(after));
+    }
+
+    /** A cluster with a witness takes a new voter only by a promotion. */
+    private static List<String> linesWithWitness(long lost, MemberRecord added, List<MemberRecord> after) {
+        return List.of(
+                "this member has lost its data; add it again as a new member with these commands and settings"
+                        + " (if akkadctl status says that the other member waits, that one may lack writes:"
+                        + " see docs/repair/lost-majority.md instead):",
+                akkadctl(after) + "member remove " + Long.toHexString(lost),
+                akkadctl(after) + memberAdd(added) + " --learner",
+                joinFlags(after),
+                akkadctl(after) + "member promote " + Shell.quote(added.name()));
     }
 
     /** Adds a learner, because a wrong guess of its URL must not cost the majority. Deletes no data. */

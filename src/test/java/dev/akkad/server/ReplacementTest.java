@@ -18,7 +18,7 @@ final class ReplacementTest {
         ClusterInfo.Answer roster = new ClusterInfo.Answer(
                 1, List.of(member(0xa1, "m1", false), member(0xa2, "m2", false), member(0xa3, "", false)));
 
-        assertThat(Replacement.lines(roster, 0xa2, "m2"))
+        assertThat(Replacement.lines(roster, 0xa2, "m2", false))
                 .hasSize(4)
                 .endsWith(
                         "akkadctl --endpoints=http://c161:2379 member remove a2",
@@ -31,14 +31,14 @@ final class ReplacementTest {
     void aLearnerComesBackAsOne() {
         ClusterInfo.Answer roster = new ClusterInfo.Answer(1, List.of(member(1, "m1", false), member(2, "m2", true)));
 
-        assertThat(Replacement.lines(roster, 2, "m2").get(2)).endsWith(" --learner");
+        assertThat(Replacement.lines(roster, 2, "m2", false).get(2)).endsWith(" --learner");
     }
 
     @Test
     void oneOfTwoVotersCannotBeRemoved() {
         ClusterInfo.Answer roster = new ClusterInfo.Answer(1, List.of(member(1, "m1", false), member(2, "m2", false)));
 
-        assertThat(Replacement.lines(roster, 2, "m2").get(0)).contains("--force-new-cluster");
+        assertThat(Replacement.lines(roster, 2, "m2", false).get(0)).contains("--force-new-cluster");
     }
 
     @Test
@@ -46,13 +46,13 @@ final class ReplacementTest {
         ClusterInfo.Answer roster = new ClusterInfo.Answer(
                 1, List.of(member(1, "m1", false), member(2, "m2", true), member(3, "m3", true)));
 
-        assertThat(Replacement.lines(roster, 2, "m 2").get(2))
+        assertThat(Replacement.lines(roster, 2, "m 2", false).get(2))
                 .startsWith("akkadctl --endpoints=http://c1:2379 member add 'm 2' ");
     }
 
     @Test
     void aNonMemberGetsNoCommands() {
-        assertThat(Replacement.lines(new ClusterInfo.Answer(1, List.of(member(1, "m1", false))), 2, "m2"))
+        assertThat(Replacement.lines(new ClusterInfo.Answer(1, List.of(member(1, "m1", false))), 2, "m2", false))
                 .isEmpty();
     }
 }

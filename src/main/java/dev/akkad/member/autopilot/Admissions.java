@@ -16,6 +16,7 @@ import dev.akkad.member.join.Witness;
 import dev.akkad.member.membership.HealthyPeers;
 import dev.akkad.member.protocol.CheckCommand;
 import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.store.records.CheckpointStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,10 +167,17 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
         return rules.forSecondVoter(request)
                 .filter(step -> context.machine() != null)
                 .map(step -> take(step, request))
-                .orElse(JoinAnswer.running(
-                        List.of(),
-                        "it has no leader (if the majority's data are lost for good,"
-                                + " restart that member once with --force-new-cluster)"));
+                .orElse(JoinAnswer.running(List.of(), "it has no leader (" + adviceWithoutLeader() + ")"));
+    }
+
+    private String adviceWithoutLeader() {
+        return context.peerState()
+                        .pair
+                        .status()
+                        .filter(status -> !(status instanceof PairStatus.Suspended))
+                        .isPresent()
+                ? "if it does not take over, it may lack the last writes of its pair; see akkadctl status there"
+                : "if the majority's data are lost for good, restart that member once with --force-new-cluster";
     }
 
     private JoinRules.Cluster cluster(Machine machine) {
@@ -225,7 +233,12 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
         } else if (machine == null || !Collections.disjoint(Repair.alarmed(machine), List.of(0L, context.self()))) {
             return Optional.of("the leader's own data may be corrupt");
         } else if (settings.reconfiguration().strict()
-                && !HealthyPeers.areEnough(members, context.self(), context.peerState().connections, now, add)) {
+                && !HealthyPeers.areEnough(
+                        context.raftState().asVoting(members),
+                        context.self(),
+                        context.peerState().connections,
+                        now,
+                        add)) {
             return Optional.of("too few voters are connected to add a member");
         } else if (now < agreedUntilMillis) {
             return Optional.empty();

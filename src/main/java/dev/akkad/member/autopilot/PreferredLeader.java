@@ -50,7 +50,7 @@ public final class PreferredLeader {
         if (machine == null || !context.raftState().leads()) {
             return List.of();
         }
-        return machine.members().stream()
+        return context.raftState().asVoting(machine.members()).stream()
                 .filter(member -> !member.learner())
                 .map(MemberRecord::id)
                 .filter(id -> context.peerState().connections.isConnectedFor(id, CONNECTED, context.nowMillis()))

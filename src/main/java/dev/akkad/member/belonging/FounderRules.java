@@ -20,7 +20,8 @@ import java.util.Set;
  *       to ask, so it founds an empty cluster, and admits no peer of the old one ({@link PeerRules}). <b>It serves that
  *       cluster, and takes writes, until the old leader reaches it.</b> That leader {@link #summons} it. It then stops,
  *       and rejoins under a new id even without {@code --autopilot}, or waits for an operator who chooses between the
- *       two ({@link #answer}). A cluster of two has no leader left to summon it.
+ *       two ({@link #answer}). A cluster of two has no leader left to summon it, so a member with a witness refuses to
+ *       found alone.
  * </ul>
  */
 public final class FounderRules {

@@ -500,7 +500,7 @@ public final class CorruptionChecks extends AbstractBehavior<CheckCommand> {
         if (tally.confirmsOwnCopy()) {
             guardian.tell(new GuardianCommand.CopyConfirmed(of.machine));
         }
-        if (tally.hasMajority()) {
+        if (tally.hasMajority(raftState.witness().absent())) {
             of.ifAgreed.forEach(Runnable::run);
         }
     }

@@ -49,10 +49,15 @@ record HashTally(HashRound round, Witnesses witnesses, List<MemberRecord> member
         return witnesses.confirmOwnCopy(HashVerdict.agreeing(round.own(), witnesses), voters());
     }
 
-    /** Whether most voters witness this member's hash. A learner may be the very member that is to be replaced. */
-    boolean hasMajority() {
+    /**
+     * Whether most voters witness this member's hash. A learner may be the very member that is to be replaced.
+     *
+     * @param absent the member of a pair that has no vote now; 0 = none
+     */
+    boolean hasMajority(long absent) {
+        List<Long> voting = voters().stream().filter(id -> id != absent).toList();
         Set<Long> agreeing = HashVerdict.agreeing(round.own(), witnesses);
-        return 2 * witnesses.among(voters().stream().filter(agreeing::contains).toList()) > voters().size();
+        return 2 * witnesses.among(voting.stream().filter(agreeing::contains).toList()) > voting.size();
     }
 
     private List<Long> voters() {

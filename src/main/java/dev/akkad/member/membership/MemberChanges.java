@@ -123,7 +123,7 @@ public final class MemberChanges {
             return isEnough && !isLastVoter ? machine.validate(change).orElse(null) : EtcdError.NOT_ENOUGH_STARTED;
         }
         EtcdError error = machine.validate(change).orElse(null);
-        if (error == null && !isInSync(raft, asked.memberId())) {
+        if (error == null && (!isInSync(raft, asked.memberId()) || wouldPairUnnamed(raft, machine, asked.memberId()))) {
             return EtcdError.LEARNER_NOT_READY;
         }
         if (error == null && hasTooSmallHeap(machine, asked.memberId())) {
@@ -137,6 +137,12 @@ public final class MemberChanges {
                 ? PairRules.refusal(
                         raft.pairView(), change, env.settings().timing().heartbeatTicks())
                 : Optional.empty();
+    }
+
+    /** If it took over and lost its disk, its peer would think it new, and admit it again under the same id. */
+    private static boolean wouldPairUnnamed(Raft raft, Machine machine, long learner) {
+        return raft.membership().witness().exists()
+                && machine.members().stream().anyMatch(member -> member.id() == learner && !member.isStarted());
     }
 
     /** A learner that is no smaller than the leader sets no new limit, so a full cluster can replace its members. */

@@ -70,7 +70,8 @@ final class Admission {
         }
         long id = env.nextId();
         Bytes payload = EntryCodec.encode(id, principal, request);
-        Optional<EtcdError> refusal = entries.refusal(request, payload, machine::members, machineState.protocol());
+        Optional<EtcdError> refusal =
+                entries.refusal(request, payload, () -> raftState.asVoting(machine.members()), machineState.protocol());
         if (refusal.isPresent()) {
             refuse(reply, refusal.get());
             return;

@@ -107,7 +107,7 @@ final class MembershipCalls {
             return EtcdError.NOT_ENOUGH_STARTED;
         }
         boolean isHealthy = HealthyPeers.areEnough(
-                machine.members(),
+                raftState.asVoting(machine.members()),
                 env.settings().memberId(),
                 peerState.connections,
                 env.clock().monotonicMillis(),

@@ -1,6 +1,8 @@
 package dev.akkad.member.state;
 
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.raft.WitnessState;
+import java.util.List;
 
 /** What the other actors may read of Raft. Thread-safe; outlives every actor. */
 public interface RaftState {
@@ -37,6 +39,16 @@ public interface RaftState {
 
     /** As the membership in force has it. */
     WitnessState witness();
+
+    /** The state machine lists a pair's absent member as a voter. For counting majorities, this makes it a learner. */
+    default List<MemberRecord> asVoting(List<MemberRecord> members) {
+        long absent = witness().absent();
+        return members.stream()
+                .map(member -> member.id() == absent
+                        ? new MemberRecord(absent, member.name(), member.peerUrls(), member.clientUrls(), true)
+                        : member)
+                .toList();
+    }
 
     CommitStall stall();
 }

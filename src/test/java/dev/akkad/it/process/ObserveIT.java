@@ -174,7 +174,9 @@ final class ObserveIT {
     private void lackAPeerForThePair() throws IOException {
         Path witness = Files.createDirectory(directory.resolve("witness"));
         Path file = Files.writeString(directory.resolve("witness.yml"), "target: " + witness);
-        try (TestCluster cluster = TestCluster.of(1, "--witness-file=" + file)) {
+        try (TestCluster cluster = TestCluster.of(1)) {
+            cluster.member(0).flags("--witness-file=" + file).terminate(LIMIT);
+            cluster.start(0);
             Eventually.holds("it has a state", LIMIT, () -> {
                 look(cluster);
                 return moved.contains("akkad_pair_state");

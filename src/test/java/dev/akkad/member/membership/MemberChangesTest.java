@@ -24,6 +24,7 @@ import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Entry;
 import dev.akkad.raft.Input;
 import dev.akkad.raft.Membership;
+import dev.akkad.raft.Message;
 import dev.akkad.raft.Raft;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
@@ -84,7 +85,7 @@ final class MemberChangesTest {
             return;
         }
         ConfigChange change = ConfigChange.decode(entry.data());
-        if (change.type() == ConfigChange.Type.CONFIRM) {
+        if (change.type() == ConfigChange.Type.CONFIRM || change.type().isOfPair()) {
             machine.skip(entry.index(), entry.term());
         } else {
             Kind kind = Kind.values()[change.type().ordinal()];
@@ -171,6 +172,18 @@ final class MemberChangesTest {
     void theLastVoterStaysEvenWithoutTheStrictCheck() {
         assertThat(ask(asked(5, Kind.REMOVE, SELF))).isNull();
         refused(5, EtcdError.NOT_ENOUGH_STARTED);
+    }
+
+    @Test
+    void withAWitnessALearnerIsPromotedOnlyOnceItHasPublishedItself() {
+        carryOut(raft, raft.step(new Input.ProposeChange(new ConfigChange(ConfigChange.Type.WITNESS, 1, Bytes.EMPTY))));
+        carryOut(raft, raft.step(ask(asked(5, Kind.ADD_LEARNER, 9, "http://h:9"))));
+        raft.step(new Input.Receive(new Message.AppendResponse(raft.term(), 9, SELF, true, raft.lastIndex(), 0, 0)));
+
+        assertThat(ask(asked(6, Kind.PROMOTE, 9))).isNull();
+        refused(6, EtcdError.LEARNER_NOT_READY);
+        machine.apply(machine.appliedIndex(), raft.term(), new Request.PublishMember(9, "x", List.of("c")));
+        assertThat(ask(asked(7, Kind.PROMOTE, 9))).isInstanceOf(Input.ProposeChange.class);
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.AutopilotCalls;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
+import dev.akkad.client.Rpcs.VerdictCalls;
 import dev.akkad.input.GoText;
 import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.toolkit.session.Session;
@@ -16,6 +17,8 @@ import dev.akkad.wire.pb.etcdserverpb.HashKVResponse;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
+import dev.akkad.wire.pb.verdictpb.VerdictRequest;
+import dev.akkad.wire.pb.verdictpb.VerdictResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -81,12 +84,33 @@ final class MemberChecks {
                 sound.add(voter);
             }
         }
-        if (2 * missing.size() >= voters.size()) {
+        if (2 * missing.size() >= voters.size()
+                && !(voters.size() == 2 && sound.size() == 1 && hasTakenOver(sound.get(0)))) {
             throw new Failure(
                     Failure.ERROR,
                     "the other members are no majority; unreachable or corrupt: " + String.join(", ", missing));
         }
         return sound;
+    }
+
+    /** The member list shows both members of a pair as voters, even while one is the only voter. */
+    private boolean hasTakenOver(Member member) throws Failure, InterruptedException {
+        for (String url : member.getClientURLsList()) {
+            try (Client client = at(url)) {
+                VerdictResponse verdict = client.call(
+                        VerdictCalls.GET,
+                        VerdictRequest.getDefaultInstance(),
+                        session.deadline().within(STATUS_TIMEOUT_MAX));
+                if (verdict.getJudge().equals(member.getName())) {
+                    return verdict.getIsLeader()
+                            && verdict.getFindingsList().stream()
+                                    .anyMatch(finding -> finding.getKind().equals("one-copy"));
+                }
+            } catch (RpcException e) {
+                // etcd has no verdict, and another URL may answer.
+            }
+        }
+        return false;
     }
 
     /**
