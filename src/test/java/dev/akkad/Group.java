@@ -57,6 +57,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Pair {}
 
+    @Tag("pair-operations")
+    @Tag("faults")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface PairOperations {}
+
     @Tag("network")
     @Tag("faults")
     @Target({ElementType.TYPE, ElementType.METHOD})

@@ -182,7 +182,7 @@ final class MemberChangesTest {
 
         assertThat(ask(asked(6, Kind.PROMOTE, 9))).isNull();
         refused(6, EtcdError.LEARNER_NOT_READY);
-        machine.apply(machine.appliedIndex(), raft.term(), new Request.PublishMember(9, "x", List.of("c")));
+        machine.apply(machine.appliedIndex() + 1, raft.term(), new Request.PublishMember(9, "x", List.of("c")));
         assertThat(ask(asked(7, Kind.PROMOTE, 9))).isInstanceOf(Input.ProposeChange.class);
     }
 
