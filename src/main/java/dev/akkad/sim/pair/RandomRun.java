@@ -22,7 +22,8 @@ final class RandomRun {
                     + " one-way=0|0|6 clog=0|0|12 disk-stall=0|6 busy=0|0|4 hand-over=0|6 crash-before-journal=0|0|3"
                     + " crash-after-journal=0|0|3 crash-at-snapshot=0|0|6 kill-raft-member=0|6 kill-keyspace=0|0|4"
                     + " strike=0|12 disk-full=0|0|0|4 store-stuck=0|0|0|4 journal-fails=0|0|0|2 false-alarm=0|0|6"
-                    + " compare-millis=0|0|3000 freeze-percent=0|0|50 link-mean-micros=1000|10000 throughput=1|5 partition=0|8";
+                    + " compare-millis=0|0|3000 freeze-percent=0|0|50 link-mean-micros=1000|10000 throughput=1|5"
+                    + " partition=0|8";
 
     private RandomRun() {}
 
