@@ -177,7 +177,7 @@ public final class Machine {
         }
     }
 
-    /** Advances past an entry that only Raft reads, and keeps releases without {@code needed} from opening the store. */
+    /** Advances past an entry that only Raft reads, and closes the store to releases without {@code needed}. */
     public void skip(long index, long term, Protocol needed) {
         members.raiseProtocol(needed);
         skip(index, term);

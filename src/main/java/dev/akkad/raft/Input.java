@@ -66,8 +66,13 @@ public sealed interface Input {
     /** Write a record without effect, to learn whether the disk works; see {@link PairView#syncedToken}. */
     record Sync(long token) implements Input {}
 
-    /** This member owns the witness's claim for that pairing. @param note becomes {@link WitnessState#note} */
-    record TakeOver(long pairingIndex, Bytes note) implements Input {}
+    /**
+     * This member owns the witness's claim for that pairing.
+     *
+     * @param note becomes {@link WitnessState#note}
+     * @param isPlanned whether the other member has asked for it, because it stops
+     */
+    record TakeOver(long pairingIndex, Bytes note, boolean isPlanned) implements Input {}
 
     /** Nobody has gone on without this sole voter since the change at that index. */
     record StartChecked(long changeIndex) implements Input {}

@@ -26,7 +26,7 @@ final class PairTest {
     }
 
     private Step takeOver(long id) {
-        return cluster.step(id, new Input.TakeOver(view(id).witness().pairingIndex(), Bytes.of(9)));
+        return cluster.step(id, new Input.TakeOver(view(id).witness().pairingIndex(), Bytes.of(9), false));
     }
 
     @Test
@@ -72,7 +72,7 @@ final class PairTest {
 
     @Test
     void aClaimIsVoidOnceTheLogHasALaterChange() {
-        Input claim = new Input.TakeOver(view(2).witness().pairingIndex(), Bytes.EMPTY);
+        Input claim = new Input.TakeOver(view(2).witness().pairingIndex(), Bytes.EMPTY, false);
 
         change(1, ConfigChange.Type.WITNESS, 78).deliverOnce();
         assertThat(view(2).mayClaim()).isFalse();

@@ -86,6 +86,7 @@ final class DirectoryWitness implements WitnessObjects {
         return names;
     }
 
+    @SuppressWarnings("StreamResourceLeak") // it is closed at once
     private Path checkedRoot() throws IOException {
         Files.newDirectoryStream(root).close(); // an automounter mounts it only now
         Path real = root.toRealPath();

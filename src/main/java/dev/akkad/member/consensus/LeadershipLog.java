@@ -114,10 +114,15 @@ final class LeadershipLog {
     /** Tells elections from transfers. */
     void received(Message message) {
         if (message instanceof Message.TimeoutNow) {
-            offeredTerm = message.term() + 1;
+            offered(message.term() + 1);
         } else if (message instanceof Message.VoteRequest vote && !vote.transfer()) {
             env.meters().raft().elections.unplanned(vote.term());
         }
+    }
+
+    /** Another member has asked this one to lead in that term. */
+    void offered(long term) {
+        offeredTerm = term;
     }
 
     private void meterElection(Raft raft) {

@@ -542,6 +542,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
 
     private Behavior<RaftCommand> onStepPair(RaftCommand.StepPair step) {
         tick(ticker.passed());
+        if (step.input() instanceof Input.TakeOver takeover && takeover.isPlanned()) {
+            leadership.offered(raft.term() + 1);
+        }
         stepIfAny(barriers.isStopping() ? null : step.input());
         return settle();
     }

@@ -59,7 +59,7 @@ public final class LastWrites {
         return Math.max(0, answered - kept);
     }
 
-    /** Whether the stop may take longer than others, because the member is or was ahead of its journal, or of a pair. */
+    /** Whether the stop may take longer: the member is or was ahead of its journal, or belongs to a pair. */
     public boolean needsTime() {
         return entriesAhead() > 0
                 || hasWaitedForJournal

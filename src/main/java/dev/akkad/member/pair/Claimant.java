@@ -1,5 +1,6 @@
 package dev.akkad.member.pair;
 
+import dev.akkad.base.LogThrottle;
 import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.member.witness.WitnessClient;
 import dev.akkad.raft.Input;
@@ -30,6 +31,7 @@ final class Claimant {
     private PairReport.Claim claim = PairReport.Claim.NONE;
     private @Nullable Sync sync;
     private boolean hasWon;
+    private final LogThrottle errors = LogThrottle.perMinute(1);
 
     Claimant(PairContext context, WitnessState pairing) {
         this.context = context;
@@ -78,11 +80,7 @@ final class Claimant {
                     .log("claiming the pair at the witness");
         }
         claim = PairReport.Claim.OPEN;
-        requests.send(
-                facts.now(),
-                context.witness().claim(pairing, context.self()),
-                this::onResult,
-                error -> context.checker().checkSoon());
+        requests.send(facts.now(), context.witness().claim(pairing, context.self()), this::onResult, this::onError);
     }
 
     private void onResult(WitnessClient.Claim result) {
@@ -94,11 +92,19 @@ final class Claimant {
         }
     }
 
+    private void onError(String error) {
+        if (errors.admits("claim", context.env().clock().monotonicMillis())) {
+            LOG.warn("the claim has failed, and is repeated: {}", error);
+        }
+        context.checker().checkSoon();
+    }
+
     private void takeOver(Facts facts) {
         if (PairRules.veto(facts).isEmpty()) {
             PairStatus.Takeover note = new PairStatus.Takeover(
                     context.env().clock().wallMillis(), context.revision().getAsLong());
-            context.raft().accept(new Input.TakeOver(pairing.pairingIndex(), note.encode()));
+            boolean isPlanned = facts.lastOfPeer().filter(PairReport::isLeaving).isPresent();
+            context.raft().accept(new Input.TakeOver(pairing.pairingIndex(), note.encode(), isPlanned));
         }
     }
 }

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 public final class PairKeeper extends AbstractBehavior<PairKeeper.Command> {
     private static final Logger LOG = LoggerFactory.getLogger(PairKeeper.class);
     private static final String EXIT =
-            "%s. This member has kept its files. See" + " docs/deploy/pair.md before you force or replace it";
+            "%s. This member has kept its files. See docs/deploy/pair.md before you force or replace it";
 
     public sealed interface Command {}
 

@@ -100,10 +100,7 @@ final class LeaderRules {
     private Finding restless(MemberView witness) {
         List<ClusterView.Election> own = seen.elections();
         List<String> because = new ArrayList<>();
-        because.add(
-                seen.isPair()
-                        ? "Every takeover counts, also one for a planned stop."
-                        : "Planned transfers do not count.");
+        because.add("Planned transfers do not count.");
         for (ClusterView.Election election : own.subList(Math.max(0, own.size() - RESTLESS_ELECTIONS), own.size())) {
             String cause = election.cause().isEmpty() ? "" : "; on " + self + ": " + election.cause();
             because.add("Term %d began %s ago%s."

@@ -1,5 +1,6 @@
 package dev.akkad.sim.pair;
 
+import dev.akkad.member.meter.Elections;
 import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.report.Findings;
@@ -47,6 +48,11 @@ final class ServiceScripts {
         first.start();
         pair.pass(3);
         SingleFailure.stopUnderWrites(pair, second, first);
+        Elections elections = first.node().meters().raft().elections;
+        pair.await(
+                "a planned takeover counts as no election",
+                1,
+                () -> elections.recent(first.clock().monotonicMillis()).isEmpty());
 
         pair.recover();
         pair.running().forEach(member -> pair.stop(member, () -> {}));
