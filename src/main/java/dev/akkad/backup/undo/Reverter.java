@@ -20,17 +20,30 @@ import dev.akkad.wire.pb.etcdserverpb.TxnRequest;
 import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Takes the steps of a plan to the cluster. Each method returns what became, or would become, of its step. */
 final class Reverter {
     /** Enough for an election. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    private static final int WINDOW_MAX = 128;
+    private static final int WINDOW_BYTES = 4 << 20;
+
+    /** After this, a transaction is repeated alone, and may move to another member. */
+    private static final int PIPELINE_SECONDS = 5;
+
     private final Client client;
     private final State before;
     private final Map<Long, Boolean> isAlive = new HashMap<>(Map.of(0L, true));
+
+    /** Twice as many transactions as have last succeeded together, so that few are wasted on a server that reorders. */
+    private int window = 1;
 
     Reverter(Client client, State before) {
         this.client = client;
@@ -59,20 +72,7 @@ final class Reverter {
             return step.action();
         }
         ByteString value = before.value(step.wanted());
-        RequestOp.Builder write = step.action() == Action.DELETE
-                ? RequestOp.newBuilder()
-                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(step.key()))
-                : RequestOp.newBuilder()
-                        .setRequestPut(PutRequest.newBuilder()
-                                .setKey(step.key())
-                                .setValue(value)
-                                .setLease(step.wanted().lease()));
-        TxnRequest txn = TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder()
-                        .setKey(step.key())
-                        .setTarget(Compare.CompareTarget.MOD)
-                        .setModRevision(step.modified()))
-                .addSuccess(write)
+        TxnRequest txn = guarded(step, value)
                 .addFailure(RequestOp.newBuilder()
                         .setRequestRange(RangeRequest.newBuilder().setKey(step.key())))
                 .build();
@@ -88,6 +88,76 @@ final class Reverter {
             }
             return Action.SKIP_LEASE_ENDED;
         }
+    }
+
+    /**
+     * Writes at least the first of the steps, and returns what became of each that is finished. An error concerns the
+     * first.
+     */
+    List<Action> writeSome(List<Step> steps) throws RpcException, IOException, InterruptedException {
+        int written = pipeline(steps);
+        window = Math.min(WINDOW_MAX, 2 * Math.max(1, written));
+        return written == 0
+                ? List.of(write(steps.get(0)))
+                : steps.subList(0, written).stream().map(Step::action).toList();
+    }
+
+    /**
+     * Sends several transactions at once, and returns how many of the first have succeeded. A server may reorder or refuse
+     * them, so each also requires that the key before it has been written: Kubernetes deletes an object without its owner.
+     */
+    private int pipeline(List<Step> steps) throws RpcException, IOException, InterruptedException {
+        List<CompletableFuture<Boolean>> results = new ArrayList<>();
+        List<Client.Stream> calls = new ArrayList<>();
+        long bytes = 0;
+        for (int i = 0;
+                i < Math.min(window, steps.size())
+                        && bytes < WINDOW_BYTES
+                        && steps.get(i).action().writes();
+                i++) {
+            TxnRequest.Builder txn =
+                    guarded(steps.get(i), before.value(steps.get(i).wanted()));
+            if (i > 0) {
+                txn.addCompare(isAsPlanned(steps.get(i - 1)).setResult(Compare.CompareResult.NOT_EQUAL));
+            }
+            bytes += steps.get(i).wanted().length();
+            CompletableFuture<Boolean> result = new CompletableFuture<>();
+            calls.add(client.open(
+                    KvCalls.TXN,
+                    txn.build(),
+                    true,
+                    List.of(),
+                    Runnable::run,
+                    response -> result.complete(response.getSucceeded()),
+                    failure -> result.complete(false),
+                    Deadline.after(TIMEOUT)));
+            results.add(result.completeOnTimeout(false, PIPELINE_SECONDS, TimeUnit.SECONDS));
+        }
+        int failed = results.stream().map(CompletableFuture::join).toList().indexOf(false);
+        if (failed < 0) {
+            return results.size();
+        }
+        calls.forEach(Client.Stream::cancel);
+        return failed;
+    }
+
+    private static TxnRequest.Builder guarded(Step step, ByteString value) {
+        RequestOp.Builder write = step.action() == Action.DELETE
+                ? RequestOp.newBuilder()
+                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(step.key()))
+                : RequestOp.newBuilder()
+                        .setRequestPut(PutRequest.newBuilder()
+                                .setKey(step.key())
+                                .setValue(value)
+                                .setLease(step.wanted().lease()));
+        return TxnRequest.newBuilder().addCompare(isAsPlanned(step)).addSuccess(write);
+    }
+
+    private static Compare.Builder isAsPlanned(Step step) {
+        return Compare.newBuilder()
+                .setKey(step.key())
+                .setTarget(Compare.CompareTarget.MOD)
+                .setModRevision(step.modified());
     }
 
     /** After a lost response, the guard fails on our own write. */

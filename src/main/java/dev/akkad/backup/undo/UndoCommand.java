@@ -122,14 +122,19 @@ public final class UndoCommand {
     }
 
     private void write(List<Step> steps, Reverter reverter) throws Failure, IOException, InterruptedException {
-        for (Step step : steps) {
+        int next = 0;
+        while (next < steps.size()) {
+            Step step = steps.get(next);
             try {
-                print(reverter.write(step), step.key());
+                for (Action done : reverter.writeSome(steps.subList(next, steps.size()))) {
+                    print(done, steps.get(next++).key());
+                }
             } catch (RpcException e) {
                 if (!REFUSALS.contains(e.code()) || e.isUnconnected() || e.isTransient()) {
                     throw Session.failure(Failure.ERROR, e).withHint("akkadctl: stopped at " + text(step.key()));
                 }
                 refused++;
+                next++;
                 session.io().out().println("failed " + text(step.key()) + " (" + e.getMessage() + ")");
             }
             session.flush();

@@ -14,6 +14,8 @@ import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +106,38 @@ final class UndoIT {
                 .contains("skip   app/77 (written since)");
 
         assertThat(subject.keys()).isEqualTo(expected);
+    }
+
+    @Test
+    void keysReturnInTheirOrderAlthoughSeveralAreSentAtOnce() throws Exception {
+        Path directory = subject.cluster().directory();
+        try (State before = new State(directory);
+                State empty = new State(directory);
+                Client client = subject.newClient()) {
+            for (int i = 1; i <= 40; i++) {
+                before.add(KeyValue.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k" + i))
+                        .setCreateRevision(i)
+                        .setModRevision(i)
+                        .setLease(i == 20 ? 99 : 0)
+                        .build());
+            }
+            List<Plan.Step> steps = Plan.of(before, empty, empty, true);
+            Reverter reverter = new Reverter(client, before);
+            List<Plan.Action> done = new ArrayList<>();
+            int rounds = 0;
+            while (done.size() < steps.size()) {
+                done.addAll(reverter.writeSome(steps.subList(done.size(), steps.size())));
+                rounds++;
+                assertThat(subject.keys())
+                        .as("no key has overtaken another")
+                        .hasSize(Collections.frequency(done, Plan.Action.CREATE));
+            }
+
+            assertThat(done).containsOnlyOnce(Plan.Action.SKIP_LEASE_ENDED);
+            assertThat(subject.keys()).hasSize(39).doesNotContainKey("k20");
+            assertThat(rounds).isLessThan(steps.size());
+        }
     }
 
     @Test
