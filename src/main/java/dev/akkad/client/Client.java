@@ -71,8 +71,16 @@ public final class Client implements AutoCloseable {
      * member process. It may be used by another thread, and needs no closing.
      */
     public Client pinned(Deadline deadline) throws RpcException, InterruptedException {
+        Connection connection = ready(AuthCalls.STATUS, deadline);
+        Client client = beside();
+        client.pinned = connection;
+        return client;
+    }
+
+    /** Returns a client with this one's login and a connection of its own, for which it tries the same endpoint first. */
+    public Client beside() {
         Client client = copy();
-        client.pinned = ready(AuthCalls.STATUS, deadline);
+        client.dialer.beginLike(dialer);
         client.token = token;
         return client;
     }

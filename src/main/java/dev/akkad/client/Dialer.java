@@ -150,6 +150,11 @@ final class Dialer {
         return engine;
     }
 
+    /** Makes the endpoint that {@code other} uses the first to be dialed. */
+    void beginLike(Dialer other) {
+        current = other.current;
+    }
+
     /** Makes the next endpoint the first to be dialed. */
     void next() {
         current = (current + 1) % settings.addresses().size();

@@ -4,12 +4,14 @@ import dev.akkad.backup.Catalog;
 import dev.akkad.backup.History;
 import dev.akkad.backup.Name;
 import dev.akkad.backup.Name.Kind;
+import dev.akkad.backup.Origin;
 import dev.akkad.backup.Repository;
 import dev.akkad.backup.SnapshotIndex;
 import dev.akkad.backup.run.Recorder.Recording;
-import dev.akkad.client.Deadline;
+import dev.akkad.client.Client;
 import dev.akkad.client.RpcException;
 import dev.akkad.input.FileText;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.store.SnapshotFile;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.toolkit.daemon.ScratchFile;
@@ -38,10 +40,10 @@ final class Snapshots {
     /** The backup is listed again after so many bytes of changes. */
     private static final long LISTING_BYTES = 64 << 20;
 
-    /** However often users change or uploads fail, snapshots must not keep a member busy. */
-    private static final int PAUSE_PER_DOWNLOAD = 4;
+    private static final Duration GAP_CHECK_INTERVAL = Duration.ofSeconds(5);
 
-    private static final Duration PAUSE_MAX = Duration.ofMinutes(10);
+    /** For the check after a download, which needs a leader. */
+    private static final int ATTEMPTS = 3;
 
     private final Run run;
     private final Repository repository;
@@ -55,7 +57,7 @@ final class Snapshots {
     private final AtomicBoolean isRequested;
     private long bytesAtListing;
     private boolean hasStored;
-    private Deadline pause = Deadline.after(Duration.ZERO);
+    private DownloadPause pause = DownloadPause.NONE;
 
     Snapshots(Run run) {
         Duration full = run.settings().fullInterval();
@@ -79,13 +81,16 @@ final class Snapshots {
         long bytes = before.backlog().storedBytes();
         if (Math.abs(bytes - bytesAtListing) > LISTING_BYTES
                 || reason(listing.recent(), before).isPresent()) {
-            pause.await();
-            Recording recording = recordings.current(); // the connection may have ended meanwhile
+            Recording recording = before;
+            while (pause.holds(recording.generation())) {
+                pause.end().within(GAP_CHECK_INTERVAL).await();
+                recording = recordings.current();
+            }
             Optional<String> reason = reason(listing.refresh(), recording); // another program may have taken it
             bytesAtListing = bytes;
             if (reason.isPresent()) {
                 try {
-                    take(recording, reason.get());
+                    take(recording, recordings, reason.get());
                 } catch (DamagedException e) {
                     isRequested.set(true); // it may have a name, and would count as the newest
                     throw e;
@@ -155,13 +160,14 @@ final class Snapshots {
     }
 
     /** Through a temporary file: the stream has no revision, and slow storage must not hold up a member. */
-    private void take(Recording recording, String reason) throws IOException, RpcException, InterruptedException {
+    private void take(Recording began, Recordings recordings, String reason)
+            throws IOException, RpcException, Failure, InterruptedException {
         workspace.log("taking a snapshot: " + reason);
 
         try (ScratchFile file = new ScratchFile(workspace.directory())) {
-            Header.Builder header = recording.anchor().origin().snapshotHeader();
-            Source.Position position = download(recording.source(), file, header);
-            recording.anchor().require(recording.source());
+            Header.Builder header = began.anchor().origin().snapshotHeader();
+            Source.Position position = download(began, file, header);
+            Recording recording = continuation(began, recordings);
             SnapshotFile.verifyHash(file.channel(), workspace.hashProgress());
             try (History history = History.of(SnapshotFile.open(file.channel()), workspace)) {
                 if (history.revision() < position.revision()) { // a proxy may have asked another member
@@ -182,20 +188,46 @@ final class Snapshots {
         return !repository.recipients().isEmpty();
     }
 
-    /** Returns the cluster's position just before. */
-    private Source.Position download(Source source, ScratchFile file, Header.Builder header)
-            throws RpcException, InterruptedException {
+    /**
+     * On a connection of its own, because the watch leaves a member that has lost its leader. Returns the cluster's
+     * position just before.
+     */
+    private Source.Position download(Recording recording, ScratchFile file, Header.Builder header)
+            throws IOException, RpcException, InterruptedException {
         long began = System.nanoTime();
-        source.setBusy(true);
-        try {
+        recording.source().setBusy(true);
+        try (Client client = recording.source().newClient()) {
+            Source source = new Source(client, run.settings().callTimeout());
             header.setAuth(source.auth()).setHash(source.hash(0));
             Source.Position position = source.position();
+            Anchor anchor = recording.anchor();
+            anchor.requireOrigin(new Origin(
+                    position.clusterId(), anchor.origin().history() == 0 ? Lineage.UNKNOWN : source.lineage()));
+            anchor.require(source);
             source.snapshot(piece -> receive(piece, file, header));
             return position;
         } finally {
-            source.setBusy(false);
-            pause = Deadline.after(Duration.ofNanos(PAUSE_PER_DOWNLOAD * (System.nanoTime() - began)))
-                    .within(PAUSE_MAX);
+            recording.source().setBusy(false);
+            pause = DownloadPause.after(recording.generation(), Duration.ofNanos(System.nanoTime() - began));
+        }
+    }
+
+    /** The recording of the same generation by now, once it has shown that the cluster is still the same. */
+    private static Recording continuation(Recording began, Recordings recordings)
+            throws IOException, RpcException, Failure, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            Recording recording = began.backlog().end() == Backlog.End.STOPPED ? recordings.current() : began;
+            if (recording.generation() != began.generation()) {
+                throw new IOException("generation " + began.generation() + " ended during the download");
+            }
+            try {
+                recording.anchor().require(recording.source());
+                return recording;
+            } catch (RpcException e) {
+                if (!e.isTransient() || attempt == ATTEMPTS) {
+                    throw e;
+                }
+            }
         }
     }
 

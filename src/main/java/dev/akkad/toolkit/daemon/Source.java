@@ -78,7 +78,12 @@ public final class Source {
         return new Source(client, timeout, isBusy);
     }
 
-    /** Whether a copy takes a snapshot. That slows other calls; etcd even stops applying while it hashes. */
+    /** A client for work that must outlast this connection. The caller closes it. */
+    public Client newClient() {
+        return client.beside();
+    }
+
+    /** Whether a snapshot is being taken. That slows other calls; etcd even stops applying while it hashes. */
     public boolean isBusy() {
         return isBusy.get();
     }

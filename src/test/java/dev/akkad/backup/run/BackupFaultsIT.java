@@ -197,6 +197,38 @@ final class BackupFaultsIT {
     }
 
     @Test
+    void aDownloadOutlastsTheLossOfTheLeader() {
+        CompletableFuture<Void> begun = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        TestCluster cluster = TestCluster.of(3);
+        try (Subject subject = new Subject(cluster);
+                RunningBackup backup = new RunningBackup(subject)) {
+            backup.awaitLog("verified");
+            IntStream.range(0, 30).forEach(i -> subject.put("k", MEGABYTE)); // more than the connection buffers
+            backup.whileDownloading(() -> {
+                begun.complete(null);
+                released.join();
+            });
+            subject.akkadctl("role", "add", "needs-a-snapshot").ok();
+            Eventually.holds("a download has begun", Subject.LIMIT, begun::isDone);
+
+            cluster.member(1).pause();
+            cluster.member(2).pause();
+            backup.awaitLog("watch failed");
+            cluster.member(1).resume();
+            cluster.member(2).resume();
+            backup.awaitLog("watch works again");
+            released.complete(null);
+
+            backup.awaitLog("stored a snapshot of revision 31");
+            assertThat(backup.log()).containsOnlyOnce("taking a snapshot: users or roles have changed");
+            assertThat(subject.assertRestorable()).hasSize(1);
+        } finally {
+            released.complete(null);
+        }
+    }
+
+    @Test
     void aWipedTargetIsFilledAgain() throws IOException {
         try (Subject subject = new Subject(TestCluster.of(1));
                 RunningBackup backup = new RunningBackup(subject)) {

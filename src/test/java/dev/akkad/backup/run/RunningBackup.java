@@ -10,6 +10,7 @@ import dev.akkad.backup.storage.ArchivedException;
 import dev.akkad.backup.storage.DirectoryStorage;
 import dev.akkad.backup.storage.Storage;
 import dev.akkad.client.Client;
+import dev.akkad.toolkit.daemon.Workspace;
 import dev.akkad.toolkit.parser.Failure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,6 +33,7 @@ public final class RunningBackup implements AutoCloseable {
     private final Run run;
     private final Thread thread = new Thread(this::run);
     private volatile Fault fault = name -> {};
+    private volatile Runnable onPiece = () -> {};
 
     /** Strikes when an object has been written, but has no name yet. */
     @FunctionalInterface
@@ -69,7 +71,7 @@ public final class RunningBackup implements AutoCloseable {
         this.client = subject.newClient();
         this.archived = archived;
         this.repository = new Repository(new FaultyStorage(target));
-        this.run = new Run(settings, repository, workspace);
+        this.run = new Run(settings, repository, new ObservedWorkspace());
         thread.start();
     }
 
@@ -91,6 +93,11 @@ public final class RunningBackup implements AutoCloseable {
 
     void fault(Fault next) {
         fault = next;
+    }
+
+    /** The action runs for each piece of a snapshot that arrives. */
+    void whileDownloading(Runnable action) {
+        onPiece = action;
     }
 
     String log() {
@@ -130,6 +137,25 @@ public final class RunningBackup implements AutoCloseable {
         await("the backup stops", () -> !thread.isAlive());
         run.close();
         client.close();
+    }
+
+    private final class ObservedWorkspace implements Workspace {
+        @Override
+        public Path directory() {
+            return workspace.directory();
+        }
+
+        @Override
+        public void log(String line) {
+            workspace.log(line);
+        }
+
+        @Override
+        public void progress(String step, long done, long total) {
+            if (step.equals("receiving the snapshot")) {
+                onPiece.run();
+            }
+        }
     }
 
     private final class FaultyStorage implements Storage {
