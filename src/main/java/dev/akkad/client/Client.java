@@ -77,7 +77,7 @@ public final class Client implements AutoCloseable {
         return client;
     }
 
-    /** Returns a client with this one's login and a connection of its own, for which it tries the same endpoint first. */
+    /** Returns a client with this one's login and a connection of its own, preferably to the same endpoint. */
     public Client beside() {
         Client client = copy();
         client.dialer.beginLike(dialer);

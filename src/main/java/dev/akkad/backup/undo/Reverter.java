@@ -103,8 +103,9 @@ final class Reverter {
     }
 
     /**
-     * Sends several transactions at once, and returns how many of the first have succeeded. A server may reorder or refuse
-     * them, so each also requires that the key before it has been written: Kubernetes deletes an object without its owner.
+     * Sends several transactions at once, and returns how many of the first have succeeded. A server may reorder or
+     * refuse them, so each also requires that the key before it has been written: Kubernetes deletes an object whose
+     * owner is missing.
      */
     private int pipeline(List<Step> steps) throws RpcException, IOException, InterruptedException {
         List<CompletableFuture<Boolean>> results = new ArrayList<>();
