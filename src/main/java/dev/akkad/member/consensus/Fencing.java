@@ -12,11 +12,15 @@ import dev.akkad.member.state.MutableRaftState;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.witness.WitnessClient;
 import dev.akkad.member.witness.WitnessStore;
+import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftLog;
 import dev.akkad.raft.WitnessState;
 import dev.akkad.store.RestoreArea;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,12 +33,27 @@ import org.slf4j.LoggerFactory;
  */
 final class Fencing {
     private static final Logger LOG = LoggerFactory.getLogger(Fencing.class);
+    private static final Duration POLL = Duration.ofMillis(100);
     private static final String REFUSAL = "cannot fence the witness: %s. A member of the former pair could return and"
             + " take writes of its own. Repair that, or stop the former members for good and add --force-without-fence";
 
     private record Fenced(@Nullable Throwable failure) implements RaftCommand.Internal {}
 
-    private Fencing() {}
+    private final Supplier<Behavior<RaftCommand>> next;
+    private final Membership membership;
+    private final PeerState peerState;
+    private final ActorRef<GuardianCommand> guardian;
+
+    private Fencing(
+            Supplier<Behavior<RaftCommand>> next,
+            Membership membership,
+            PeerState peerState,
+            ActorRef<GuardianCommand> guardian) {
+        this.next = next;
+        this.membership = membership;
+        this.peerState = peerState;
+        this.guardian = guardian;
+    }
 
     static Behavior<RaftCommand> before(
             Supplier<Behavior<RaftCommand>> next,
@@ -42,37 +61,79 @@ final class Fencing {
             MutableRaftState raftState,
             PeerState peerState,
             ActorRef<GuardianCommand> guardian) {
-        boolean isAsRestored =
-                peerState.histories.lineage().kind() == Lineage.Kind.RESTORED && log.lastIndex() <= RestoreArea.INDEX;
+        Lineage lineage = peerState.histories.lineage();
+        boolean isAsRestored = lineage.kind() == Lineage.Kind.RESTORED && log.lastIndex() <= RestoreArea.INDEX;
         WitnessState recorded = log.membership().witness();
-        Optional<WitnessStore> store = peerState.pair.store();
         boolean beginsHistory = raftState.mustForceNewCluster() || isAsRestored;
-        if (!beginsHistory || store.isEmpty() && !recorded.exists()) {
+        if (!beginsHistory || peerState.pair.store().isEmpty() && !recorded.exists()) {
             return next.get();
         }
-        Function<String, Behavior<RaftCommand>> unfenced = why -> {
-            if (peerState.pair.isFenceOptional()) {
-                LOG.warn("going on without a fence, so no former member may ever start again: {}", why);
-                return next.get();
-            }
-            guardian.tell(new GuardianCommand.Fatal(ExitReason.REFUSED, REFUSAL.formatted(why), null));
-            return Behaviors.empty(); // the guardian ends the member
-        };
-        if (store.isEmpty()) {
-            return unfenced.apply("--witness-file is missing");
+        Fencing fencing = new Fencing(next, log.membership(), peerState, guardian);
+        if (!isAsRestored) {
+            return fencing.fence(witness ->
+                    recorded.exists() ? witness.fenceAll(Set.of(recorded.id())) : witness.fenceIdsOf(lineage));
         }
-        return Behaviors.setup(context -> {
-            Set<Long> expected = recorded.exists() ? Set.of(recorded.id()) : Set.of();
-            context.pipeToSelf(
-                    new WitnessClient(store.get()).fenceAll(expected), (done, failure) -> new Fenced(failure));
-            return Behaviors.receive(RaftCommand.class)
-                    .onMessage(Fenced.class, fenced -> {
-                        Throwable failure = fenced.failure();
-                        return failure == null ? next.get() : unfenced.apply(WitnessClient.textOf(failure));
-                    })
-                    .onAnyMessage(any -> Behaviors.same())
-                    .onSignal(Terminated.class, stopped -> RaftRecovery.journalStopped(guardian, stopped))
-                    .build();
+        boolean servesAlone =
+                raftState.mustForceNewCluster() || log.membership().voters().size() == 1;
+        return servesAlone ? fencing.fenceAfterRestore() : fencing.awaitRestoredPeer();
+    }
+
+    /** If only the lost member of a pair was restored, its fence would stop the survivor, which has the only copy. */
+    private Behavior<RaftCommand> awaitRestoredPeer() {
+        LOG.warn("waiting for another member that was restored from this snapshot. If the other member of the pair"
+                + " still serves, do not restore it: replace this one");
+        return Behaviors.withTimers(timers -> {
+            timers.startTimerWithFixedDelay(RaftMember.AskAgain.INSTANCE, POLL);
+            return awaiting(RaftMember.AskAgain.class, again -> {
+                List<Lineage> restored = membership.voters().stream()
+                        .flatMap(voter -> peerState.histories.announcedBy(voter).stream())
+                        .filter(theirs -> theirs.snapshot() == peerState.histories.snapshot())
+                        .toList();
+                if (restored.isEmpty()) {
+                    return Behaviors.same();
+                }
+                timers.cancelAll();
+                // A history that has its id has fenced the witness already, and may be using it by now.
+                return restored.stream().anyMatch(Lineage::hasId) ? next.get() : fenceAfterRestore();
+            });
         });
+    }
+
+    /** A snapshot does not say which histories have followed it. */
+    private Behavior<RaftCommand> fenceAfterRestore() {
+        return fence(witness -> witness.fenceAll(Set.of()));
+    }
+
+    private Behavior<RaftCommand> fence(Function<WitnessClient, CompletableFuture<Void>> request) {
+        Optional<WitnessStore> store = peerState.pair.store();
+        if (store.isEmpty()) {
+            return withoutFence("--witness-file is missing");
+        }
+        LOG.warn("fencing the witness, so that no member of a former pair goes on alone");
+        return Behaviors.setup(context -> {
+            context.pipeToSelf(request.apply(new WitnessClient(store.get())), (done, failure) -> new Fenced(failure));
+            return awaiting(Fenced.class, fenced -> {
+                Throwable failure = fenced.failure();
+                return failure == null ? next.get() : withoutFence(WitnessClient.textOf(failure));
+            });
+        });
+    }
+
+    private Behavior<RaftCommand> withoutFence(String why) {
+        if (peerState.pair.isFenceOptional()) {
+            LOG.warn("going on without a fence, so no former member may ever start again: {}", why);
+            return next.get();
+        }
+        guardian.tell(new GuardianCommand.Fatal(ExitReason.REFUSED, REFUSAL.formatted(why), null));
+        return Behaviors.empty(); // the guardian ends the member
+    }
+
+    private <M extends RaftCommand> Behavior<RaftCommand> awaiting(
+            Class<M> type, Function<M, Behavior<RaftCommand>> then) {
+        return Behaviors.receive(RaftCommand.class)
+                .onMessage(type, then::apply)
+                .onAnyMessage(any -> Behaviors.same())
+                .onSignal(Terminated.class, stopped -> RaftRecovery.journalStopped(guardian, stopped))
+                .build();
     }
 }

@@ -74,7 +74,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         INSTANCE
     }
 
-    /** Timer of {@link FoundingCheck}: repeat the question to members that have not answered. */
+    /** Timer of {@link FoundingCheck} and {@link Fencing}, which wait for other members. */
     enum AskAgain implements RaftCommand.Internal {
         INSTANCE
     }

@@ -42,7 +42,7 @@ final class ForcedRemoval {
         PeerHistories histories = member.peerState().histories;
         Lineage forcing = theirs.forcingOf(histories.own()).orElse(null);
         if (forcing != null) {
-            member.peerState().pair.markForcedOut();
+            member.peerState().pair.markForced(from);
         }
         if (machine == null || forcing == null || !histories.isReplayed()) {
             return;

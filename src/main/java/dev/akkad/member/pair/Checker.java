@@ -114,8 +114,15 @@ final class Checker {
     private CompletableFuture<Check> probe(Listing listing, PairView view) {
         return witness.obeysConditions(view.witness().id(), view.self())
                 .thenCompose(obeys -> obeys
-                        ? owner(listing, view).thenApply(Check::usable)
+                        ? owner(listing, view).thenCompose(owner -> usable(owner, view))
                         : completedFuture(Check.of(Obstacle.IGNORES_CONDITIONS)));
+    }
+
+    /** A sole voter exits at another owner, whose claim may have followed an emptying since the listing. */
+    private CompletableFuture<Check> usable(OptionalLong owner, PairView view) {
+        return owner.orElse(view.self()) == view.self()
+                ? completedFuture(Check.usable(owner))
+                : witness.requireMarker(view.witness().id()).thenApply(marker -> Check.usable(owner));
     }
 
     /** The survivor writes its claim again if that is missing, before the absent member can. */

@@ -5,8 +5,10 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
+import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.raft.PairView;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -34,6 +36,7 @@ final class FactFinder {
     void heard(long from, PairReport report) {
         if (report.history() == member.peerState().histories.own()) {
             reports.put(from, new Facts.Heard(report, now));
+            member.peerState().pair.markReturned(from);
         }
     }
 
@@ -53,6 +56,7 @@ final class FactFinder {
 
     /** @param reported the check as the peer is told it */
     Facts facts(PairView view, Check check, Check reported, PairReport.Claim claim, PairReport.Race race) {
+        Facts.Belonging belonging = belonging(view);
         PairReport own = new PairReport(
                 member.peerState().histories.own(),
                 view.witness().changeIndex(),
@@ -62,10 +66,12 @@ final class FactFinder {
                 member.peerState().pair.isLeaving(),
                 fitness(view),
                 claim,
-                reported.obstacle(),
+                belonging == Facts.Belonging.MEMBER
+                        ? reported.obstacle()
+                        : Optional.of(PairStatus.Obstacle.OTHER_HISTORY),
                 race,
                 reported.detail());
-        return new Facts(now, view, own, Map.copyOf(reports), belonging(view), check, outage);
+        return new Facts(now, view, own, Map.copyOf(reports), belonging, check, outage);
     }
 
     private Fitness fitness(PairView view) {
@@ -89,7 +95,7 @@ final class FactFinder {
     private Facts.Belonging belonging(PairView view) {
         if (member.raftState().isRemoved()) {
             return Facts.Belonging.REMOVED;
-        } else if (member.peerState().pair.isForcedOut()) {
+        } else if (member.peerState().pair.isForced(view.peer())) {
             return Facts.Belonging.FORCED_OUT;
         }
         return member.peerState().histories.foreign().containsKey(view.peer())

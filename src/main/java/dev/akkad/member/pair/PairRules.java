@@ -62,6 +62,12 @@ public final class PairRules {
                 || veto(facts).isPresent()) {
             return Optional.empty();
         }
+        // Even its own claim waits for a peer that is booting, because this disk may be older than that claim.
+        boolean hasMetPeer = facts.outage().lastRole() != Outage.LastRole.NONE
+                || facts.lastOfPeer().isPresent();
+        if (!hasMetPeer && facts.now() < BOOT_WAIT) {
+            return Optional.empty();
+        }
         boolean hasPeerLost = facts.lastOfPeer()
                 .filter(peer -> peer.claim() == PairReport.Claim.LOST)
                 .isPresent();
@@ -201,8 +207,8 @@ public final class PairRules {
         if (marker.history() == lineage.id()) {
             return view.isConfirmed() && marker.index() < view.witness().changeIndex() ? OtherId.FENCE : OtherId.KEEP;
         }
-        boolean isOfAncestor = lineage.ancestry().stream().anyMatch(ancestor -> ancestor.id() == marker.history());
-        boolean isGivenUp = areFormerMembersStopped && !view.witness().exists();
+        boolean isOfAncestor = marker.isOf(lineage);
+        boolean isGivenUp = areFormerMembersStopped && !view.witness().exists() && view.leads();
         return isOfAncestor || isGivenUp ? OtherId.FENCE : OtherId.FOREIGN;
     }
 

@@ -3,17 +3,20 @@ package dev.akkad.member.state;
 import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.member.witness.WitnessStore;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** What {@code PairKeeper} shares with the rest of the member. Thread-safe; outlives every actor. */
 public final class PairState {
     private final CompletableFuture<Void> left = new CompletableFuture<>();
+    private final Set<Long> forced = ConcurrentHashMap.newKeySet();
 
     private volatile Optional<WitnessStore> store = Optional.empty();
     private volatile boolean isFenceOptional;
     private volatile Optional<PairStatus> status = Optional.empty();
     private volatile boolean isLeaving;
-    private volatile boolean isForcedOut;
+
     private volatile long checkedChange;
 
     /** Call before the first actor starts. */
@@ -55,13 +58,18 @@ public final class PairState {
         left.complete(null);
     }
 
-    /** A peer has gone on without this member, by {@code --force-new-cluster}. */
-    public void markForcedOut() {
-        isForcedOut = true;
+    /** That member has gone on without this one, by {@code --force-new-cluster}. */
+    public void markForced(long member) {
+        forced.add(member);
     }
 
-    public boolean isForcedOut() {
-        return isForcedOut;
+    /** It runs in this history again. */
+    public void markReturned(long member) {
+        forced.remove(member);
+    }
+
+    public boolean isForced(long member) {
+        return forced.contains(member);
     }
 
     /** The start check runs once for each process, so that a restart of an actor does not need the witness. */

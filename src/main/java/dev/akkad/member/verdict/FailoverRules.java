@@ -106,6 +106,10 @@ record FailoverRules(ClusterView seen) {
 
     private static List<Advice> toEndWait(
             PairStatus.Waiting status, ObstacleText text, String other, boolean isOtherHeard) {
+        if (status.peer() == 0 && status.obstacle() == Obstacle.NOT_CONFIGURED) {
+            return List.of(Advice.of("Restart it with its --witness-file. To give the witness up, add"
+                    + " --force-new-cluster for that one start, and then remove both flags."));
+        }
         List<Advice> advice = new ArrayList<>();
         if (status.peer() != 0) {
             advice.add(Advice.of(

@@ -1,6 +1,7 @@
 package dev.akkad.member.witness;
 
 import dev.akkad.base.Checks;
+import dev.akkad.lineage.Lineage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,6 +13,11 @@ import java.util.regex.Pattern;
  */
 public record Marker(long history, long index) {
     private static final Pattern TEXT = Pattern.compile("history (\\p{XDigit}{1,16})\nindex (\\d{1,18})\n");
+
+    /** Whether that history, or one of its ancestors, has written it. */
+    public boolean isOf(Lineage lineage) {
+        return lineage.ancestry().stream().anyMatch(known -> known.id() == history);
+    }
 
     String encode() {
         return "history " + Long.toHexString(history) + "\nindex " + index + "\n";

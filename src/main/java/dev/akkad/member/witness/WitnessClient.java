@@ -3,6 +3,7 @@ package dev.akkad.member.witness;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.raft.WitnessState;
 import java.io.IOException;
 import java.util.Objects;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.LongFunction;
 
 /** The requests that a member makes of its witness. The caller repeats those that fail. */
 public final class WitnessClient {
@@ -45,6 +47,12 @@ public final class WitnessClient {
 
     public CompletableFuture<Long> readOwner(WitnessState pairing) {
         return readMember(Listing.claim(pairing.id(), pairing.pairingIndex()));
+    }
+
+    /** Fails if the witness has been emptied, after which the owner of a claim means nothing. */
+    public CompletableFuture<Marker> requireMarker(long id) {
+        return readMarker(id)
+                .thenApply(marker -> marker.orElseThrow(() -> new IllegalStateException("it was emptied")));
     }
 
     public CompletableFuture<Listing> list() {
@@ -83,12 +91,27 @@ public final class WitnessClient {
             if (!expected.stream().allMatch(listing::hasMarker)) {
                 return failedFuture(new IOException("it lacks this cluster's marker"));
             }
-            CompletableFuture<Void> fenced = completedFuture(null);
-            for (long id : listing.unfencedIds()) {
-                fenced = fenced.thenCompose(done -> fence(id));
-            }
-            return fenced;
+            return forEachId(listing, this::fence);
         });
+    }
+
+    /** For a cluster whose log names no witness, so that this one may be another's. */
+    public CompletableFuture<Void> fenceIdsOf(Lineage lineage) {
+        return list().thenCompose(listing -> forEachId(listing, id -> fenceIfOf(lineage, id)));
+    }
+
+    private CompletableFuture<Void> fenceIfOf(Lineage lineage, long id) {
+        return readMarker(id)
+                .thenCompose(
+                        marker -> marker.isPresent() && marker.get().isOf(lineage) ? fence(id) : completedFuture(null));
+    }
+
+    private static CompletableFuture<Void> forEachId(Listing listing, LongFunction<CompletableFuture<Void>> request) {
+        CompletableFuture<Void> all = completedFuture(null);
+        for (long id : listing.unfencedIds()) {
+            all = all.thenCompose(done -> request.apply(id));
+        }
+        return all;
     }
 
     public CompletableFuture<Void> fence(long id) {

@@ -172,6 +172,26 @@ final class PairMembersIT {
     }
 
     @Test
+    void aForcedLearnerDoesNotEndTheFailover() throws IOException {
+        start();
+        ClusterMember third = cluster.enlarge().flags(QUICK);
+        repeat(first, "member add m3 --learner --peer-urls=" + third.peerUrl());
+        cluster.start(2);
+        third.terminate(LIMIT);
+        repeat(first, "put later write"); // without it, the pair would give way to the forced member
+third.flags("--force-new-cluster", "--force-without-fence");
+        cluster.start(2);
+        Eventually.holds(
+                "the pair has met it",
+                LIMIT,
+                () -> ctl(second, "status").stdout().contains("Two histories"));
+        third.kill();
+        awaitState(second, "healthy");
+
+        failOver(first, second);
+    }
+
+    @Test
     void aPreferredLeaderGetsItsRoleBackAfterItHasRejoined() throws IOException {
         second.flags("--leader-priority=1");
         start();

@@ -183,6 +183,23 @@ final class PairRecoveryIT {
     }
 
     @Test
+    void restoringOnlyTheLostMemberDoesNotFenceTheSurvivor() throws IOException {
+        init();
+        lose(1);
+        putAndBackUp(0, "alone");
+        FileTree.delete(file(1, "data"));
+        akkadutl("backup", "restore", backup, identity, "--config-file", file(1, "akkad.yml"))
+                .ok();
+
+        cluster.launch(1);
+        awaitLog(cluster.member(1), "replace this one");
+        awaitLog(cluster.member(1), "only one of the two was restored");
+
+        putAndBackUp(0, "still");
+        assertThat(cluster.member(1).log()).doesNotContain("fencing the witness");
+    }
+
+    @Test
     void aWitnessInABucketIsFencedToo() throws IOException {
         try (MinIo server = new MinIo(Files.createDirectory(cluster.directory().resolve("minio")))) {
             Map<String, String> login = server.environment(MinIo.ADMIN);

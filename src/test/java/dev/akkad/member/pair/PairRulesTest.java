@@ -36,6 +36,17 @@ final class PairRulesTest {
         assertThat(PairRules.claimReason(pair.facts())).contains(ClaimReason.PEER_FAILED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 9, false", "false, 10, true", "true, 0, true"})
+    void aClaimFromBeforeTheStartWaitsForThePeer(boolean hearsPeer, int now, boolean claims) {
+        pair.lastRole = Outage.LastRole.NONE;
+        pair.claim = Claim.OPEN;
+        pair.hearsPeer = hearsPeer;
+        pair.now = now;
+
+        assertThat(PairRules.claimReason(pair.facts()).isPresent()).isEqualTo(claims);
+    }
+
     static Stream<Named<Consumer<Setting>>> obstacles() {
         return Stream.of(
                 Named.of("no committed pairing", s -> s.mayClaim = false),

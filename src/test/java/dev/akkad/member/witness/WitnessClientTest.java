@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.member.witness.WitnessClient.Claim;
 import dev.akkad.raft.WitnessState;
 import java.util.Map;
@@ -85,6 +86,15 @@ final class WitnessClientTest {
     void theWrongWitnessIsNotFenced() {
         assertThat(witness.fenceAll(Set.of(5L))).isCompletedExceptionally();
         assertThat(objects).hasSize(1);
+    }
+
+    @Test
+    void aClusterWithoutAWitnessFencesOnlyItsOwnIds() {
+        witness.createMarker(7, new Marker(5, 1)).join();
+
+        witness.fenceIdsOf(Lineage.ofId(5)).join();
+
+        assertThat(witness.list().join().unfencedIds()).containsExactly(ID);
     }
 
     @Test

@@ -2,10 +2,10 @@ package dev.akkad.bench.compare.rows;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.akkad.bench.compare.process.Cluster;
 import dev.akkad.net.http.SimpleServer;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ final class SlowBucket implements AutoCloseable {
     private final SimpleServer server;
 
     SlowBucket(Duration delay) throws IOException {
-        server = new SimpleServer("bucket", new InetSocketAddress(Cluster.HOST, 0), request -> {
+        server = new SimpleServer("bucket", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), request -> {
             Answer answer = answer(request);
             CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(() -> {
