@@ -179,7 +179,7 @@ final class PairMembersIT {
         cluster.start(2);
         third.terminate(LIMIT);
         repeat(first, "put later write"); // without it, the pair would give way to the forced member
-third.flags("--force-new-cluster", "--force-without-fence");
+        third.flags("--force-new-cluster", "--force-without-fence");
         cluster.start(2);
         Eventually.holds(
                 "the pair has met it",
