@@ -86,7 +86,7 @@ public final class Table {
                 .filter(each -> each.name().equals(figure.name()))
                 .mapToDouble(Figure::value)
                 .toArray();
-        return figure.statistic().of(rounds);
+        return has(samples, column) ? figure.statistic().of(rounds) : Double.NaN;
     }
 
     private static boolean has(List<Sample> samples, String column) {

@@ -12,6 +12,15 @@ class TableTest {
     private final Table table = new Table(new PrintWriter(out));
 
     @Test
+    void aServerThatDidNotRunHasNoCountOfErrors() {
+        table.add("`pair`", "akkad", List.of(Figure.errors(2)));
+
+        table.flush();
+
+        assertThat(out.toString()).contains("| 2 | - | - |");
+    }
+
+    @Test
     void figuresAreMediansAndErrorsAreSumsInTheReservedOrder() {
         table.reserve("`idle`");
         table.add("`start-tls`", "etcd", List.of(Figure.cost("ready, s", 0.61234)));
