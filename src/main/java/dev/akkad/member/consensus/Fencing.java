@@ -81,7 +81,7 @@ final class Fencing {
     /** If only the lost member of a pair was restored, its fence would stop the survivor, which has the only copy. */
     private Behavior<RaftCommand> awaitRestoredPeer() {
         LOG.warn("waiting for another member that was restored from this snapshot. If the other member of the pair"
-                + " still serves, do not restore it: replace this one");
+                + " still serves, restore and force nothing, and replace this one");
         return Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(RaftMember.AskAgain.INSTANCE, POLL);
             return awaiting(RaftMember.AskAgain.class, again -> {
