@@ -82,8 +82,8 @@ final class Snapshots {
         if (Math.abs(bytes - bytesAtListing) > LISTING_BYTES
                 || reason(listing.recent(), before).isPresent()) {
             Recording recording = before;
-            while (pause.holds(recording.generation())) {
-                pause.end().within(GAP_CHECK_INTERVAL).await();
+            while (!pause.end(recording.generation()).isOver()) {
+                pause.end(recording.generation()).within(GAP_CHECK_INTERVAL).await();
                 recording = recordings.current();
             }
             Optional<String> reason = reason(listing.refresh(), recording); // another program may have taken it
@@ -91,6 +91,9 @@ final class Snapshots {
             if (reason.isPresent()) {
                 try {
                     take(recording, recordings, reason.get());
+                } catch (RpcException e) {
+                    pause = pause.shortened();
+                    throw e;
                 } catch (DamagedException e) {
                     isRequested.set(true); // it may have a name, and would count as the newest
                     throw e;
@@ -160,14 +163,14 @@ final class Snapshots {
     }
 
     /** Through a temporary file: the stream has no revision, and slow storage must not hold up a member. */
-    private void take(Recording began, Recordings recordings, String reason)
+    private void take(Recording recording, Recordings recordings, String reason)
             throws IOException, RpcException, Failure, InterruptedException {
         workspace.log("taking a snapshot: " + reason);
 
         try (ScratchFile file = new ScratchFile(workspace.directory())) {
-            Header.Builder header = began.anchor().origin().snapshotHeader();
-            Source.Position position = download(began, file, header);
-            Recording recording = continuation(began, recordings);
+            Header.Builder header = recording.anchor().origin().snapshotHeader();
+            Source.Position position = download(recording, file, header);
+            requireSameCluster(recording, recordings);
             SnapshotFile.verifyHash(file.channel(), workspace.hashProgress());
             try (History history = History.of(SnapshotFile.open(file.channel()), workspace)) {
                 if (history.revision() < position.revision()) { // a proxy may have asked another member
@@ -212,8 +215,8 @@ final class Snapshots {
         }
     }
 
-    /** The recording of the same generation by now, once it has shown that the cluster is still the same. */
-    private static Recording continuation(Recording began, Recordings recordings)
+    /** Asks on the watch's current connection, which may have changed during the download. */
+    private static void requireSameCluster(Recording began, Recordings recordings)
             throws IOException, RpcException, Failure, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             Recording recording = began.backlog().end() == Backlog.End.STOPPED ? recordings.current() : began;
@@ -222,7 +225,7 @@ final class Snapshots {
             }
             try {
                 recording.anchor().require(recording.source());
-                return recording;
+                return;
             } catch (RpcException e) {
                 if (!e.isTransient() || attempt == ATTEMPTS) {
                     throw e;

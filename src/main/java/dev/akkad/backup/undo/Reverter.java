@@ -32,7 +32,7 @@ final class Reverter {
     /** Enough for an election. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private static final int WINDOW_MAX = 128;
+    private static final int WINDOW_MAX = 32;
     private static final int WINDOW_BYTES = 4 << 20;
 
     /** After this, a transaction is repeated alone, and may move to another member. */
@@ -104,7 +104,7 @@ final class Reverter {
 
     /**
      * Sends several transactions at once, and returns how many of the first have succeeded. A server may reorder or
-     * refuse them, so each also requires that the key before it has been written: Kubernetes deletes an object whose
+     * refuse them, so each also requires that the keys before it have been written: Kubernetes deletes an object whose
      * owner is missing.
      */
     private int pipeline(List<Step> steps) throws RpcException, IOException, InterruptedException {
@@ -118,8 +118,8 @@ final class Reverter {
                 i++) {
             TxnRequest.Builder txn =
                     guarded(steps.get(i), before.value(steps.get(i).wanted()));
-            if (i > 0) {
-                txn.addCompare(isAsPlanned(steps.get(i - 1)).setResult(Compare.CompareResult.NOT_EQUAL));
+            for (Step earlier : steps.subList(0, i)) {
+                txn.addCompare(isAsPlanned(earlier).setResult(Compare.CompareResult.NOT_EQUAL));
             }
             bytes += steps.get(i).wanted().length();
             CompletableFuture<Boolean> result = new CompletableFuture<>();

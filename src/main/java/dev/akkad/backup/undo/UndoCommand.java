@@ -131,7 +131,9 @@ public final class UndoCommand {
                 }
             } catch (RpcException e) {
                 if (!REFUSALS.contains(e.code()) || e.isUnconnected() || e.isTransient()) {
-                    throw Session.failure(Failure.ERROR, e).withHint("akkadctl: stopped at " + text(step.key()));
+                    throw Session.failure(Failure.ERROR, e)
+                            .withHint("akkadctl: stopped at " + text(step.key())
+                                    + "; it and the next keys may have been written");
                 }
                 refused++;
                 next++;

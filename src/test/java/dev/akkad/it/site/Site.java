@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class Site implements AutoCloseable {
     static final Duration CERTIFICATE_LIFE = Duration.ofMinutes(4);
 
-    /** An undo takes one round trip for each key. */
+    /** An undo takes one transaction for each key. */
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(8);
 
     /** The whole heap is resident from the start, so that growth of the process is growth of its native memory. */
