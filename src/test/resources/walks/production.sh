@@ -98,7 +98,11 @@ watch_as_app_and_root() {
   (as prod/clients/app "$ETCDCTL" watch app/watched >app.watch 2>&1 &)
   ("$ETCDCTL" watch app/watched >root.watch 2>&1 &)
   await both_see before
+  closings_of_root >root.closed
 }
+
+# Moving the backup has revoked a key of root, whose connections may still have been open.
+closings_of_root() { sed -n '/closing the connection of root/p' 10.*/var/log/akkad.log; }
 
 both_see() { "$ETCDCTL" put app/watched "$1" && grep -q "$1" root.watch && grep -q "$1" app.watch; }
 
@@ -106,7 +110,7 @@ both_see() { "$ETCDCTL" put app/watched "$1" && grep -q "$1" root.watch && grep 
 only_app_is_closed() {
   "$ETCDCTL" endpoint health && grep -q 'closing the connection of app' 10.*/var/log/akkad.log &&
     "$ETCDCTL" put app/watched after && grep -q after root.watch && ! grep -q after app.watch &&
-    ! grep -q 'closing the connection of root' 10.*/var/log/akkad.log
+    closings_of_root | cmp -s - root.closed
 }
 
 is_cut_off() { web prod/admin "https://10.0.0.$1:2379/metrics" | grep -x 'etcd_server_has_leader 0'; } # HOST
