@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ public final class MockS3 implements AutoCloseable {
 
     private static final String BUCKET = "/bucket/";
 
-    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final ConcurrentSkipListMap<String, String> objects = new ConcurrentSkipListMap<>();
     private final List<String> conditions = new CopyOnWriteArrayList<>();
     private volatile Writes writes = Writes.CORRECT;
