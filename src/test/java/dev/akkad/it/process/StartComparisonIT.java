@@ -56,7 +56,7 @@ final class StartComparisonIT {
             "A URL has a password or an impossible port, or the member's name is not UTF-8.",
             "xxxxx@|:99999|not valid UTF-8",
             "A setting that only akkad reads is invalid.",
-            "--lab|(?i:keep.log|listen.page.url|leader.priority|nospace.compaction.retention)");
+            "--lab|--initial-auth needs|(?i:keep.log|listen.page.url|leader.priority|nospace.compaction.retention)");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
