@@ -4,62 +4,98 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.SimpleRemapper;
 
 /** The class files that a test's class loader finds, each read and rewritten once for all worlds. Thread-safe. */
 public final class ClassFiles {
-    /** What a class extends and declares. Of the JDK's classes, only what they extend. */
-    private record Header(boolean isOfJdk, @Nullable String superclass, List<String> interfaces, Set<String> methods) {}
-
-    private static final Header UNKNOWN = new Header(true, null, List.of(), Set.of());
-
     private final ClassLoader loader;
-    private final Map<String, Optional<byte[]>> rewritten = new ConcurrentHashMap<>();
+    private final List<String> resetLibraries;
+    private final Queue<LibraryLoader> idleLibraries = new ConcurrentLinkedQueue<>();
+    private final Map<String, Lifetime> lifetimes = new ConcurrentHashMap<>();
+    private final Map<String, byte[]> rewritten = new ConcurrentHashMap<>();
     private final Map<String, Header> headers = new ConcurrentHashMap<>();
     private final Map<String, Boolean> inDirectory = new ConcurrentHashMap<>();
 
     public ClassFiles(ClassLoader loader) {
         this.loader = loader;
+        // A class of the user's in a library's package needs that library's loader, to reach what is not public.
+        this.resetLibraries = Lifetime.CLIENT_LIBRARIES.stream()
+                .filter(library -> loader.resources(library.replace('.', '/')).noneMatch(ClassFiles::isPlainFile))
+                .toList();
     }
 
     ClassLoader loader() {
         return loader;
     }
 
-    /** Null for a class of the JDK, or one that has no file. */
-    byte @Nullable [] rewritten(String name) {
-        return rewritten.computeIfAbsent(name, this::rewrite).orElse(null);
+    /** Those that no world uses now. */
+    Queue<LibraryLoader> idleLibraries() {
+        return idleLibraries;
+    }
+
+    /** A class of the JDK, or one that has no file, is shared. */
+    Lifetime lifetime(String name) {
+        return lifetimes.computeIfAbsent(name, first -> {
+            Lifetime byName = Lifetime.of(name, resetLibraries);
+            return byName == Lifetime.SHARED || find(name) == null ? Lifetime.SHARED : byName;
+        });
+    }
+
+    /** For a class that is not shared. */
+    byte[] rewritten(String name) {
+        return rewritten.computeIfAbsent(name, this::rewrite);
+    }
+
+    /** By its internal name. The fields of an interface must be final, and the JDK caches the constants of an enum. */
+    boolean isReset(String type) {
+        return lifetime(type.replace('/', '.')) == Lifetime.RESET
+                && (header(type).access() & (Opcodes.ACC_INTERFACE | Opcodes.ACC_ENUM)) == 0;
+    }
+
+    boolean isOrExtendsReset(@Nullable String type) {
+        if (type == null || lifetime(type.replace('/', '.')) == Lifetime.SHARED) {
+            return false;
+        }
+        return isReset(type) || isOrExtendsReset(header(type).superclass());
+    }
+
+    /**
+     * Whether the signature of a member that other packages can use names a reloaded class. The JVM then requires both
+     * loaders to agree on that class, even if the library never loads it.
+     */
+    boolean exposesReloaded(String name) {
+        return header(name.replace('.', '/')).exposed().stream()
+                .anyMatch(type -> lifetime(type.replace('/', '.')) == Lifetime.RELOADED);
     }
 
     boolean isInDirectory(String name) {
         return inDirectory.computeIfAbsent(name, first -> {
             URL file = find(name);
-            return file != null && file.getProtocol().equals("file");
+            return file != null && isPlainFile(file);
         });
     }
 
-    private Optional<byte[]> rewrite(String name) {
-        return read(name).map(reader -> {
-            ClassWriter writer = new ClassWriter(0);
-            SimpleRemapper types = new SimpleRemapper(Opcodes.ASM9, Replacements.RENAMED);
-            reader.accept(new Rewriter(new ClassRemapper(writer, types), this, isInDirectory(name)), 0);
-            return writer.toByteArray();
-        });
+    private static boolean isPlainFile(URL resource) {
+        return resource.getProtocol().equals("file");
+    }
+
+    private byte[] rewrite(String name) {
+        ClassWriter writer = new ClassWriter(0);
+        ClassVisitor types = new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, Replacements.RENAMED));
+        read(name).orElseThrow().accept(new Rewriter(new StaticsRewriter(types, this), this, isInDirectory(name)), 0);
+        return writer.toByteArray();
     }
 
     private @Nullable URL find(String name) {
@@ -98,38 +134,6 @@ public final class ClassFiles {
     }
 
     private Header header(String type) {
-        return headers.computeIfAbsent(
-                type, first -> read(type).map(ClassFiles::header).orElseGet(() -> ofJdk(type)));
-    }
-
-    private static Header header(ClassReader reader) {
-        Set<String> methods = new HashSet<>();
-        reader.accept(
-                new ClassVisitor(Opcodes.ASM9) {
-                    @Override
-                    public @Nullable MethodVisitor visitMethod(
-                            int access, String name, String descriptor, String signature, String[] exceptions) {
-                        if ((access & Opcodes.ACC_ABSTRACT) == 0) {
-                            methods.add(name + descriptor);
-                        }
-                        return null;
-                    }
-                },
-                ClassReader.SKIP_CODE);
-        return new Header(false, reader.getSuperName(), List.of(reader.getInterfaces()), methods);
-    }
-
-    /** By reflection, because ASM may not read the class files of a newer JDK. */
-    private static Header ofJdk(String type) {
-        try {
-            Class<?> found = Class.forName(type.replace('/', '.'), false, ClassLoader.getPlatformClassLoader());
-            return new Header(
-                    true,
-                    found.getSuperclass() == null ? null : Type.getInternalName(found.getSuperclass()),
-                    Stream.of(found.getInterfaces()).map(Type::getInternalName).toList(),
-                    Set.of());
-        } catch (ClassNotFoundException e) {
-            return UNKNOWN; // an optional dependency that the test does not have
-        }
+        return headers.computeIfAbsent(type, first -> read(type).map(Header::of).orElseGet(() -> Header.ofJdk(type)));
     }
 }

@@ -90,8 +90,7 @@ public final class Life {
      */
     static Life ofNewThread() {
         Life life = current();
-        boolean isOfClass = StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
+        boolean isOfClass = StackWalker.getInstance().walk(frames -> frames.anyMatch(Statics::isInitializer));
         return isOfClass ? Objects.requireNonNullElse(life.scheduler.lasting(), life) : life;
     }
 

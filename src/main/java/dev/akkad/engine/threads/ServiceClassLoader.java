@@ -19,9 +19,11 @@ public final class ServiceClassLoader extends ClassLoader {
 
     public static @Nullable ClassLoader of(@Nullable ClassLoader loader) {
         Life life = Life.currentOrNull();
-        return life != null && loader != null && loader.equals(life.scheduler().classes())
-                ? new ServiceClassLoader(loader)
-                : loader;
+        if (life == null) {
+            return loader;
+        }
+        ClassLoader world = life.scheduler().classes();
+        return world.equals(loader) || loader instanceof Statics.Loader ? new ServiceClassLoader(world) : loader;
     }
 
     public static @Nullable ClassLoader ofContext() {

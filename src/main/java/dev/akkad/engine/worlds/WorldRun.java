@@ -62,7 +62,7 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     WorldRun(Options options, Trace trace, ClassFiles files) {
         this.ofCluster = new ClusterStory(trace);
         this.cluster = new SimulatedCluster(options, ofCluster);
-        this.classes = new WorldLoader(files);
+        this.classes = WorldLoader.forNewWorld(files);
         this.scheduler = new Scheduler(cluster.loop(), classes, this);
         AnswerCheck answers = new AnswerCheck(cluster::lastRevision, this::changesAt, this::failAsOurs);
         this.story = new Story(cluster, answers, new Sites(classes));
@@ -103,6 +103,10 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         cluster.findings().stream().findFirst().ifPresent(this::found);
         if (ofCluster.showsRaft()) {
             showHindsight(lines);
+        }
+        // A failed world may have left a real thread behind, and must replay on new classes as its seed alone would.
+        if (failure == null || failure.skips()) {
+            classes.releaseLibraries();
         }
         return new Outcome(failure, digest, nanos, lines, counts, setup.happened(), story.notices());
     }

@@ -244,6 +244,16 @@ final class WorldsIT {
     }
 
     @Test
+    void jetcdIsLoadedOnceAndItsStaticFieldsStartAfresh() {
+        String output = run("LibraryTrials");
+        List<String> loaders =
+                output.lines().filter(line -> line.startsWith("LOADER ")).toList();
+
+        assertThat(output).doesNotContain("FAILED");
+        assertThat(loaders).as("three worlds and a replay").hasSize(4).containsOnly(loaders.get(0));
+    }
+
+    @Test
     void faultsKeepToTheirPhase() {
         String output = run("PhaseTrials");
 

@@ -1,0 +1,40 @@
+package dev.akkad.engine.worlds;
+
+import static dev.akkad.engine.worlds.Session.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.akkad.embed.sim.EtcdWorlds;
+import dev.akkad.embed.sim.SimulatedGrpc;
+import dev.akkad.embed.sim.World;
+import io.etcd.jetcd.Client;
+import io.grpc.Compressor;
+import io.grpc.CompressorRegistry;
+import java.io.OutputStream;
+
+/** The real client libraries, which one world leaves to the next. */
+final class LibraryTrials {
+    @EtcdWorlds(value = 3, set = "faults=0")
+    void areKeptAndStartAfresh(World world) {
+        world.process("p", me -> {
+            CompressorRegistry registry = CompressorRegistry.getDefaultInstance();
+            assertThat(registry.lookupCompressor("own")).isNull();
+            registry.register(new Own());
+            try (Client client = SimulatedGrpc.connect(me, Client.builder()).build()) {
+                client.getKVClient().put(bytes("k"), bytes("v")).get();
+            }
+            System.out.println("LOADER " + System.identityHashCode(Client.class.getClassLoader()));
+        });
+    }
+
+    private static final class Own implements Compressor {
+        @Override
+        public String getMessageEncoding() {
+            return "own";
+        }
+
+        @Override
+        public OutputStream compress(OutputStream out) {
+            return out;
+        }
+    }
+}
