@@ -7,9 +7,7 @@ import java.net.URL;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -22,7 +20,6 @@ import org.objectweb.asm.commons.SimpleRemapper;
 public final class ClassFiles {
     private final ClassLoader loader;
     private final List<String> resetLibraries;
-    private final Queue<LibraryLoader> idleLibraries = new ConcurrentLinkedQueue<>();
     private final Map<String, Lifetime> lifetimes = new ConcurrentHashMap<>();
     private final Map<String, byte[]> rewritten = new ConcurrentHashMap<>();
     private final Map<String, Header> headers = new ConcurrentHashMap<>();
@@ -38,11 +35,6 @@ public final class ClassFiles {
 
     ClassLoader loader() {
         return loader;
-    }
-
-    /** Those that no world uses now. */
-    Queue<LibraryLoader> idleLibraries() {
-        return idleLibraries;
     }
 
     /** A class of the JDK, or one that has no file, is shared. */

@@ -10,12 +10,16 @@ import org.jspecify.annotations.Nullable;
  * Their static fields still start afresh in each; see {@link StaticsRewriter}.
  *
  * <p>The JVM resolves each name only once for a loader. So this one retires if a library comes to know a class that is
- * reloaded, and the next world gets a new one.
+ * reloaded, and the next world gets a new one. It also retires if a world uses Mockito, which remembers a loader's
+ * mocks by name, and expects a class to be initialized before it is mocked.
  */
 final class LibraryLoader extends ClassLoader implements Statics.Loader {
+    private static final String MOCKITO = "org.mockito.";
+
     private final ClassFiles files;
     private @Nullable ClassLoader reloaded;
     private long world;
+    private boolean hasClasses;
     private boolean isRetired;
 
     LibraryLoader(ClassFiles files) {
@@ -29,10 +33,10 @@ final class LibraryLoader extends ClassLoader implements Statics.Loader {
         world++;
     }
 
-    /** Returns whether it can serve another world. */
+    /** Returns whether it is of use to another world. */
     boolean endWorld() {
         reloaded = null;
-        return !isRetired;
+        return hasClasses && !isRetired;
     }
 
     @Override
@@ -49,6 +53,9 @@ final class LibraryLoader extends ClassLoader implements Statics.Loader {
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         if (name.startsWith(Lifetime.REPLACEMENTS)) {
             return Border.class.getClassLoader().loadClass(name);
+        }
+        if (name.startsWith(MOCKITO)) {
+            retire();
         }
         return switch (files.lifetime(name)) {
             case SHARED -> getParent().loadClass(name);
@@ -68,6 +75,7 @@ final class LibraryLoader extends ClassLoader implements Statics.Loader {
         if (files.exposesReloaded(name)) {
             retire();
         }
+        hasClasses = true;
         byte[] bytes = files.rewritten(name);
         return defineClass(name, bytes, 0, bytes.length);
     }

@@ -7,24 +7,19 @@ public final class WorldLoader extends ClassLoader {
     private final ClassFiles files;
     private final LibraryLoader libraries;
 
-    private WorldLoader(ClassFiles files, LibraryLoader libraries) {
+    WorldLoader(ClassFiles files, LibraryLoader libraries) {
         super(NAME, libraries);
         this.files = files;
         this.libraries = libraries;
     }
 
-    public static WorldLoader forNewWorld(ClassFiles files) {
-        LibraryLoader idle = files.idleLibraries().poll();
-        WorldLoader classes = new WorldLoader(files, idle == null ? new LibraryLoader(files) : idle);
-        classes.libraries.beginWorld(classes);
-        return classes;
+    LibraryLoader libraries() {
+        return libraries;
     }
 
-    /** Leaves the client libraries to a later world. No code of this one may run again. */
-    public void releaseLibraries() {
-        if (libraries.endWorld()) {
-            files.idleLibraries().add(libraries);
-        }
+    /** Whether an earlier world has used its client libraries. */
+    public boolean hasKeptLibraries() {
+        return libraries.world() > 1;
     }
 
     /** Whether a frame is of the program or one of its libraries. */

@@ -3,8 +3,8 @@ package dev.akkad.engine.threads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a class that outlives a world has been initialized in the present one. Rewritten classes ask this wherever
- * the JVM would initialize them, and it answers as section 12.4.2 of the Java Language Specification does.
+ * Whether a class that outlives a world has been initialized in the present one. Rewritten classes ask this before
+ * they use it. As in the JVM, a class counts as initialized as soon as its initializer has begun.
  */
 public final class Statics {
     /** The name of such a class's static initializer, which can then run more than once. */

@@ -1,7 +1,7 @@
 package dev.akkad.engine.worlds;
 
 import dev.akkad.embed.internal.WorldEngine;
-import dev.akkad.engine.rewrite.ClassFiles;
+import dev.akkad.engine.rewrite.WorldLoaders;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.report.Trace;
 import java.lang.management.ManagementFactory;
@@ -18,11 +18,11 @@ final class Carrier {
     private Carrier() {}
 
     static WorldRun.Outcome run(
-            WorldEngine.Plan plan, ClassFiles files, Options options, Trace trace, boolean checksRecovery)
+            WorldEngine.Plan plan, WorldLoaders loaders, Options options, Trace trace, boolean checksRecovery)
             throws InterruptedException {
         AtomicReference<WorldRun> running = new AtomicReference<>();
         FutureTask<WorldRun.Outcome> result = new FutureTask<>(() -> {
-            try (WorldRun world = new WorldRun(options, trace, files)) {
+            try (WorldRun world = new WorldRun(options, trace, loaders)) {
                 running.set(world);
                 return world.run(plan.body(), checksRecovery);
             }

@@ -2,8 +2,8 @@ package dev.akkad.engine.worlds;
 
 import dev.akkad.embed.internal.WorldEngine;
 import dev.akkad.embed.sim.Program;
-import dev.akkad.engine.rewrite.ClassFiles;
 import dev.akkad.engine.rewrite.WorldLoader;
+import dev.akkad.engine.rewrite.WorldLoaders;
 import dev.akkad.engine.threads.Life;
 import dev.akkad.engine.threads.Scheduler;
 import dev.akkad.engine.threads.UnseenAssertions;
@@ -45,9 +45,11 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
             List<Line> story,
             Map<String, Long> counts,
             Map<String, Boolean> happened,
-            Set<String> notices) {}
+            Set<String> notices,
+            boolean hadKeptLibraries) {}
 
     private final SimulatedCluster cluster;
+    private final WorldLoaders loaders;
     private final WorldLoader classes;
     private final Scheduler scheduler;
     private final Story story;
@@ -59,10 +61,11 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
     private @Nullable Failure failure;
     private long failedAtNanos;
 
-    WorldRun(Options options, Trace trace, ClassFiles files) {
+    WorldRun(Options options, Trace trace, WorldLoaders loaders) {
         this.ofCluster = new ClusterStory(trace);
         this.cluster = new SimulatedCluster(options, ofCluster);
-        this.classes = WorldLoader.forNewWorld(files);
+        this.loaders = loaders;
+        this.classes = loaders.next();
         this.scheduler = new Scheduler(cluster.loop(), classes, this);
         AnswerCheck answers = new AnswerCheck(cluster::lastRevision, this::changesAt, this::failAsOurs);
         this.story = new Story(cluster, answers, new Sites(classes));
@@ -104,11 +107,12 @@ final class WorldRun implements Scheduler.Listener, AutoCloseable {
         if (ofCluster.showsRaft()) {
             showHindsight(lines);
         }
-        // A failed world may have left a real thread behind, and must replay on new classes as its seed alone would.
+        // A failed world may have left a real thread behind.
         if (failure == null || failure.skips()) {
-            classes.releaseLibraries();
+            loaders.release(classes);
         }
-        return new Outcome(failure, digest, nanos, lines, counts, setup.happened(), story.notices());
+        return new Outcome(
+                failure, digest, nanos, lines, counts, setup.happened(), story.notices(), classes.hasKeptLibraries());
     }
 
     /** Ends the trace with what is known only now. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.embed.internal.WorldEngine;
 import dev.akkad.engine.rewrite.ClassFiles;
+import dev.akkad.engine.rewrite.WorldLoaders;
 import dev.akkad.sim.Shrinker;
 import dev.akkad.sim.loop.Digest;
 import dev.akkad.sim.options.Options;
@@ -40,7 +41,7 @@ final class WorldSweep implements WorldEngine.Sweep {
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final WorldEngine.Plan plan;
-    private final ClassFiles files;
+    private final WorldLoaders loaders;
     private final Map<String, Long> given;
 
     private final SortedMap<String, Long> counts = new TreeMap<>();
@@ -55,7 +56,7 @@ final class WorldSweep implements WorldEngine.Sweep {
 
     WorldSweep(WorldEngine.Plan plan, ClassFiles files) {
         this.plan = plan;
-        this.files = files;
+        this.loaders = new WorldLoaders(files);
         this.given = WorldOptions.parse(plan.set());
     }
 
@@ -72,12 +73,19 @@ final class WorldSweep implements WorldEngine.Sweep {
             lastSkip = failure;
             return Optional.of(assumption);
         }
-        add(outcome);
-        boolean hasLeft = failure != null && failure.kind().equals(Failure.BORDER);
-        if (!plan.isOneSeed() && !hasLeft && (failure != null || isThorough)) {
-            requireSame(
-                    options, outcome, failure == null ? run(options, Trace.NONE, false) : runTraced(options, trace));
+        if (failure != null && outcome.hadKeptLibraries()) {
+            return runOnNewLibraries(seed);
         }
+        boolean hasLeft = failure != null && failure.kind().equals(Failure.BORDER);
+        WorldRun.Outcome replay = outcome;
+        if (!plan.isOneSeed() && !hasLeft && (failure != null || isThorough)) {
+            replay = failure == null ? run(options, Trace.NONE, false) : runTraced(options, trace);
+        }
+        if (!isSame(outcome, replay) && (outcome.hadKeptLibraries() || replay.hadKeptLibraries())) {
+            return runOnNewLibraries(seed);
+        }
+        add(outcome);
+        requireSame(options, outcome, replay);
         if (!plan.isOneSeed() && hasLeft) {
             runTraced(options, trace); // for the picture; such a world need not replay
         }
@@ -110,6 +118,19 @@ final class WorldSweep implements WorldEngine.Sweep {
         throw new AssertionError(plan.name() + ", seed " + seed + "\n  " + String.join("\n  ", text), failure.cause());
     }
 
+    /** Reflection can tell kept libraries from new ones, so a test fails only on new ones, as its seed alone would. */
+    private Optional<RuntimeException> runOnNewLibraries(long seed) throws InterruptedException {
+        loaders.stopKeeping();
+        Optional<RuntimeException> skip = run(seed);
+        notices.add("seed " + seed + " failed or did not replay on jetcd's kept classes, but passed on new ones."
+                + " Unless the test reads their static fields by reflection, it is not deterministic.");
+        return skip;
+    }
+
+    private static boolean isSame(WorldRun.Outcome first, WorldRun.Outcome second) {
+        return first.digest() == second.digest() && kind(first).equals(kind(second));
+    }
+
     private void add(WorldRun.Outcome outcome) {
         worlds++;
         nanos += outcome.nanos();
@@ -120,7 +141,7 @@ final class WorldSweep implements WorldEngine.Sweep {
     }
 
     private void requireSame(Options options, WorldRun.Outcome first, WorldRun.Outcome second) {
-        if (first.digest() == second.digest() && kind(first).equals(kind(second))) {
+        if (isSame(first, second)) {
             return;
         }
         int line = Arrays.mismatch(first.story().toArray(), second.story().toArray());
@@ -150,6 +171,7 @@ final class WorldSweep implements WorldEngine.Sweep {
     /** How far it gets depends on the machine; what it finds fails on every one. */
     private String shrink(Options failing, Failure failure) {
         long begin = System.nanoTime();
+        loaders.stopKeeping();
         Options smallest = Shrinker.shrink(failing, less -> {
             try {
                 reportProgress("seed " + failing.seed() + " has failed; looking for a smaller world that fails too");
@@ -215,7 +237,7 @@ final class WorldSweep implements WorldEngine.Sweep {
     }
 
     private WorldRun.Outcome run(Options options, Trace trace, boolean checksRecovery) throws InterruptedException {
-        return Carrier.run(plan, files, options, trace, checksRecovery);
+        return Carrier.run(plan, loaders, options, trace, checksRecovery);
     }
 
     @Override

@@ -98,6 +98,13 @@ final class WorldLoaderTest {
     }
 
     @Test
+    void librariesAreNotKeptAfterMockito() throws Exception {
+        compile("jar", "org/mockito/Mockito.java", "package org.mockito; public class Mockito {}");
+
+        assertThat(run("", "return new org.mockito.Mockito() != null;")).isEqualTo(new Seen(true, false));
+    }
+
+    @Test
     void aProgramInALibrarysPackageReachesWhatIsNotPublic() throws Exception {
         compile("jar", "io/grpc/Hidden.java", "package io.grpc; class Hidden { static int count; }");
         compile(
@@ -109,26 +116,28 @@ final class WorldLoaderTest {
     }
 
     @Test
-    void worldsThatRunAtOnceHaveLibrariesOfTheirOwn() throws Exception {
+    void aWorldThatIsNotReleasedKeepsItsLibraries() throws Exception {
         try (URLClassLoader plain = build("", "return 0;")) {
-            ClassFiles files = new ClassFiles(plain);
-            WorldLoader.forNewWorld(files).releaseLibraries();
+            WorldLoaders loaders = new WorldLoaders(new ClassFiles(plain));
+            WorldLoader first = loaders.next();
+            Class<?> library = first.loadClass("io.grpc.Library");
+            loaders.release(first);
 
-            assertThat(WorldLoader.forNewWorld(files).loadClass("io.grpc.Library"))
-                    .isNotSameAs(WorldLoader.forNewWorld(files).loadClass("io.grpc.Library"));
+            assertThat(loaders.next().loadClass("io.grpc.Library")).isSameAs(library);
+            assertThat(loaders.next().loadClass("io.grpc.Library")).isNotSameAs(library);
         }
     }
 
     private Seen run(String library, String program) throws Exception {
         try (URLClassLoader plain = build(library, program)) {
             Object expected = call(plain);
-            ClassFiles files = new ClassFiles(plain);
+            WorldLoaders loaders = new WorldLoaders(new ClassFiles(plain));
             List<Class<?>> libraries = new ArrayList<>();
             for (int world = 1; world <= 3; world++) {
-                WorldLoader classes = WorldLoader.forNewWorld(files);
+                WorldLoader classes = loaders.next();
                 assertThat(call(classes)).as("world %d", world).isEqualTo(expected);
                 libraries.add(classes.loadClass("io.grpc.Library"));
-                classes.releaseLibraries();
+                loaders.release(classes);
             }
             return new Seen(expected, libraries.stream().distinct().count() == 1);
         }

@@ -9,6 +9,7 @@ import dev.akkad.embed.sim.World;
 import io.etcd.jetcd.Client;
 import io.grpc.Compressor;
 import io.grpc.CompressorRegistry;
+import io.grpc.Status;
 import java.io.OutputStream;
 
 /** The real client libraries, which one world leaves to the next. */
@@ -24,6 +25,14 @@ final class LibraryTrials {
             }
             System.out.println("LOADER " + System.identityHashCode(Client.class.getClassLoader()));
         });
+    }
+
+    /** On kept libraries, it would get the object of the world before. */
+    @EtcdWorlds(value = 3, set = "faults=0")
+    void areReloadedIfReflectionCanTell(World world) {
+        world.process(
+                "p",
+                me -> assertThat(Status.class.getField("UNAVAILABLE").get(null)).isSameAs(Status.UNAVAILABLE));
     }
 
     private static final class Own implements Compressor {
