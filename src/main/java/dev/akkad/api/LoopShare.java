@@ -1,6 +1,7 @@
 package dev.akkad.api;
 
 import dev.akkad.api.call.ApiSettings;
+import dev.akkad.api.call.GracefulClose;
 import dev.akkad.api.call.ListenAddress;
 import dev.akkad.api.call.ListenAddress.Option;
 import dev.akkad.api.call.Loop;
@@ -51,6 +52,7 @@ final class LoopShare {
     /** Without those of the metrics addresses, which answer until the threads stop. */
     private final Set<Channel> clients = new LinkedHashSet<>();
 
+    private boolean isShedding;
     private @Nullable Shutdown shutdown;
 
     /** Completes when the last client is gone. Null until the port closes. */
@@ -71,7 +73,23 @@ final class LoopShare {
         this.metricsPages = HttpPages.forMetrics(loop);
         this.router = new GrpcRouter(loop, methods);
         this.held = new HeldConnections(loop);
-        thread.repeat(loop.settings().electionTimeout().toMillis(), loop.leaderGuard()::check);
+        thread.repeat(loop.settings().electionTimeout().toMillis(), this::checkMember);
+    }
+
+    /**
+     * A client takes turns between its connections. With one of two that cannot serve, it might never complete a read
+     * and then a write. So the gRPC connections get a GOAWAY, and their successors are held.
+     */
+    private void checkMember() {
+        loop.leaderGuard().check();
+        boolean wasShedding = isShedding;
+        isShedding = loop.member().shedsClients();
+        if (isShedding && !wasShedding) {
+            Shutdown event = new Shutdown(CLOSE_MILLIS_MAX);
+            List.copyOf(clients).stream()
+                    .filter(connection -> connection.pipeline().get(GracefulClose.class) != null)
+                    .forEach(connection -> connection.pipeline().fireUserEventTriggered(event));
+        }
     }
 
     void serveClientHttp1(ListenAddress listen, Channel connection, HeadObserver observer) {

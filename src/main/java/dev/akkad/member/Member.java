@@ -115,8 +115,13 @@ public interface Member {
     /** The progress of its start. Until its state is whole, calls wait and {@link #status} is not for clients. */
     Startup startup();
 
-    /** Whether it has yet to catch up after its start, so that clients should prefer other members. */
+    /** Whether clients should prefer other members: it has yet to catch up after its start, or it sheds them. */
     default boolean holdsClients() {
+        return false;
+    }
+
+    /** Whether the clients that it has should leave too, because the other member of its pair serves without it. */
+    default boolean shedsClients() {
         return false;
     }
 

@@ -40,7 +40,7 @@ public final class ClientHold {
     private final Consumer<Reply<Outcome>> read;
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
     private volatile boolean isHolding;
-    private boolean waitsForLeader;
+    private volatile boolean waitsForLeader;
     private boolean hasBegun;
     private boolean isReading;
     private long leaderlessSinceMillis;
@@ -70,6 +70,10 @@ public final class ClientHold {
 
     public boolean isHolding() {
         return isHolding;
+    }
+
+    boolean waitsForLeader() {
+        return waitsForLeader;
     }
 
     /** Completes when the member has caught up, or a full disk prevents that. */

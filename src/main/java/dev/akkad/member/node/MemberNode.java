@@ -535,7 +535,12 @@ public final class MemberNode implements Member {
 
     @Override
     public boolean holdsClients() {
-        return hold.isHolding();
+        return hold.isHolding() || shedsClients();
+    }
+
+    @Override
+    public boolean shedsClients() {
+        return hold.waitsForLeader() && pair().filter(PairStatus::hasLostClaim).isPresent();
     }
 
     @Override

@@ -56,6 +56,11 @@ public sealed interface PairStatus {
         return this instanceof Healthy ? State.HEALTHY : State.SUSPENDED;
     }
 
+    /** Whether this member waits, and knows that only its peer can serve. */
+    default boolean hasLostClaim() {
+        return this instanceof Waiting waiting && waiting.obstacle() == Obstacle.CLAIM_LOST;
+    }
+
     /** For the log. */
     default String summary() {
         if (this instanceof NoFailover status) {

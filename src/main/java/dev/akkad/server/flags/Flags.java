@@ -123,7 +123,7 @@ public final class Flags {
                         "wait-for-leader",
                         BOOL,
                         "false",
-                        "After a start, keep gRPC clients waiting until there is a leader."),
+                        "Keep gRPC clients away until there is a leader, after a start or a takeover."),
                 honoured("apply-ahead-of-disk", BOOL, "true", "Let a slow disk delay no entry that a majority has."),
                 honoured("enforce-heap-limit", BOOL, "true", "Refuse writes before the data fill a voter's heap."),
                 ignored("backend-bbolt-freelist-type", TEXT, "map", "There is no bbolt.")
