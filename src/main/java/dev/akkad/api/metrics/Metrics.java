@@ -119,7 +119,7 @@ public final class Metrics {
     private static void backup(MetricFamilies families, BackupState state) {
         families.gauge(
                 "akkad_server_backup_missing",
-                "Whether the backup of --backup-file has not reported 15 minutes after the founding or recovery.",
+                "Whether the backup of --backup-file has not reported in time after the founding or recovery.",
                 state instanceof BackupState.Missing ? 1 : 0);
         families.gauge(
                 "akkad_server_backup_stale",

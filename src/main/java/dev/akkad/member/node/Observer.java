@@ -68,9 +68,11 @@ final class Observer {
         if (machine == null) {
             return new BackupState.NotExpected();
         }
-        boolean isNamed = member.env().settings().upkeep().namesBackup();
         return BackupState.of(
-                machine.lastBackup(), isNamed, member.peerState().histories.lineage(), wall);
+                machine.lastBackup(),
+                member.env().settings().upkeep().firstBackupWithin(),
+                member.peerState().histories.lineage(),
+                wall);
     }
 
     private long toWall(long monotonicMillis) {

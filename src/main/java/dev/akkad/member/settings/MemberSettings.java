@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -194,7 +195,7 @@ public record MemberSettings(
      * @param compactionBatch revisions deleted per batch
      * @param defragmentAbove defragment at startup if more bytes than this can be freed; 0 = never
      * @param leaseCheckpointEvery how often the leader records the remaining TTL of idle leases; 0 = never
-     * @param namesBackup whether there is a {@code --backup-file}, so that a backup must report
+     * @param firstBackupWithin how soon the backup of {@code --backup-file} must first report; empty without that flag
      */
     public record Maintenance(
             boolean compareFirst,
@@ -204,7 +205,7 @@ public record MemberSettings(
             Duration compactionPause,
             long defragmentAbove,
             Duration leaseCheckpointEvery,
-            boolean namesBackup) {
+            Optional<Duration> firstBackupWithin) {
         /** etcd's own pace: a thousand revisions, then a pause. */
         public static final int COMPACTION_BATCH = 1000;
 
@@ -213,7 +214,14 @@ public record MemberSettings(
         public static final Duration LEASE_CHECKPOINT_INTERVAL = Duration.ofMinutes(5);
 
         public static final Maintenance DEFAULT = new Maintenance(
-                false, Duration.ZERO, Duration.ZERO, COMPACTION_BATCH, COMPACTION_PAUSE, 0, Duration.ZERO, false);
+                false,
+                Duration.ZERO,
+                Duration.ZERO,
+                COMPACTION_BATCH,
+                COMPACTION_PAUSE,
+                0,
+                Duration.ZERO,
+                Optional.empty());
 
         public Maintenance {
             require(compactionBatch > 0, "compactionBatch: %d (expected: > 0)", compactionBatch);

@@ -2,13 +2,11 @@ package dev.akkad.member.verdict;
 
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.LastBackup;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Whether a cluster has the backup that its settings name, or that has reported before. */
 public sealed interface BackupState {
-    /** How long a new cluster waits for the first report: the default of {@code --stale-after}. */
-    long FIRST_REPORT_MILLIS = TimeUnit.MINUTES.toMillis(15);
-
     record NotExpected() implements BackupState {}
 
     /** None has reported, but the cluster was only just founded or recovered. */
@@ -21,17 +19,18 @@ public sealed interface BackupState {
 
     record Stale(LastBackup report) implements BackupState {}
 
-    /** @param isNamed whether the member has a {@code --backup-file} */
-    static BackupState of(LastBackup last, boolean isNamed, Lineage lineage, long wallMillis) {
+    /** @param firstWithin how soon the first report is due; empty if the member has no {@code --backup-file} */
+    static BackupState of(LastBackup last, Optional<Duration> firstWithin, Lineage lineage, long wallMillis) {
         if (last.isExpected()) {
             return last.isStale(wallMillis) ? new Stale(last) : new Current(last);
         }
-        if (!isNamed || last.isForgotten()) {
+        if (firstWithin.isEmpty() || last.isForgotten()) {
             return new NotExpected();
         }
         boolean isBeingFounded = lineage.id() == 0;
         // A founding far in the future comes from a wrong clock, and would hide a missing backup until then.
-        boolean isYoung = Math.abs(wallMillis - lineage.timeMillis()) < FIRST_REPORT_MILLIS;
+        boolean isYoung =
+                Math.abs(wallMillis - lineage.timeMillis()) < firstWithin.get().toMillis();
         return isBeingFounded || isYoung ? new Awaited() : new Missing();
     }
 }

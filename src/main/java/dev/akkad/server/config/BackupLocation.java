@@ -1,15 +1,27 @@
 package dev.akkad.server.config;
 
 import dev.akkad.base.Checks;
+import dev.akkad.input.GoDuration;
 import dev.akkad.server.flags.FlagValues;
+import dev.akkad.server.flags.YamlText;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /** {@code --backup-file} and {@code --backup-member}.
  *
  * @param member the founder that can read the backup; empty = each
  */
 public record BackupLocation(Path file, String member) {
+    /** The default of {@code akkadctl backup run --stale-after}. */
+    private static final Duration STALE_AFTER = Duration.ofMinutes(15);
+
     static @Nullable BackupLocation read(FlagValues values, PeerSettings peer) {
         Path file = values.path("backup-file");
         String member = values.text("backup-member");
@@ -20,6 +32,28 @@ public record BackupLocation(Path file, String member) {
                 ? null
                 : new BackupLocation(
                         file, peer.initialCluster().peerUrlsByName().containsKey(member) ? member : "");
+    }
+
+    /**
+     * How long a new or recovered cluster waits for the first report: the file's {@code stale-after}, if that is
+     * shorter than the default. A file that cannot be read stops no start; whoever uses it reports that.
+     */
+    static Duration firstReportWithin(Path file) {
+        try {
+            return YamlText.documents(Files.readAllBytes(file), 1).stream()
+                    .flatMap(document -> document instanceof MappingNode map ? map.getValue().stream() : Stream.empty())
+                    .filter(entry -> text(entry.getKeyNode()).equalsIgnoreCase("stale-after"))
+                    .map(entry -> GoDuration.parse(text(entry.getValueNode())))
+                    .filter(given -> given.toMillis() > 0 && given.compareTo(STALE_AFTER) < 0)
+                    .findFirst()
+                    .orElse(STALE_AFTER);
+        } catch (IOException | IllegalArgumentException e) {
+            return STALE_AFTER;
+        }
+    }
+
+    private static String text(Node node) {
+        return node instanceof ScalarNode scalar ? scalar.getValue() : "";
     }
 
     public boolean isReadBy(String name) {

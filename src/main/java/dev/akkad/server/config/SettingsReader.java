@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Turns flag values into {@link ServerSettings} with etcd's checks, in etcd's order and words. */
@@ -302,7 +303,7 @@ public final class SettingsReader {
                 gates.getOrDefault(FeatureGate.LEASE_CHECKPOINT, false)
                         ? MemberSettings.Maintenance.LEASE_CHECKPOINT_INTERVAL
                         : Duration.ZERO,
-                values.path("backup-file") != null);
+                Optional.ofNullable(values.path("backup-file")).map(BackupLocation::firstReportWithin));
     }
 
     private long inRange(String name, long min, long max) {

@@ -11,6 +11,7 @@ import dev.akkad.store.directory.Identity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The flags of a simulated member, from the options of its run. */
 public final class SimSettings {
@@ -65,7 +66,7 @@ public final class SimSettings {
                         MemberSettings.Maintenance.COMPACTION_PAUSE,
                         0,
                         Duration.ofMillis(options.of(Setting.CHECKPOINT_MILLIS)),
-                        false),
+                        Optional.empty()),
                 AuthSettings.DEFAULT,
                 reconfiguration);
     }

@@ -121,7 +121,7 @@ public final class MortalCluster implements Members, AutoCloseable {
                         Duration.ofMillis(10),
                         0,
                         Duration.ZERO,
-                        false),
+                        Optional.empty()),
                 AuthSettings.DEFAULT,
                 new MemberSettings.Reconfiguration(false, 1, false));
     }

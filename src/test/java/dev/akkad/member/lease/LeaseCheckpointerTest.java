@@ -26,6 +26,7 @@ import dev.akkad.wire.EntryCodec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** LeaseManager with checkpoints over a real machine, on one thread; the test plays Raft and the clock. */
@@ -173,7 +174,7 @@ final class LeaseCheckpointerTest {
             }
         };
         var upkeep = new MemberSettings.Maintenance(
-                false, Duration.ZERO, Duration.ZERO, 1, Duration.ZERO, 0, interval, false);
+                false, Duration.ZERO, Duration.ZERO, 1, Duration.ZERO, 0, interval, Optional.empty());
         member = MemberContexts.of(SELF, new ArrayList<>(), clock, upkeep);
         machine.skip(machine.appliedIndex() + 1, ++term);
         member.machineState().publishMachine(machine);

@@ -10,6 +10,7 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.verdict.Finding.Kind;
 import dev.akkad.raft.WitnessState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class VerdictsTest {
     private final List<ClusterView.Election> elections = new ArrayList<>();
     private StandbyState.Mode mode = StandbyState.Mode.SERVING;
     private LastBackup backup = LastBackup.NONE;
-    private boolean namesBackup;
+    private Optional<Duration> firstBackupWithin = Optional.empty();
     private Lineage lineage = Lineage.of(0xa1, 0);
     private boolean hasAutopilot;
     private boolean isPaused;
@@ -46,7 +47,7 @@ final class VerdictsTest {
                 elections,
                 mode,
                 compactRevision,
-                BackupState.of(backup, namesBackup, lineage, NOW),
+                BackupState.of(backup, firstBackupWithin, lineage, NOW),
                 hasAutopilot,
                 isPaused,
                 lineage,
@@ -298,7 +299,7 @@ final class VerdictsTest {
 
     @Test
     void aNamedBackupIsMissingFifteenMinutesAfterTheFoundingUnlessItIsForgotten() {
-        namesBackup = true;
+        firstBackupWithin = Optional.of(Duration.ofMinutes(15));
         lineage = Lineage.FOUNDED;
         says(Kind.HEALTHY, "none has reported yet");
         lineage = Lineage.FOUNDED.named(0xa1, NOW - 899_999);
@@ -311,6 +312,15 @@ final class VerdictsTest {
         says(Kind.HEALTHY, "The last reported backup");
         backup = new LastBackup(NOW - 1, 0);
         assertThat(says(Kind.HEALTHY, "is the leader").because()).noneMatch(line -> line.contains("backup"));
+    }
+
+    @Test
+    void aNamedBackupIsMissingSoonerIfItsFileSaysSo() {
+        firstBackupWithin = Optional.of(Duration.ofSeconds(30));
+        lineage = Lineage.FOUNDED.named(0xa1, NOW - 29_999);
+        says(Kind.HEALTHY, "none has reported yet");
+        lineage = Lineage.FOUNDED.named(0xa1, NOW - 30_000);
+        says(Kind.MISSING_BACKUP, "No backup has reported");
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,7 +54,7 @@ class FlagsTest {
                         Duration.ofSeconds(1),
                         3L << 20,
                         Duration.ZERO,
-                        false));
+                        Optional.empty()));
         for (String flags : List.of(
                 "--feature-gates=LeaseCheckpoint=true",
                 "--experimental-enable-lease-checkpoint --experimental-enable-lease-checkpoint-persist")) {
