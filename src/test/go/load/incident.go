@@ -56,8 +56,14 @@ type incident struct {
 
 // observeIncident makes calls at fixed rates while its caller makes members fail. It prints "ready", and goes on until
 // its input has ended and a later put has succeeded. Then it prints the impact as JSON.
-func observeIncident(endpoints string) error {
+// The folder has a client's certificate, or is "" without TLS.
+func observeIncident(endpoints, folder string) (err error) {
 	config := clientv3.Config{Endpoints: strings.Split(endpoints, ","), Logger: zap.NewNop()}
+	if folder != "" {
+		if config.TLS, err = tlsOf(folder); err != nil {
+			return err
+		}
+	}
 	conn, err := clientv3.New(config)
 	if err != nil {
 		return err

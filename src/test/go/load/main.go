@@ -6,7 +6,7 @@
 //
 // `load slow-disk COMMAND...` instead runs a server with delayed syncs; see runOnSlowDisk.
 // `load remote ...` makes the calls that it reads from standard input; see serveRemote.
-// `load incident ENDPOINTS` reports what clients notice while members fail; see observeIncident.
+// `load incident ENDPOINTS FOLDER` reports what clients notice while members fail; see observeIncident.
 package main
 
 import (
@@ -56,8 +56,8 @@ func main() {
 		serveRemote(os.Args[2], os.Args[3], os.Args[4], os.Args[5])
 		return
 	}
-	if len(os.Args) == 3 && os.Args[1] == "incident" {
-		if err := observeIncident(os.Args[2]); err != nil {
+	if len(os.Args) == 4 && os.Args[1] == "incident" {
+		if err := observeIncident(os.Args[2], os.Args[3]); err != nil {
 			fmt.Fprintln(os.Stderr, "load:", err)
 			os.Exit(1)
 		}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -22,7 +23,8 @@ type remoteCall struct {
 	ID      int64
 	Method  string
 	Key     string
-	Number  int64 // a revision, a lease or a TTL
+	Number  int64 // a revision, a lease, a TTL or a number of clients
+	Writes  int
 	Puts    map[string]string
 	Timeout time.Duration
 }
@@ -43,14 +45,14 @@ type remoteEntry struct {
 
 type remote struct {
 	conn    *clientv3.Client
+	tls     *tls.Config
 	writing sync.Mutex
 }
 
 // serveRemote lends etcd's Go client to the long run, which so has one workload for this client and for jetcd.
 // Calls and answers are JSON lines with an id. The answer with id 0 says that the client is ready.
 func serveRemote(endpoints, folder, user, password string) {
-	files := transport.TLSInfo{TrustedCAFile: folder + "/ca.pem", CertFile: folder + "/cert.pem", KeyFile: folder + "/key.pem"}
-	tls, err := files.ClientConfig()
+	tls, err := tlsOf(folder)
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -61,7 +63,7 @@ func serveRemote(endpoints, folder, user, password string) {
 	if err != nil {
 		log.Fatal(err)
 	}
-	r := &remote{conn: conn}
+	r := &remote{conn: conn, tls: tls}
 	r.send(0, remoteAnswer{}, nil)
 	for calls := json.NewDecoder(os.Stdin); ; {
 		var call remoteCall
@@ -73,6 +75,12 @@ func serveRemote(endpoints, folder, user, password string) {
 			r.send(call.ID, answer, err)
 		}()
 	}
+}
+
+// tlsOf reads a folder that `akkadutl issue` has written.
+func tlsOf(folder string) (*tls.Config, error) {
+	files := transport.TLSInfo{TrustedCAFile: folder + "/ca.pem", CertFile: folder + "/cert.pem", KeyFile: folder + "/key.pem"}
+	return files.ClientConfig()
 }
 
 func (r *remote) send(id int64, answer remoteAnswer, err error) {
@@ -96,6 +104,12 @@ func (r *remote) execute(call remoteCall) (answer remoteAnswer, err error) {
 		return r.list(ctx, call)
 	case "swap":
 		return r.swap(ctx, call)
+	case "burst":
+		return r.burst(ctx, call)
+	case "leak":
+		return r.leak(ctx, call)
+	case "stall":
+		err = r.stall(call.Key)
 	case "watch":
 		err = r.watch(call)
 	case "lock":

@@ -165,6 +165,12 @@ public final class Group {
     @Retention(RetentionPolicy.RUNTIME)
     public @interface Site {}
 
+    @Tag("site-pair")
+    @Tag("packaging")
+    @Target({ElementType.TYPE, ElementType.METHOD})
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface SitePair {}
+
     @Tag("helm")
     @Tag("packaging")
     @Target({ElementType.TYPE, ElementType.METHOD})

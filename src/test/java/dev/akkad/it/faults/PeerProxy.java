@@ -94,7 +94,7 @@ public class PeerProxy implements AutoCloseable {
     }
 
     /** Each connection carries at most a megabyte a second to this member. */
-    void throttle(int member) {
+    public void throttle(int member) {
         throttled.add(member);
     }
 

@@ -1,10 +1,21 @@
 package dev.akkad.it.site;
 
 import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 /** What happens to one member. Each method ends its fault before it returns. */
 final class Faults {
+    private static final int MISSED_MEGABYTES = 20;
+    private static final Map<String, String> MEGABYTE = Map.of("app/ballast", "x".repeat(1 << 20));
+
+    /** The members read it every 30 seconds. */
+    private static final Duration WITNESS_NOTICED = Duration.ofSeconds(45);
+
     private final Site site;
     private final Traffic traffic;
 
@@ -34,20 +45,43 @@ final class Faults {
         draw.victim().signal("CONT");
     }
 
-    /** From one peer or both, in one direction or both. */
+    /** From one peer or all, in one direction or both. */
     void partition(Draw draw) {
-        int victim = site.members().indexOf(draw.victim());
+        int victim = site.place(draw.victim());
+        List<Service> peers = new ArrayList<>(site.members());
+        peers.remove(draw.victim());
+        Collections.shuffle(peers, draw.random());
         int directions = draw.random().nextInt(3);
-        for (int distance = 1 + draw.random().nextInt(2); distance > 0; distance--) {
+        for (Service peer : peers.subList(0, 1 + draw.random().nextInt(peers.size()))) {
             if (directions != 0) {
-                site.network().cut(victim, (victim + distance) % 3);
+                site.network().cut(victim, site.place(peer));
             }
             if (directions != 1) {
-                site.network().cut((victim + distance) % 3, victim);
+                site.network().cut(site.place(peer), victim);
             }
         }
         draw.meanwhile().run();
         site.network().heal();
+    }
+
+    /** The member returns over a link so slow that it is behind for longer than a call waits. */
+    void catchUpSlowly(Service victim) {
+        victim.kill();
+        for (int i = 0; i < MISSED_MEGABYTES; i++) {
+            traffic.insist("a megabyte is written", client -> client.swap("app/none", 0, MEGABYTE));
+        }
+        site.network().throttle(site.place(victim));
+        victim.start();
+        site.insist("ETCDCTL_ENDPOINTS=%s akkadctl endpoint health".formatted(site.url(victim)));
+        site.network().heal();
+    }
+
+    /** A pair must say that it cannot fail over, and serve meanwhile. */
+    void loseWitness(Operator operator) {
+        site.run("mv witness witness.away").ok();
+        operator.awaitFinding("No failover", WITNESS_NOTICED);
+        traffic.awaitEach("writes", "reads");
+        site.run("mv witness.away witness").ok();
     }
 
     /** The numbers are milliseconds: what a sync takes, how long the disk pauses, and how often. */

@@ -145,6 +145,22 @@ final class GoConnection implements Connection {
         call("lock", name, lease, LONG_TIMEOUT);
     }
 
+    /** Returns how many puts were acknowledged. Every watcher has then received each of those. */
+    long burst(String prefix, int watchers, int puts) {
+        Map<String, Object> fields = Map.of("method", "burst", "key", prefix, "number", watchers, "writes", puts);
+        return call(fields, Violations.LIMIT, answer -> true).number();
+    }
+
+    /** Asks for lists, events and snapshots, and reads none until it is closed. */
+    void stall(String prefix) {
+        call("stall", prefix, 0, TIMEOUT);
+    }
+
+    /** Opens up to so many connections with watches, and keeps them until it is closed. Returns their number. */
+    long leak(String prefix, int connections) {
+        return call("leak", prefix, connections, LONG_TIMEOUT).number();
+    }
+
     @Override
     public void close() {
         Shell.destroy(process);

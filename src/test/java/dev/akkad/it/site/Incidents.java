@@ -21,14 +21,18 @@ final class Incidents {
     private final Traffic traffic;
     private final Faults faults;
     private final Procedures procedures;
+    private final Maintenance maintenance;
+    private final Fleet fleet;
     private final Random random;
 
-    Incidents(Site site, Operator operator, Traffic traffic, Catalog catalog, long seed) {
+    Incidents(Site site, Operator operator, Traffic traffic, Catalog catalog, Fleet fleet, long seed) {
         this.site = site;
         this.operator = operator;
         this.traffic = traffic;
         faults = new Faults(site, traffic);
         procedures = new Procedures(site, operator, traffic, catalog);
+        maintenance = new Maintenance(site, operator, traffic);
+        this.fleet = fleet;
         random = new Random(new SplittableRandom(seed).nextLong());
     }
 
@@ -43,8 +47,10 @@ final class Incidents {
         Collections.shuffle(deck, random);
         while (!deck.isEmpty()) {
             Incident first = deck.remove(0);
-            Optional<Incident> second =
-                    deck.stream().filter(first::mayOverlap).findFirst().filter(any -> random.nextInt(3) > 0);
+            Optional<Incident> second = deck.stream()
+                    .filter(other -> first.mayOverlap(other, site.isPair()))
+                    .findFirst()
+                    .filter(any -> random.nextInt(3) > 0);
             second.ifPresent(deck::remove);
             playRound(Stream.concat(Stream.of(first), second.stream()).toList(), spared);
             operator.settle();
@@ -77,13 +83,21 @@ final class Incidents {
             threads.add(site.violations().start(incident.name(), () -> {
                 Eventually.pass(delay);
                 Violations.log("%s of %s, with %s and %s".formatted(incident, round, victim.name(), duration));
-                happen(incident, draw, round.size() == 1);
+                if (round.size() == 1 && incident.isRestart()) {
+                    new Bystanders(site).feelNothingOf(() -> {
+                        happen(incident, draw, true);
+                        operator.settle();
+                    });
+                } else {
+                    happen(incident, draw, round.size() == 1);
+                }
             }));
         }
         Eventually.holds(
                 round + " ends",
                 Violations.LIMIT.multipliedBy(3),
                 () -> threads.stream().noneMatch(Thread::isAlive));
+        site.violations().check();
     }
 
     private void happen(Incident incident, Faults.Draw draw, boolean isAlone) {
@@ -95,12 +109,23 @@ final class Incidents {
             case LOST_DISK -> faults.loseDisk(draw);
             case OLD_VOLUME -> faults.returnOldVolume(draw);
             case KILLED_BACKUP -> faults.killBackup(draw);
-            case RECONNECT -> procedures.reconnectClients();
+            case SLOW_CATCH_UP -> faults.catchUpSlowly(draw.victim());
+            case LOST_WITNESS -> faults.loseWitness(operator);
+            case RECONNECT -> traffic.reconnect();
+            case BURST -> fleet.burst(draw, isAlone);
+            case STALL -> fleet.stall(draw, isAlone);
+            case LEAK -> fleet.leak(draw, isAlone);
+            case LOST_BACKUP -> procedures.loseBackup();
             case NEW_KEYS -> procedures.renewKeys();
             case DELETE_AND_UNDO -> procedures.deleteAndUndo(draw.random().nextBoolean(), isAlone);
             case COMPACTION -> procedures.compact();
-            case ROLLING_RESTART -> procedures.restartInTurn();
-            case TOTAL_LOSS -> procedures.loseAllAndRecover(faults, draw.victim());
+            case ROLLING_RESTART -> maintenance.changeQuota(draw.random());
+            case REVOCATION -> maintenance.revokeClient(draw.victim());
+            case MOVED_BACKUP -> maintenance.moveBackup();
+            case REPLACEMENT -> maintenance.replace(draw.victim());
+            case NEW_AUTHORITIES -> maintenance.replaceAuthorities();
+            case TOTAL_LOSS -> procedures.loseAllAndRecover(faults, draw.victim(), false);
+            case FORGOTTEN_BACKUP -> procedures.loseAllAndRecover(faults, draw.victim(), true);
             case MISTAKES -> procedures.makeMistakes();
             case REHEARSAL -> procedures.rehearseRestore();
         }

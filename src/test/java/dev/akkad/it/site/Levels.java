@@ -3,15 +3,22 @@ package dev.akkad.it.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** The resources of one process over time. A leak raises their lowest values, whereas load raises only their peaks. */
+/** The resources of one process over time, and the live objects of each class; see {@link Growth}. */
 final class Levels {
     /** The first third is the warm-up, and each of the others needs some quiet moment. */
     private static final int SAMPLES_MIN = 9;
+
+    /** So that a leak of one object for each connection, or for a hundredth of the calls, shows within the hour. */
+    private static final long OBJECTS_GROWTH_MAX = 200;
+
+    private static final Pattern HISTOGRAM_ROW = Pattern.compile("(?m)^ *\\d+: +(\\d+) +\\d+ +(\\S+)");
 
     private enum Resource {
         RESIDENT_KIB(20 << 10, "awk '/^RssAnon/ { print $2 }' /proc/$pid/status"),
@@ -19,7 +26,9 @@ final class Levels {
         DESCRIPTORS(10, "ls /proc/$pid/fd | wc -l"),
         // After those, because its collection frees what leaked objects hold.
         LIVE_HEAP_KIB(
-                3 << 10, "\"$JAVA_HOME/bin/jcmd\" $pid GC.class_histogram | awk '/^Total/ { print int($3 / 1024) }'"),
+                3 << 10,
+                "\"$JAVA_HOME/bin/jcmd\" $pid GC.class_histogram | tee histogram"
+                        + " | awk '/^Total/ { print int($3 / 1024) }'"),
         FILES(60, "find $folder tmp -type f | wc -l"),
         DISK_KIB(100 << 10, "du -sk $folder | cut -f 1");
 
@@ -36,6 +45,7 @@ final class Levels {
     private final Service service;
     private final String folder;
     private final Map<Resource, List<Long>> samples = new EnumMap<>(Resource.class);
+    private final List<Map<String, Long>> histograms = new ArrayList<>();
 
     Levels(Site site, Service service, String folder) {
         this.site = site;
@@ -49,6 +59,10 @@ final class Levels {
             samples.computeIfAbsent(resource, any -> new ArrayList<>())
                     .add(Long.parseLong(site.run(variables + resource.script).ok()));
         }
+        histograms.add(HISTOGRAM_ROW
+                .matcher(Site.read(site.resolve("histogram")))
+                .results()
+                .collect(Collectors.toMap(row -> row.group(2), row -> Long.valueOf(row.group(1)), Long::sum)));
     }
 
     void check() {
@@ -57,12 +71,20 @@ final class Levels {
             assertThat(values)
                     .as("the samples, for which a run needs about 20 minutes")
                     .hasSizeGreaterThanOrEqualTo(SAMPLES_MIN);
-            int third = values.size() / 3;
-            long growth = Collections.min(values.subList(2 * third, values.size()))
-                    - Collections.min(values.subList(third, 2 * third));
-            assertThat(growth)
+            assertThat(Growth.ofLowest(values))
                     .as("the growth of %s of %s: %s", resource, service.name(), values)
                     .isLessThanOrEqualTo(resource.growthMax);
         });
+        Map<String, List<Long>> growing = new TreeMap<>();
+        for (String type : histograms.get(histograms.size() - 1).keySet()) {
+            List<Long> counts =
+                    histograms.stream().map(each -> each.getOrDefault(type, 0L)).toList();
+            if (Growth.isSteady(counts) && Growth.ofLowest(counts) > OBJECTS_GROWTH_MAX) {
+                growing.put(type, counts);
+            }
+        }
+        assertThat(growing)
+                .as("the classes whose live objects in %s grow steadily", service.name())
+                .isEmpty();
     }
 }

@@ -21,15 +21,13 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Everything at once, as a site runs it. {@code docs/internals/long-run.md} explains the properties. */
-@Group.Site
+@Timeout(value = 2, unit = TimeUnit.DAYS)
 final class LongRunIT {
     private static final long SEED = Long.getLong("akkad.site.seed", 1);
     private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("akkad.site.minutes", 0));
     private static final Path PACKAGE =
             Program.CHECKOUT.resolve(System.getProperty("akkad.site.package", "target/akkad.deb"));
-    private static final List<Incident> INCIDENTS = Stream.of(Incident.values())
-            .filter(incident -> incident.name().matches(System.getProperty("akkad.site.incidents", ".*")))
-            .toList();
+    private static final String INCIDENTS = System.getProperty("akkad.site.incidents", ".*");
 
     /** Each alone, so that a majority must serve during the partition, and the volume predates a recovery. */
     private static final List<Incident> LAST = List.of(Incident.PARTITION, Incident.OLD_VOLUME, Incident.REHEARSAL);
@@ -38,16 +36,31 @@ final class LongRunIT {
     private Path directory;
 
     @Test
-    @Timeout(value = 2, unit = TimeUnit.DAYS)
-    void theGuaranteesHoldThroughEveryIncident() throws Exception {
+    @Group.Site
+    void threeMembersKeepTheGuaranteesThroughEveryIncident() throws Exception {
+        run(false);
+    }
+
+    @Test
+    @Group.SitePair
+    void aPairKeepsTheGuaranteesThroughEveryIncident() throws Exception {
+        run(true);
+    }
+
+    private void run(boolean isPair) throws Exception {
         assumeFalse(Judges.isEtcd35(), "this test needs Go 1.26, for etcd's client");
-        assertThat(INCIDENTS).isNotEmpty();
+        List<Incident> deck = Stream.of(Incident.values())
+                .filter(incident -> incident.name().matches(INCIDENTS))
+                .filter(incident -> isPair || incident != Incident.LOST_WITNESS)
+                .toList();
+        assertThat(deck).isNotEmpty();
         Violations.log("seed " + SEED + ", in " + directory);
         Catalog catalog = new Catalog(LENGTH.isZero() ? 500 : 5_000);
-        try (Site site = new Site(directory, GoProgram.find(Program.CHECKOUT, System.getenv(), Violations::log));
+        Path goLoad = GoProgram.find(Program.CHECKOUT, System.getenv(), Violations::log);
+        // The optimizing compiler does not pay off in the short form.
+        try (Site site = new Site(directory, goLoad, isPair, LENGTH.isZero() ? "-XX:TieredStopAtLevel=1" : "");
                 Traffic traffic = new Traffic(site, catalog)) {
-            // The optimizing compiler does not pay off in the short form.
-            site.prepare(PACKAGE, LENGTH.isZero() ? "-XX:TieredStopAtLevel=1" : "", SEED % 2 == 0);
+            site.prepare(PACKAGE, SEED % 2 == 0);
             site.services().forEach(Service::start);
             Operator operator = new Operator(site);
             operator.addUsers();
@@ -56,9 +69,9 @@ final class LongRunIT {
             operator.settle();
             Thread renewals = site.violations().start("renewals", () -> renewUntilInterrupted(operator));
             try {
-                play(site, new Incidents(site, operator, traffic, catalog, SEED));
+                Fleet fleet = new Fleet(traffic, LENGTH.isZero() ? 2_000 : 5_000);
+                play(site, new Incidents(site, operator, traffic, catalog, fleet, SEED), deck);
                 traffic.awaitEach("lists the catalog");
-
             } finally {
                 renewals.interrupt();
                 renewals.join();
@@ -77,34 +90,30 @@ final class LongRunIT {
         }
     }
 
-    private static void play(Site site, Incidents incidents) {
+    private static void play(Site site, Incidents incidents, List<Incident> deck) {
         if (LENGTH.isZero()) {
             incidents.play(
-                    INCIDENTS.stream()
-                            .filter(incident -> !LAST.contains(incident))
-                            .toList(),
-                    Set.of(),
-                    () -> true);
+                    deck.stream().filter(incident -> !LAST.contains(incident)).toList(), Set.of(), () -> true);
         } else {
             long end = System.nanoTime() + LENGTH.toNanos();
-            playWithoutRestarts(site, incidents, end - LENGTH.toNanos() / 2);
-            incidents.play(INCIDENTS, Set.of(), () -> true);
+            playWithoutRestarts(site, incidents, deck, end - LENGTH.toNanos() / 2);
+            incidents.play(deck, Set.of(), () -> true);
             while (System.nanoTime() < end) {
-                incidents.play(INCIDENTS, Set.of(), () -> System.nanoTime() < end);
+                incidents.play(deck, Set.of(), () -> System.nanoTime() < end);
             }
         }
         LAST.stream()
-                .filter(INCIDENTS::contains)
+                .filter(deck::contains)
                 .forEach(incident -> incidents.play(List.of(incident), Set.of(), () -> true));
     }
 
     /** A restart hides a leak, so one member and the backup run throughout the first half. */
-    private static void playWithoutRestarts(Site site, Incidents incidents, long end) {
-        Service spared = site.members().get(Math.floorMod(SEED, 3));
+    private static void playWithoutRestarts(Site site, Incidents incidents, List<Incident> all, long end) {
+        Service spared = site.members().get(Math.floorMod(SEED, site.members().size()));
         List<Levels> levels =
                 List.of(new Levels(site, spared, "prod/" + spared.name()), new Levels(site, site.backup(), "backups"));
         List<Incident> deck =
-                INCIDENTS.stream().filter(incident -> !incident.endsOthers()).toList();
+                all.stream().filter(incident -> !incident.endsOthers()).toList();
         while (System.nanoTime() < end) {
             incidents.play(deck, Set.of(spared), () -> {
                 levels.forEach(Levels::sample);

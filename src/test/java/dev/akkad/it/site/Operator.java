@@ -3,10 +3,12 @@ package dev.akkad.it.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
+import dev.akkad.Judges;
 import dev.akkad.it.cluster.Shell;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +24,10 @@ final class Operator {
 
     private static final Pattern FOREIGN = Pattern.compile("(https://\\S+) belongs to another cluster");
 
+    private static final String RENEW = "akkadutl renew prod --valid-for " + Site.CERTIFICATE_LIFE.toSeconds() + "s";
+
     private final Site site;
+    private final List<String> revoked = new CopyOnWriteArrayList<>();
     private volatile String status = "";
 
     Operator(Site site) {
@@ -35,6 +40,7 @@ final class Operator {
                 .ok();
         site.run("etcdctl user add batch:secret; etcdctl user grant-role batch app")
                 .ok();
+        addRoot(Fleet.USER);
         for (String user : Traffic.USERS) {
             String password = Traffic.password(user);
             site.run("""
@@ -46,9 +52,63 @@ final class Operator {
         }
     }
 
-    synchronized void renewCertificates() {
-        site.run("akkadutl renew prod --valid-for %ds".formatted(Site.CERTIFICATE_LIFE.toSeconds()))
-                .ok();
+    void addRoot(String user) {
+        change("akkadutl issue prod " + user);
+        site.insist("etcdctl user get %1$s || etcdctl user add %1$s --no-password; etcdctl user grant-role %1$s root"
+                .formatted(user));
+    }
+
+    /** Runs commands that change the cluster's directory, which takes one at a time. */
+    synchronized String change(String script) {
+        return site.run(script).ok();
+    }
+
+    void renewCertificates() {
+        change(RENEW);
+    }
+
+    /** jetcd reads its files once, so its applications get copies of long-lived certificates. */
+    void handOutCertificates() {
+        change("akkadutl renew prod --valid-for 24h; cp -r prod/clients/java-* .; " + RENEW);
+    }
+
+    /** From now on, no member may ever accept the certificate in this folder. */
+    void expectRefusal(String folder) {
+        revoked.add(folder);
+    }
+
+    /** Asks every member until it reports the finding. After that time from now, none may call the cluster good. */
+    void awaitFinding(String title, Duration within) {
+        long due = System.nanoTime() + within.toNanos();
+        for (String url : site.urls()) {
+            site.violations().await(() -> url + " reports " + title + ":\n" + status, () -> {
+                boolean isDue = System.nanoTime() > due;
+                List<String> titles = ask("ETCDCTL_ENDPOINTS=" + url + " ");
+                assertThat(isDue && isGood(titles))
+                        .as("a good verdict, %s after the cause of %s:%n%s", within, title, status)
+                        .isFalse();
+                return titles.contains(title) || pause();
+            });
+        }
+    }
+
+    private List<String> ask(String variables) {
+        Shell.Result result = site.run(variables + "akkadctl status");
+        status = result.stdout() + result.stderr();
+        List<String> titles =
+                TITLE.matcher(status).results().map(title -> title.group(1)).toList();
+        Violations.log("  status: " + titles);
+        return titles;
+    }
+
+    private static boolean isGood(List<String> titles) {
+        return !titles.isEmpty() && HARMLESS.containsAll(titles);
+    }
+
+    /** Each look starts a JVM, so the operator waits before the next. Returns false. */
+    private static boolean pause() {
+        Eventually.pass(Duration.ofSeconds(2));
+        return false;
     }
 
     /** Follows the advice until the verdict is good. */
@@ -58,15 +118,10 @@ final class Operator {
 
     /** Returns whether the verdict is good, and then every member must serve at the first attempt. */
     private boolean look() {
-        Shell.Result result = site.run("akkadctl status");
-        status = result.stdout() + result.stderr();
-        List<String> titles =
-                TITLE.matcher(status).results().map(title -> title.group(1)).toList();
-        Violations.log("  status: " + titles);
+        List<String> titles = ask("");
         followAdvice();
-        if (titles.isEmpty() || !HARMLESS.containsAll(titles)) {
-            Eventually.pass(Duration.ofSeconds(2));
-            return false;
+        if (!isGood(titles)) {
+            return pause();
         }
         for (String url : site.urls()) {
             Shell.Result served =
@@ -75,8 +130,15 @@ final class Operator {
                 return false; // an election has followed the verdict
             }
             assertThat(served.exit()).as("%s%nafter%n%s", served, status).isZero();
+            assertThat(accepts(url, "prod/admin")).as("%s accepts root", url).isTrue();
+            assertThat(revoked).as("revoked, and accepted by %s", url).noneMatch(folder -> accepts(url, folder));
         }
         return true;
+    }
+
+    boolean accepts(String url, String folder) {
+        String curl = "'%s' -fsS --cacert prod/admin/ca.pem --cert %2$s/cert.pem --key %2$s/key.pem %3$s/version";
+        return site.run(curl.formatted(Judges.curl(), folder, url)).exit() == 0;
     }
 
     private static long term(String status) {

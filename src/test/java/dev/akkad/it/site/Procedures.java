@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.site.Connection.Failed;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,6 +17,9 @@ final class Procedures {
     private static final String COMPACT =
             "etcdctl compaction $(etcdctl put probe 1 -w fields | sed -n 's/^.Revision. : //p')";
     private static final int COMPACTIONS = 5;
+
+    /** The members exchange their reports once a second. */
+    private static final Duration BACKUP_OVERDUE = Site.STALE_AFTER.plusSeconds(2);
 
     private final Site site;
     private final Operator operator;
@@ -34,19 +38,6 @@ final class Procedures {
         return " --identity " + String.join(",", keys);
     }
 
-    void restartInTurn() {
-        for (Service member : site.members()) {
-            assertThat(member.stop()).as("the exit code of %s", member.name()).isZero();
-            member.start();
-            site.insist("etcdctl endpoint health");
-        }
-    }
-
-    void reconnectClients() {
-        traffic.close();
-        traffic.start();
-    }
-
     void renewKeys() {
         operator.renewCertificates();
         String old = recipients();
@@ -55,7 +46,8 @@ final class Procedures {
         keys.add(key);
         for (String recipients : List.of(old + "," + next, next)) {
             site.backup().stop();
-            site.configure("prod/n1/backup.yml", "encrypt-to: " + recipients + "\n");
+            site.configure("prod/backup.yml", "encrypt-to: " + recipients + "\n");
+            operator.change("akkadutl update prod");
             site.backup().start();
             traffic.awaitAnyWrite();
             operator.awaitBackup();
@@ -98,7 +90,7 @@ final class Procedures {
     }
 
     private String recipients() {
-        return site.run("sed -n 's/^encrypt-to: //p' prod/n1/backup.yml").ok();
+        return site.run("sed -n 's/^encrypt-to: //p' prod/backup.yml").ok();
     }
 
     private void awaitDeleteEvents(long from) {
@@ -136,10 +128,12 @@ final class Procedures {
                 .formatted(site.urls().get(0), Catalog.PREFIX);
         refused(list.repeat(2), "too many requests");
         refused("akkadutl init prod n1=127.0.0.1", "prod");
-        refused("akkad --config-file prod/n2/akkad.yml", "in use");
-        refused("akkadutl recover --config-file prod/n1/akkad.yml" + identities(), "runs as a member");
+        String ofRunning =
+                " --config-file prod/%s/akkad.yml".formatted(site.backupHost().name());
+        refused("akkad" + ofRunning, "in use");
+        refused("akkadutl recover" + ofRunning + identities(), "runs as a member");
         refused("akkadctl backup run backups --once", "encrypted");
-        site.run("akkadctl backup run prod/n1/backup.yml --once; akkadutl backup prune backups")
+        site.run("akkadctl backup run backup-host/backup.yml --once; akkadutl backup prune backups")
                 .ok();
         assertThat(site.run("akkadutl lineage show backups").ok())
                 .as("the retention")
@@ -161,28 +155,40 @@ final class Procedures {
         assertThat(result.stderr()).as(script).contains(reason);
     }
 
-    /** The members start first, as their services would, and must not found an empty cluster. */
-    void loseAllAndRecover(Faults faults, Service first) {
+    /** "Healthy" must end when the backup is overdue. */
+    void loseBackup() {
+        site.backup().kill();
+        operator.awaitFinding("Backup stale", BACKUP_OVERDUE);
+        site.backup().start();
+    }
+
+    /**
+     * The members start first, as their services would, and must not found an empty cluster.
+     *
+     * @param forgetsBackup whether the backup stays down until the verdict has said so
+     */
+    void loseAllAndRecover(Faults faults, Service first, boolean forgetsBackup) {
         long safe = operator.awaitBackup();
         faults.loseAllDisks();
-        Service founder = site.members().get(0);
+        Service founder = site.backupHost();
         int logged = founder.log().length();
-        site.services().forEach(Service::start);
+        (forgetsBackup ? site.members() : site.services()).forEach(Service::start);
         site.violations()
-                .await(() -> "n1 asks for a recovery", () -> founder.log().indexOf("the backup holds", logged) >= 0);
+                .await(
+                        () -> founder.name() + " asks for a recovery",
+                        () -> founder.log().indexOf("the backup holds", logged) >= 0);
         traffic.close();
         String recover = "akkadutl recover" + identities() + " --config-file prod/";
         long recovered =
                 Operator.number(site.run(recover + first.name() + "/akkad.yml").ok(), "recovered revision (\\d+)");
         assertThat(recovered).as("the recovered revision").isGreaterThanOrEqualTo(safe);
-        refused(
-                recover
-                        + site.members()
-                                .get((site.members().indexOf(first) + 1) % 3)
-                                .name() + "/akkad.yml",
-                first.name());
+        refused(recover + site.after(first).name() + "/akkad.yml", first.name());
         traffic.rewind(recovered);
         traffic.start();
+        if (forgetsBackup) {
+            operator.awaitFinding("Backup missing", BACKUP_OVERDUE);
+            site.backup().start();
+        }
     }
 
     /** A member that is restored from the backup must have every member's hash at the backup's last revision. */

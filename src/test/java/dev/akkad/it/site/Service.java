@@ -68,6 +68,11 @@ final class Service implements AutoCloseable {
         return end(Process::destroy);
     }
 
+    /** Runs what makes the process exit by itself, and waits for that. */
+    void exitsAfter(Runnable cause) {
+        end(ending -> cause.run());
+    }
+
     void kill() {
         end(Process::destroyForcibly);
     }

@@ -15,17 +15,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Three members and their backup on loopback, from the installed package and {@code akkadutl init}. */
+/** Three members or a pair, and their backup on loopback, from the installed package and {@code akkadutl init}. */
 final class Site implements AutoCloseable {
     static final Duration CERTIFICATE_LIFE = Duration.ofMinutes(4);
+    static final Duration STALE_AFTER = Duration.ofSeconds(30);
 
     /** An undo takes one transaction for each key. */
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(8);
@@ -40,7 +41,7 @@ final class Site implements AutoCloseable {
             snapshot-catchup-entries: 200
             auth-token-ttl: 10
             bcrypt-cost: 6
-            client-limits: ../../limits.yml
+            client-limits: limits.yml
             log-rotation-config-json: '{"maxsize":1,"maxbackups":2}'
             """;
     private static final String BACKUP_SETTINGS = """
@@ -49,10 +50,11 @@ final class Site implements AutoCloseable {
             verify-interval: 1m
             keep-changes: 3m
             keep-daily: 1
-            stale-after: 1m
-            """;
+            stale-after: %ds
+            """.formatted(STALE_AFTER.toSeconds());
     private static final String LIMITS = """
             - {client: root}
+            - {client: fleet}
             - {client: batch, bytes-per-second: 1KiB}
             - {client: "*", calls-per-second: 100, bytes-per-second: 50MiB, watches: 100}
             """;
@@ -61,13 +63,22 @@ final class Site implements AutoCloseable {
     private final Path goLoad;
     private final Violations violations = new Violations();
     private final Map<String, String> environment = new HashMap<>();
-    private final List<Service> members = new ArrayList<>();
-    private final List<String> urls = new ArrayList<>();
+    private final boolean isPair;
+    private final String memberJvm;
+    /** In the order of the proxy's indexes, with those that were retired. */
+    private final List<Host> hosts = new CopyOnWriteArrayList<>();
+
+    private final List<Service> members = new CopyOnWriteArrayList<>();
     private final PeerProxy network =
-            new PeerProxy(member -> members.get(member).pid());
+            new PeerProxy(host -> hosts.get(host).member().pid());
     private final Service backup;
 
-    Site(Path directory, Path goLoad) {
+    private record Host(Service member, int clientPort, int peerPort) {}
+
+    /** @param jvm further options for the members */
+    Site(Path directory, Path goLoad, boolean isPair, String jvm) {
+        this.isPair = isPair;
+        this.memberJvm = MEMBER_JVM + " " + jvm;
         this.directory = directory;
         this.goLoad = goLoad;
         environment.put("PATH", resolve("package/usr/bin") + ":" + System.getenv("PATH"));
@@ -75,40 +86,61 @@ final class Site implements AutoCloseable {
         environment.put("AKKAD_NO_BUILD", "1");
         environment.put("TMPDIR", resolve("tmp").toString());
         environment.put("ETCDCTL", Judges.etcdctl().toString());
-        backup = service("backup", "-Xmx256m -XX:TieredStopAtLevel=1", "akkadctl backup run prod/n1/backup.yml");
+        backup = service("backup", "-Xmx256m -XX:TieredStopAtLevel=1", "akkadctl backup run backup-host/backup.yml");
     }
 
     /** @param hasSignedTokens whether tokens expire even while they are in use */
-    void prepare(Path deb, String jvm, boolean hasSignedTokens) {
+    void prepare(Path deb, boolean hasSignedTokens) {
         new PackageRoot(resolve("package")).install(deb);
-        List<Integer> clientPorts = Ports.free(3);
-        List<Integer> peerPorts = Ports.free(3);
-        StringBuilder hosts = new StringBuilder();
-        for (int i = 0; i < 3; i++) {
-            String name = "n" + (i + 1);
-            members.add(service(
-                    name,
-                    MEMBER_JVM + " " + jvm,
-                    "'%s' slow-disk \"$PWD/package/usr/bin/akkad\" --config-file prod/%s/akkad.yml"
-                            .formatted(goLoad, name)));
-            urls.add("https://127.0.0.1:" + clientPorts.get(i));
-            int advertised = network.add(new InetSocketAddress(InetAddress.getLoopbackAddress(), peerPorts.get(i)));
-            hosts.append(" %s=127.0.0.1:%d:%d".formatted(name, clientPorts.get(i), advertised));
-        }
-        run("mkdir backups tmp; akkadutl init prod" + hosts + " --backup \"$PWD/backups\"")
+        String founders = Stream.generate(this::addHost).limit(isPair ? 2 : 3).collect(Collectors.joining(" "));
+        run("mkdir backups tmp; akkadutl init prod %s --backup \"$PWD/backups\" --backup-hosts n1%s"
+                        .formatted(founders, isPair ? " --witness \"$PWD/witness\"; mkdir witness" : ""))
                 .ok();
-        write("limits.yml", LIMITS);
+        write("prod/limits.yml", LIMITS);
         write("token.key", "the secret with which this test signs its tokens");
         String tokens = hasSignedTokens ? "jwt,sign-method=HS256,ttl=30s,priv-key=" + resolve("token.key") : "simple";
-        for (int i = 0; i < 3; i++) {
-            configure(
-                    "prod/n%d/akkad.yml".formatted(i + 1),
-                    MEMBER_SETTINGS
-                            + "auth-token: %s%nlisten-peer-urls: https://127.0.0.1:%d%n"
-                                    .formatted(tokens, peerPorts.get(i))
-                            + freePage());
-        }
-        configure("prod/n1/backup.yml", BACKUP_SETTINGS);
+        configure("prod/settings.yml", MEMBER_SETTINGS + "auth-token: " + tokens + "\n");
+        configure("prod/backup.yml", BACKUP_SETTINGS);
+        run("akkadutl update prod").ok();
+        hosts.forEach(host -> enlist(host.member()));
+        followBackup();
+    }
+
+    /** Returns the new host as {@code akkadutl} takes it. Its member is {@link #newestHost}. */
+    String addHost() {
+        String name = "n" + (hosts.size() + 1);
+        String command = "'%s' slow-disk \"$PWD/package/usr/bin/akkad\" --config-file prod/%s/akkad.yml";
+        List<Integer> ports = Ports.free(2);
+        hosts.add(new Host(service(name, memberJvm, command.formatted(goLoad, name)), ports.get(0), ports.get(1)));
+        int advertised = network.add(new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(1)));
+        return "%s=127.0.0.1:%d:%d".formatted(name, ports.get(0), advertised);
+    }
+
+    Service newestHost() {
+        return hosts.get(hosts.size() - 1).member();
+    }
+
+    /** Counts a host whose folder exists among the members. It listens behind the proxy that it advertises. */
+    void enlist(Service member) {
+        configure(
+                "prod/%s/akkad.yml".formatted(member.name()),
+                "listen-peer-urls: https://127.0.0.1:%d%n"
+                                .formatted(hosts.get(place(member)).peerPort())
+                        + freePage());
+        members.add(member);
+    }
+
+    /** The member whose folder has the backup's key of root. */
+    Service backupHost() {
+        return members.stream()
+                .filter(member -> Files.exists(resolve("prod/" + member.name() + "/backup-client.key")))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The backup's next start is on its present host. */
+    void followBackup() {
+        run("ln -sfn prod/%s backup-host".formatted(backupHost().name())).ok();
     }
 
     private static String freePage() {
@@ -208,17 +240,36 @@ final class Site implements AutoCloseable {
         return network;
     }
 
+    /** The member's index in {@link #network}. */
+    int place(Service member) {
+        return hosts.stream().map(Host::member).toList().indexOf(member);
+    }
+
+    /** The next member, in a circle. */
+    Service after(Service member) {
+        return members.get((members.indexOf(member) + 1) % members.size());
+    }
+
+    boolean isPair() {
+        return isPair;
+    }
+
+    String url(Service member) {
+        return "https://127.0.0.1:" + hosts.get(place(member)).clientPort();
+    }
+
     List<String> urls() {
-        return urls;
+        return members.stream().map(this::url).toList();
     }
 
     String endpoints() {
-        return String.join(",", urls);
+        return String.join(",", urls());
     }
 
     @Override
     public void close() {
-        services().forEach(Service::close);
+        hosts.forEach(host -> host.member().close());
+        backup.close();
         network.close();
     }
 }

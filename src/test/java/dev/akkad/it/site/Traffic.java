@@ -53,6 +53,17 @@ final class Traffic implements AutoCloseable {
         return isGo ? new GoConnection(site.goLoad(), login) : new JavaConnection(login);
     }
 
+    /** Go's client, with the certificate in that folder and only one member's address. */
+    GoConnection connect(String folder, Service member) {
+        return new GoConnection(site.goLoad(), new Login(site.url(member), site.resolve(folder), "", ""));
+    }
+
+    /** The applications restart, and so take the present addresses and certificates. */
+    void reconnect() {
+        close();
+        start();
+    }
+
     void start() {
         isRunning = true;
         for (String user : USERS) {
@@ -140,6 +151,16 @@ final class Traffic implements AutoCloseable {
                 .sum();
         long wanted = writes.getAsLong() + USERS.size() + 1;
         violations.await(() -> "a majority serves writes: " + lastErrors, () -> writes.getAsLong() >= wanted);
+    }
+
+    /** Waits until a new client of that member alone has written, and has seen that in a new watch. */
+    void awaitWatchAt(Service member) {
+        String what = "a watch at " + member.name();
+        try (GoConnection client = connect("prod/clients/go-certificate", member)) {
+            violations.await(
+                    () -> what + ", after " + lastErrors.get(what),
+                    () -> attempt(what, () -> client.burst("app/probe/", 1, 0)));
+        }
     }
 
     void rewind(long revision) {

@@ -42,8 +42,13 @@ public final class IncidentLoad implements AutoCloseable {
 
     /** Returns once the calls have begun. */
     public IncidentLoad(Path program, List<String> urls) throws IOException, InterruptedException {
-        process = Cleanup.start(
-                new ProcessBuilder(program.toString(), "incident", String.join(",", urls)).redirectErrorStream(true));
+        this(program, urls, "");
+    }
+
+    /** @param folder has a client's certificate, as {@code akkadutl issue} writes it; empty = no TLS */
+    public IncidentLoad(Path program, List<String> urls, String folder) throws IOException, InterruptedException {
+        process = Cleanup.start(new ProcessBuilder(program.toString(), "incident", String.join(",", urls), folder)
+                .redirectErrorStream(true));
         var unused = readLine("ready");
     }
 
