@@ -123,15 +123,22 @@ final class Reverter {
             }
             bytes += steps.get(i).wanted().length();
             CompletableFuture<Boolean> result = new CompletableFuture<>();
-            calls.add(client.open(
-                    KvCalls.TXN,
-                    txn.build(),
-                    true,
-                    List.of(),
-                    Runnable::run,
-                    response -> result.complete(response.getSucceeded()),
-                    failure -> result.complete(false),
-                    Deadline.after(TIMEOUT)));
+            try {
+                calls.add(client.open(
+                        KvCalls.TXN,
+                        txn.build(),
+                        true,
+                        List.of(),
+                        Runnable::run,
+                        response -> result.complete(response.getSucceeded()),
+                        failure -> result.complete(false),
+                        Deadline.after(Duration.ofSeconds(PIPELINE_SECONDS))));
+            } catch (RpcException e) {
+                if (!e.isTransient()) {
+                    throw e;
+                }
+                break; // the step is repeated alone, which also tries the other members
+            }
             results.add(result.completeOnTimeout(false, PIPELINE_SECONDS, TimeUnit.SECONDS));
         }
         int failed = results.stream().map(CompletableFuture::join).toList().indexOf(false);
