@@ -112,7 +112,7 @@ final class Recorder {
     void run() throws Failure, InterruptedException {
         while (!isStopping) {
             try {
-                record(new Source(client, run.settings().callTimeout()));
+                record(new Source(client, run.settings().callTimeout(), run.isDownloading::get));
             } catch (RpcException e) {
                 watch.failed(e);
                 client.failOver(Deadline.NEVER);

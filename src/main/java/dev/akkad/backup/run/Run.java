@@ -36,6 +36,10 @@ final class Run implements AutoCloseable {
     private final Tenure tenure = new Tenure(this);
     private final Heartbeats heartbeats = new Heartbeats(this);
     private final AtomicBoolean needsSnapshot = new AtomicBoolean();
+
+    /** It outlasts a connection, because the watch may fail over during a download. */
+    final AtomicBoolean isDownloading = new AtomicBoolean();
+
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final BlockingQueue<Optional<Failure>> outcomes = new LinkedBlockingQueue<>();
 

@@ -198,7 +198,7 @@ final class Snapshots {
     private Source.Position download(Recording recording, ScratchFile file, Header.Builder header)
             throws IOException, RpcException, InterruptedException {
         long began = System.nanoTime();
-        recording.source().setBusy(true);
+        run.isDownloading.set(true);
         try (Client client = recording.source().newClient()) {
             Source source = new Source(client, run.settings().callTimeout());
             header.setAuth(source.auth()).setHash(source.hash(0));
@@ -210,7 +210,7 @@ final class Snapshots {
             source.snapshot(piece -> receive(piece, file, header));
             return position;
         } finally {
-            recording.source().setBusy(false);
+            run.isDownloading.set(false);
             pause = DownloadPause.after(recording.generation(), Duration.ofNanos(System.nanoTime() - began));
         }
     }

@@ -43,7 +43,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -61,13 +61,14 @@ public final class Source {
 
     private final Client client;
     private final Duration timeout;
-    private final AtomicBoolean isBusy;
+    private final BooleanSupplier isBusy;
 
     public Source(Client client, Duration timeout) throws RpcException, InterruptedException {
-        this(client, timeout, new AtomicBoolean());
+        this(client, timeout, () -> false);
     }
 
-    private Source(Client client, Duration timeout, AtomicBoolean isBusy) throws RpcException, InterruptedException {
+    /** @param isBusy see {@link #isBusy} */
+    public Source(Client client, Duration timeout, BooleanSupplier isBusy) throws RpcException, InterruptedException {
         this.client = client.pinned(Deadline.after(timeout));
         this.timeout = timeout;
         this.isBusy = isBusy;
@@ -85,11 +86,7 @@ public final class Source {
 
     /** Whether a snapshot is being taken. That slows other calls; etcd even stops applying while it hashes. */
     public boolean isBusy() {
-        return isBusy.get();
-    }
-
-    public void setBusy(boolean busy) {
-        isBusy.set(busy);
+        return isBusy.getAsBoolean();
     }
 
     private Deadline deadline() {
