@@ -28,25 +28,42 @@ public final class DecisionRecord {
     private DecisionRecord() {}
 
     public static void check(String name, int seeds, Trial trial) throws IOException {
-        Path file = Path.of("src/test/resources/decisions", name + ".txt");
+
         List<List<String>> decided = new ArrayList<>();
         for (int seed = 0; seed < seeds; seed++) {
             decided.add(trial.run(new SplittableRandom(seed)).stream()
                     .map(DecisionRecord::shortened)
                     .toList());
         }
-        if (Boolean.getBoolean("akkad.decisions.write")) {
-            write(file, decided);
-        }
-        List<String> lines = Files.readAllLines(file);
-        int start = lines.indexOf(SEPARATOR) + 1;
-        assertThat(lines.size() - start).as("seeds").isEqualTo(seeds);
+        List<List<String>> recorded = recorded(name, decided);
         for (int seed = 0; seed < seeds; seed++) {
-            List<String> recorded = Arrays.stream(lines.get(start + seed).split(" ", -1))
-                    .map(number -> lines.get(Integer.parseInt(number) - 1))
-                    .toList();
-            assertThat(decided.get(seed)).as("seed %d", seed).isEqualTo(recorded);
+            assertThat(decided.get(seed)).as("seed %d", seed).isEqualTo(recorded.get(seed));
         }
+    }
+
+    /** What the record has in place of these outcomes, for a test that compares them itself. */
+    public static List<List<String>> recorded(String name, List<List<String>> decided) throws IOException {
+        if (Boolean.getBoolean("akkad.decisions.write")) {
+            write(file(name), decided);
+        }
+        List<List<String>> recorded = read(name);
+        assertThat(recorded).as("seeds").hasSameSizeAs(decided);
+        return recorded;
+    }
+
+    /** The outcomes of each line. */
+    public static List<List<String>> read(String name) throws IOException {
+        List<String> lines = Files.readAllLines(file(name));
+        return lines.stream()
+                .skip(lines.indexOf(SEPARATOR) + 1L)
+                .map(line -> Arrays.stream(line.split(" ", -1))
+                        .map(number -> lines.get(Integer.parseInt(number) - 1))
+                        .toList())
+                .toList();
+    }
+
+    private static Path file(String name) {
+        return Path.of("src/test/resources/decisions", name + ".txt");
     }
 
     private static String shortened(String outcome) {

@@ -3,8 +3,9 @@ package dev.akkad.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.DecisionRecord;
 import java.io.IOException;
-import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,9 +14,8 @@ import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
 /**
- * Holds the chart's rules against the decisions of commit b57a0479. Line N of the record is the checksum of the
- * transcript of the {@link DrawnRelease} with seed N, counted from 0. After a deliberate change of a rule, compare the
- * transcripts from before and after it, and write the record anew from {@link #checksum}.
+ * Holds the chart's rules against the decisions of commit b57a0479. The record has the checksum of the transcript of
+ * each {@link DrawnRelease}. After a deliberate change of a rule, compare the transcripts from before and after it.
  */
 final class RecordedDecisionsTest {
     private static final int RELEASES = 1_000;
@@ -28,15 +28,18 @@ final class RecordedDecisionsTest {
 
     @Test
     void drawnReleasesAreDecidedAsRecorded() throws IOException {
-        List<String> recorded;
-        try (InputStream in = getClass().getResourceAsStream("/chart/decisions.txt")) {
-            recorded = new String(in.readAllBytes(), UTF_8).lines().toList();
-        }
         Set<Object> kinds = new HashSet<>();
+        List<String> transcripts = new ArrayList<>();
         for (int seed = 0; seed < RELEASES; seed++) {
-            String transcript = new DrawnRelease(seed, kinds).play();
-            assertThat(checksum(transcript))
-                    .as("seed %d:%n%s", seed, transcript)
+            transcripts.add(new DrawnRelease(seed, kinds).play());
+        }
+        List<List<String>> decided = transcripts.stream()
+                .map(transcript -> List.of(checksum(transcript)))
+                .toList();
+        List<List<String>> recorded = DecisionRecord.recorded("chart", decided);
+        for (int seed = 0; seed < RELEASES; seed++) {
+            assertThat(decided.get(seed))
+                    .as("seed %d:%n%s", seed, transcripts.get(seed))
                     .isEqualTo(recorded.get(seed));
         }
         assertThat(kinds)

@@ -2,6 +2,7 @@ package dev.akkad.backup.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.DecisionRecord;
 import dev.akkad.backup.Origin;
 import dev.akkad.backup.run.Ownership.Attempt;
 import dev.akkad.backup.run.Ownership.Decision;
@@ -10,13 +11,10 @@ import dev.akkad.backup.run.Ownership.Keys;
 import dev.akkad.backup.run.Ownership.Refused;
 import dev.akkad.backup.run.Ownership.Wait;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -46,7 +44,8 @@ class OwnershipRecordTest {
 
     @Test
     void decidesAsRecorded() throws IOException {
-        List<String> recorded = record();
+        List<String> recorded =
+                DecisionRecord.read("owners").stream().flatMap(List::stream).toList();
         Random random = new Random(92);
         int corrected = 0;
         for (int i = 0; i < recorded.size(); i++) {
@@ -64,13 +63,6 @@ class OwnershipRecordTest {
         assertThat(recorded).hasSize(5000);
         assertThat(String.join("", recorded)).contains("c", "b", "w", "a", "s", "r", "o", "B", "W", "A", "S");
         assertThat(decisions).contains(Granted.values()).contains(Refused.values());
-    }
-
-    private static List<String> record() throws IOException {
-        try (InputStream in =
-                Objects.requireNonNull(OwnershipRecordTest.class.getResourceAsStream("/backup-ownership.txt"))) {
-            return List.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\\s+"));
-        }
     }
 
     /** Asks in the order of {@link Continuity}, and remembers what {@link Succession} does. */
