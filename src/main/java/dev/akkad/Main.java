@@ -31,13 +31,13 @@ public final class Main {
         String program = all.isEmpty() ? "" : all.get(0);
         List<String> rest = all.subList(Math.min(1, all.size()), all.size());
         if (program.equals("bench")) {
-            System.exit(SeparatePrograms.bench().run(rest, writer(System.out), writer(System.err)));
+            System.exit(SeparatePrograms.BENCH.run(rest, writer(System.out), writer(System.err)));
         }
         if (program.equals("snapshot")) {
             System.exit(SnapshotProgram.run(rest, writer(System.out), writer(System.err)));
         }
         if (program.equals("sim")) {
-            System.exit(SeparatePrograms.sim().run(rest, writer(System.out), writer(System.err)));
+            System.exit(SeparatePrograms.SIM.run(rest, writer(System.out), writer(System.err)));
         }
         if (program.equals("lab")) {
             System.exit(LabProgram.run(rest, writer(System.out), writer(System.err)));

@@ -9,6 +9,7 @@ import dev.akkad.toolkit.parser.Parser;
 import dev.akkad.toolkit.session.Io;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** {@code akkad help} and {@code akkad completion}, which cover every program of {@code bin/akkad}. */
@@ -65,13 +66,15 @@ public final class HelpProgram {
                         "for tests; leaves nothing behind",
                         "local --lab",
                         "with a playground, in which you can crash its members"));
-        for (Command<?> program : List.of(
-                SeparatePrograms.bench().root(),
-                SnapshotProgram.COMMAND,
-                SeparatePrograms.sim().root(),
-                LabProgram.COMMAND)) {
-            children.add(program.with(Subprogram.GLOBALS).described());
-        }
+        // Help and completion go on without a program whose jar is missing.
+        Stream.of(
+                        SeparatePrograms.BENCH.load().map(Subprogram::root),
+                        Optional.of(SnapshotProgram.COMMAND),
+                        SeparatePrograms.SIM.load().map(Subprogram::root),
+                        Optional.of(LabProgram.COMMAND))
+                .flatMap(Optional::stream)
+                .forEach(
+                        program -> children.add(program.with(Subprogram.GLOBALS).described()));
         children.add(Command.group(
                 "completion",
                 "Prints a script that completes command lines in a shell",

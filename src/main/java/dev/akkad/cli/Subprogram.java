@@ -86,7 +86,7 @@ public record Subprogram(Command<Invocation> root, int usage, int failed, String
         return command.action();
     }
 
-    private static int printError(PrintWriter err, String text, String advice, int exitCode) {
+    static int printError(PrintWriter err, String text, String advice, int exitCode) {
         Ticker.stop();
         if (!text.isEmpty()) {
             err.println("Error: " + text.replaceAll("\\R+", " "));
