@@ -156,7 +156,7 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
         }
         JoinRules rules = new JoinRules(settings.autopilot(), cluster(machine), this);
         if (hasMajority && context.raftState().leads()) {
-            return take(rules.next(request, hasCredential), request);
+            return take(rules, rules.next(request, hasCredential), request);
         }
         long leader = context.raftState().view().leader();
         for (MemberRecord member : machine.members()) {
@@ -166,7 +166,7 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
         }
         return rules.forSecondVoter(request)
                 .filter(step -> context.machine() != null)
-                .map(step -> take(step, request))
+                .map(step -> take(rules, step, request))
                 .orElse(JoinAnswer.running(List.of(), "it has no leader (" + adviceWithoutLeader() + ")"));
     }
 
@@ -195,8 +195,12 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
                 store == null ? Long.MAX_VALUE : store.sizeInUseBytes());
     }
 
-    private JoinAnswer take(JoinRules.Step step, JoinRequest request) {
-        if (step instanceof JoinRules.Admit admit) {
+    private JoinAnswer take(JoinRules rules, JoinRules.Step step, JoinRequest request) {
+        if (step instanceof JoinRules.Dial dial) {
+            return take(rules, rules.afterDial(request, dial, presence(request)), request);
+        } else if (step instanceof JoinRules.Vet vet) {
+            return take(rules, rules.afterVetting(request, vet, obstacle(vet.rest())), request);
+        } else if (step instanceof JoinRules.Admit admit) {
             return JoinAnswer.of(Kind.ADMITTED, settings.clusterId(), admit.memberId());
         } else if (step instanceof JoinRules.TurnAway away) {
             return JoinAnswer.of(away.why(), settings.clusterId(), 0);
@@ -217,13 +221,12 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
         return JoinAnswer.running(List.of(), "it is about to " + action);
     }
 
-    @Override
-    public Optional<Duration> presence(JoinRequest request) {
+    private Optional<Duration> presence(JoinRequest request) {
         return presences.of(request);
     }
 
-    @Override
-    public Optional<String> obstacle(List<MemberRecord> members) {
+    /** Why a learner cannot be added to these members now, or should not get the leader's data. */
+    private Optional<String> obstacle(List<MemberRecord> members) {
         Machine machine = context.machineState().machine();
         long now = context.nowMillis();
         MemberChange add = new MemberChange(MemberChange.Kind.ADD_LEARNER, 0, List.of());

@@ -65,19 +65,6 @@ public record JoinRequest(
         backupMember = Objects.requireNonNullElse(backupMember, "");
     }
 
-    public JoinRequest(
-            String name,
-            List<String> peerUrls,
-            long token,
-            long clusterId,
-            long nonce,
-            long lostId,
-            List<String> to,
-            Disk disk,
-            String signature) {
-        this(name, peerUrls, token, clusterId, nonce, lostId, to, disk, signature, null, "");
-    }
-
     /** An older release takes it for a {@link #probe}. Whoever hears its signature cannot join with it. */
     public static JoinRequest summoning(String name, AutopilotSettings settings, List<String> to, Summons summons) {
         String signature =
@@ -87,7 +74,7 @@ public record JoinRequest(
 
     /** Asks only who runs at {@code to}. */
     public static JoinRequest probe(String name, AutopilotSettings settings, List<String> to) {
-        return new JoinRequest(name, settings.peerUrls(), 0, 0, 0, 0, to, Disk.UNKNOWN, "");
+        return new JoinRequest(name, settings.peerUrls(), 0, 0, 0, 0, to, Disk.UNKNOWN, "", null, "");
     }
 
     public boolean fromOlderRelease() {

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * seen itself, so any leader can take over after any crash. All that could stop the new member is checked before the
  * old one is removed.
  *
+ * <p>Two facts take an effect to learn, so the rules ask for them only when they need them: {@link #next} may return
+ * {@link Dial}, and {@link #afterDial} may return {@link Vet}.
+ *
  * @param cluster as of a read barrier after the request came
  */
 public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader leader) {
@@ -45,22 +48,30 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
             int learnersMax,
             long dataBytes) {}
 
-    /** What the leader has seen. A call may begin to find out, and so answers differently later. */
+    /** What the leader has seen of its members. Asking changes nothing. */
     public interface Leader {
         boolean wasEverHeard(long member);
 
         boolean isAbsent(long member, Duration atLeast);
-
-        /** For how long the asker has answered at its peer URLs; empty if it does not. */
-        Optional<Duration> presence(JoinRequest request);
-
-        /** Why a learner cannot be added to these members now, or should not get the leader's data. */
-        Optional<String> obstacle(List<MemberRecord> members);
     }
 
     public sealed interface Step {}
 
     public record Wait(String reason) implements Step {}
+
+    /**
+     * Look for the asker at its peer URLs, and go on with {@link #afterDial}.
+     *
+     * @param place the member with the asker's name or URL, if any
+     * @param isVacant whether the asker may run as that member
+     */
+    public record Dial(@Nullable MemberRecord place, boolean isVacant) implements Step {}
+
+    /**
+     * Check that a learner can be added to the {@code rest}, and should get the leader's data. Go on with {@link
+     * #afterVetting}.
+     */
+    public record Vet(@Nullable MemberRecord old, List<MemberRecord> rest, Duration presence) implements Step {}
 
     public record Remove(long memberId) implements Step {}
 
@@ -102,9 +113,28 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
         }
         // A voter may have voted before it could publish itself, so autopilot replaces even one that seems vacant.
         if (old != null && isVacant(old, request) && (old.learner() || !settings.enabled())) {
-            return admit(old, request);
+            return claim(old, request);
         }
-        return refusal(request, old, hasCredential).<Step>map(Wait::new).orElseGet(() -> change(request, old));
+        return refusal(request, old, hasCredential).<Step>map(Wait::new).orElse(new Dial(old, false));
+    }
+
+    /** @param presence for how long the asker has answered at its peer URLs; empty if it does not */
+    public Step afterDial(JoinRequest request, Dial dial, Optional<Duration> presence) {
+        if (presence.isEmpty()) {
+            return NOT_FOUND;
+        }
+        MemberRecord place = dial.place();
+        return place != null && dial.isVacant() ? admit(place, request) : change(request, place, presence.get());
+    }
+
+    /** @param obstacle what the check has found */
+    public Step afterVetting(JoinRequest request, Vet vet, Optional<String> obstacle) {
+        MemberRecord old = vet.old();
+        if (old != null && (vet.presence().compareTo(settings.grace()) < 0 || !leader.isAbsent(old.id(), absence()))) {
+            return absenceOf(old);
+        }
+        return obstacle.<Step>map(Wait::new)
+                .orElse(old == null ? new AddLearner(idFor(request)) : new Remove(old.id()));
     }
 
     /** For the voter that an operator has added to a single member. Until it starts there is no leader to ask. */
@@ -114,7 +144,7 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
         return voters.stream()
                 .filter(voter -> voters.size() == 2 && isVacant(voter, request))
                 .findFirst()
-                .map(voter -> admit(voter, request));
+                .map(voter -> claim(voter, request));
     }
 
     /**
@@ -128,10 +158,11 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
                 && (!MemberIds.isAddedByAutopilot(member.id()) || member.id() == idFor(request));
     }
 
+    private Step claim(MemberRecord vacant, JoinRequest request) {
+        return request.fromOlderRelease() ? admit(vacant, request) : new Dial(vacant, true);
+    }
+
     private Step admit(MemberRecord vacant, JoinRequest request) {
-        if (!request.fromOlderRelease() && leader.presence(request).isEmpty()) {
-            return NOT_FOUND;
-        }
         boolean isRebuild =
                 request.disk().state() == State.DAMAGED || request.disk().state() == State.REMOVED;
         return isRebuild && request.disk().spareBytes() < cluster.dataBytes() ? NO_ROOM : new Admit(vacant.id());
@@ -173,12 +204,9 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
                 : Optional.empty();
     }
 
-    private Step change(JoinRequest request, @Nullable MemberRecord old) {
+    private Step change(JoinRequest request, @Nullable MemberRecord old, Duration presence) {
         JoinRequest.Disk disk = request.disk();
-        Optional<Duration> presence = leader.presence(request);
-        if (presence.isEmpty()) {
-            return NOT_FOUND;
-        } else if (old != null && !leader.isAbsent(old.id(), SILENCE)) {
+        if (old != null && !leader.isAbsent(old.id(), SILENCE)) {
             return absenceOf(old); // and nothing is hashed for the twin of a running member
         }
         // Damaged files never serve again, and their CORRUPT alarm stops all writes until their member is removed.
@@ -195,12 +223,7 @@ public record JoinRules(AutopilotSettings settings, Cluster cluster, Leader lead
                 && (old == null || !cluster.corrupt().contains(old.id()))) {
             return new Wait("--max-learners leaves no room until a learner is promoted or removed");
         }
-        Optional<String> obstacle = leader.obstacle(rest);
-        if (old != null && (presence.get().compareTo(settings.grace()) < 0 || !leader.isAbsent(old.id(), absence()))) {
-            return absenceOf(old);
-        }
-        return obstacle.<Step>map(Wait::new)
-                .orElse(old == null ? new AddLearner(idFor(request)) : new Remove(old.id()));
+        return new Vet(old, rest, presence);
     }
 
     private Duration absence() {

@@ -88,7 +88,7 @@ final class JoinRulesTest implements JoinRules.Leader {
         members.add(new MemberRecord(id, "", urls("c"), List.of(), true));
 
         assertThat(next("c")).isEqualTo(new JoinRules.Admit(id));
-        assertThat(rules().next(request("c", urls("c"), NONCE + 2), false)).isEqualTo(new JoinRules.Remove(id));
+        assertThat(decide(request("c", urls("c"), NONCE + 2), false)).isEqualTo(new JoinRules.Remove(id));
 
         replace(id, "c");
         assertThat(((JoinRules.AddLearner) next("c")).memberId()).isNotEqualTo(id);
@@ -96,22 +96,19 @@ final class JoinRulesTest implements JoinRules.Leader {
 
     @Test
     void aMemberReturnsAtANewAddressButTakesNoOthersUrl() {
-        assertThat(rules().next(request("c", urls("x"), NONCE), false)).isEqualTo(new JoinRules.Remove(3));
-        assertThat(rules().next(request("c", urls("b"), NONCE), true).toString())
-                .contains("another name");
-        assertThat(rules().next(request("x", urls("c"), NONCE), true).toString())
-                .contains("another name");
+        assertThat(decide(request("c", urls("x"), NONCE), false)).isEqualTo(new JoinRules.Remove(3));
+        assertThat(decide(request("c", urls("b"), NONCE), true).toString()).contains("another name");
+        assertThat(decide(request("x", urls("c"), NONCE), true).toString()).contains("another name");
         replace(3, "x");
-        assertThat(rules().next(request("c", urls("x"), NONCE), false)).isInstanceOf(JoinRules.AddLearner.class);
+        assertThat(decide(request("c", urls("x"), NONCE), false)).isInstanceOf(JoinRules.AddLearner.class);
     }
 
     @Test
     void aNewAddressNeedsACredentialWhereAnythingIsGuarded() {
         verifiesCertificates = true;
 
-        assertThat(rules().next(request("c", urls("x"), NONCE), false).toString())
-                .contains("a new address needs");
-        assertThat(rules().next(request("c", urls("x"), NONCE), true)).isEqualTo(new JoinRules.Remove(3));
+        assertThat(decide(request("c", urls("x"), NONCE), false).toString()).contains("a new address needs");
+        assertThat(decide(request("c", urls("x"), NONCE), true)).isEqualTo(new JoinRules.Remove(3));
         assertThat(next("c")).isEqualTo(new JoinRules.Remove(3));
     }
 
@@ -160,8 +157,8 @@ final class JoinRulesTest implements JoinRules.Leader {
 
     @Test
     void nothingChangesDuringAPauseOrForAnOlderRelease() {
-        JoinRequest older = new JoinRequest("c", urls("c"), 0, 0, 0, 3, List.of(), disk, "");
-        assertThat(rules().next(older, true).toString()).contains("older release");
+        JoinRequest older = new JoinRequest("c", urls("c"), 0, 0, 0, 3, List.of(), disk, "", null, "");
+        assertThat(decide(older, true).toString()).contains("older release");
         isPaused = true;
         waits("c", "paused");
     }
@@ -177,11 +174,20 @@ final class JoinRulesTest implements JoinRules.Leader {
     }
 
     private JoinRules.Step next(String name) {
-        return rules().next(request(name, urls(name), NONCE), hasCredential);
+        return decide(request(name, urls(name), NONCE), hasCredential);
+    }
+
+    private JoinRules.Step decide(JoinRequest request, boolean isProven) {
+        JoinRules.Step step = rules().next(request, isProven);
+        if (step instanceof JoinRules.Dial dial) {
+            isDialled = true;
+            step = rules().afterDial(request, dial, presence);
+        }
+        return step instanceof JoinRules.Vet vet ? rules().afterVetting(request, vet, obstacle) : step;
     }
 
     private JoinRequest request(String name, List<String> urls, long nonce) {
-        return new JoinRequest(name, urls, 0, 0, nonce, lostId, urls("a"), disk, "");
+        return new JoinRequest(name, urls, 0, 0, nonce, lostId, urls("a"), disk, "", null, "");
     }
 
     private JoinRules rules() {
@@ -230,16 +236,5 @@ final class JoinRulesTest implements JoinRules.Leader {
     @Override
     public boolean isAbsent(long member, Duration atLeast) {
         return absence.compareTo(atLeast) >= 0;
-    }
-
-    @Override
-    public Optional<Duration> presence(JoinRequest request) {
-        isDialled = true;
-        return presence;
-    }
-
-    @Override
-    public Optional<String> obstacle(List<MemberRecord> rest) {
-        return obstacle;
     }
 }

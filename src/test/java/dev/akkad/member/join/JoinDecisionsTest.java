@@ -65,7 +65,7 @@ final class JoinDecisionsTest {
             for (int i = 0; i < 12; i++) {
                 DrawnLeader leader = new DrawnLeader(random);
                 JoinRules rules = new JoinRules(settings(random), cluster(random), leader);
-                JoinRules.Step step = rules.next(request(random), random.nextBoolean());
+                JoinRules.Step step = leader.decide(rules, request(random), random.nextBoolean());
                 outcomes.add(leader.effects + " " + step);
             }
             return outcomes;
@@ -124,6 +124,8 @@ final class JoinDecisionsTest {
                 oneOf(random, 0, 3, 9),
                 random.nextInt(12) == 0 ? List.of() : urls("a"),
                 disk,
+                "",
+                null,
                 "");
     }
 
@@ -155,16 +157,17 @@ final class JoinDecisionsTest {
             return absence.compareTo(atLeast) >= 0;
         }
 
-        @Override
-        public Optional<Duration> presence(JoinRequest request) {
-            effects.add("dials");
-            return presence;
-        }
-
-        @Override
-        public Optional<String> obstacle(List<MemberRecord> members) {
-            effects.add("hashes");
-            return obstacle;
+        JoinRules.Step decide(JoinRules rules, JoinRequest request, boolean hasCredential) {
+            JoinRules.Step step = rules.next(request, hasCredential);
+            if (step instanceof JoinRules.Dial dial) {
+                effects.add("dials");
+                step = rules.afterDial(request, dial, presence);
+            }
+            if (step instanceof JoinRules.Vet vet) {
+                effects.add("hashes");
+                step = rules.afterVetting(request, vet, obstacle);
+            }
+            return step;
         }
     }
 }
