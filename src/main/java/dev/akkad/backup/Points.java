@@ -161,7 +161,7 @@ public final class Points {
         List<End> ends = new ArrayList<>();
         for (Name tip : tips()) {
             if (tip.kind() == Kind.SNAPSHOT) {
-                ends.add(new End(tip.generation(), new Position(0, lineageOf(tip), knownEnd(tip)), endTime(tip)));
+                ends.add(new End(tip.generation(), Position.of(lineageOf(tip), knownEnd(tip)), endTime(tip)));
             }
         }
         return ends;

@@ -30,7 +30,7 @@ public final class StoredData {
             revision[0] = at.main();
             return true;
         });
-        return new Position(0, LineageRecords.stored(store), revision[0]);
+        return Position.of(LineageRecords.stored(store), revision[0]);
     }
 
     /** The commands that only the journal has. Each makes at most one revision. */

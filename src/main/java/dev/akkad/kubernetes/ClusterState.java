@@ -207,7 +207,7 @@ final class ClusterState {
     /** The controller of an older release records only the id. */
     Position served() {
         Lineage lineage = Lineage.decode(Bytes.wrap(Base64.getDecoder().decode(text(LINEAGE))));
-        return new Position(0, lineage.id() == history() ? lineage : Lineage.of(history(), 0), latestRevision());
+        return Position.of(lineage.id() == history() ? lineage : Lineage.ofId(history()), latestRevision());
     }
 
     /** The ids by pod. */

@@ -43,7 +43,7 @@ record DataDirectory(
 
     /** It assumes that each command in its journal has made a revision. */
     Relation relationTo(Position other) {
-        return new Position(0, position.lineage(), position.revision() + unstored).relationTo(other);
+        return Position.of(position.lineage(), position.revision() + unstored).relationTo(other);
     }
 
     String describe() {

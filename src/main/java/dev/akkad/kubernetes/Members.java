@@ -40,7 +40,7 @@ record Members(Client client) {
                             .toList();
             Source source = new Source(client, TIMEOUT);
             return new ClusterView.Serving(
-                    new Position(0, source.lineage(), source.position().revision()), members);
+                    Position.of(source.lineage(), source.position().revision()), members);
         } catch (RpcException e) {
             client.failOver(Deadline.after(TIMEOUT));
             return e.isTransient() || e.isFromLearner()

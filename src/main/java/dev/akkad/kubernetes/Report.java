@@ -115,7 +115,7 @@ record Report(
                 json.path("epoch").asLong(),
                 json.path("member").asLong(),
                 json.path("host").asText(),
-                new Position(0, lineage, json.path("revision").asLong()),
+                Position.of(lineage, json.path("revision").asLong()),
                 json.path("unstored").asLong(),
                 Instant.parse(json.path("time").asText()));
     }

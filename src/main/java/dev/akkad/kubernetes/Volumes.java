@@ -78,7 +78,7 @@ record Volumes(String namespace, Scale scale, List<Pod> pods, Map<String, Report
                                 state.incarnation(),
                                 0,
                                 "",
-                                new Position(0, state.served().lineage(), revision),
+                                Position.of(state.served().lineage(), revision),
                                 0,
                                 Instant.ofEpochSecond(state.sampled())));
             }

@@ -11,12 +11,17 @@ import java.util.OptionalLong;
 public record Position(long clusterId, Lineage lineage, long revision) {
     /** A history, however far it has come. */
     public static Position of(Lineage lineage) {
-        return new Position(0, lineage, 0);
+        return of(lineage, 0);
+    }
+
+    /** Data whose cluster id is not known. */
+    public static Position of(Lineage lineage, long revision) {
+        return new Position(0, lineage, revision);
     }
 
     public Relation relationTo(Position other) {
         Lineage theirs = other.lineage;
-        if (lineage.id() != 0 && lineage.id() == theirs.id()) {
+        if (lineage.hasId() && lineage.id() == theirs.id()) {
             return lineage.hasOtherSnapshotThan(theirs) ? Relation.DIVERGED : byRevision(other);
         }
         OptionalLong ownBranch = branchFrom(other);
@@ -73,7 +78,7 @@ public record Position(long clusterId, Lineage lineage, long revision) {
 
     /** A cluster id stands only for a history without a record: one with a record would have been named by its id. */
     private static boolean names(Lineage ancestor, Lineage history) {
-        return ancestor.id() != 0
+        return ancestor.hasId()
                 ? ancestor.id() == history.id()
                 : ancestor.clusterId() != 0
                         && ancestor.clusterId() == history.clusterId()

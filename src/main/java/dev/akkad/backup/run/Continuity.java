@@ -105,7 +105,7 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
         long clusterId = source.position().clusterId();
         Lineage lineage = source.lineage();
         Deadline deadline = Deadline.after(ID_TIMEOUT);
-        while (lineage.id() == 0 && lineage.kind() != Lineage.Kind.UNKNOWN && !deadline.isOver()) {
+        while (!lineage.hasId() && lineage.kind() != Lineage.Kind.UNKNOWN && !deadline.isOver()) {
             Deadline.after(POLL).await();
             lineage = source.lineage();
         }

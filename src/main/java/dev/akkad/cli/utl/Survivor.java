@@ -16,7 +16,8 @@ record Survivor(Position stored, int unstored) {
     static final String OF_A_PAIR = """
         This member belongs to a pair. If it serves when you start it as usual, nothing is lost, and you are done.
         If it waits, the other member may have gone on alone, so start that one if its disk has survived.
-        Otherwise go on as below, which loses whatever the other member wrote after the revision that you keep.""";
+        Otherwise go on as below, which loses whatever the other member wrote after the revision that you keep.\
+        """;
 
     private static final String FORCE = "Start it once with force-new-cluster: true, and then without.";
     private static final String RECOVER = "Move its data directory away, start it, and recover.";
@@ -31,7 +32,7 @@ record Survivor(Position stored, int unstored) {
     }
 
     String comparedWith(Position backup) {
-        Position most = new Position(0, stored.lineage(), stored.revision() + unstored);
+        Position most = Position.of(stored.lineage(), stored.revision() + unstored);
         String verdict = switch (stored.relationTo(backup)) {
             case SAME -> "The member has all that the backup has. " + FORCE;
             case DESCENDED -> "The member has more. " + FORCE;

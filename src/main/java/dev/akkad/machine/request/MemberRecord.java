@@ -26,6 +26,14 @@ public record MemberRecord(long id, String name, List<String> peerUrls, List<Str
         return MemberJson.encode(this);
     }
 
+    /** The ids of those that are no learners, in the same order. */
+    public static List<Long> voters(List<MemberRecord> members) {
+        return members.stream()
+                .filter(member -> !member.learner)
+                .map(MemberRecord::id)
+                .toList();
+    }
+
     public boolean isStarted() {
         return !name.isEmpty();
     }

@@ -50,9 +50,7 @@ public final class PreferredLeader {
         if (machine == null || !context.raftState().leads()) {
             return List.of();
         }
-        return context.raftState().asVoting(machine.members()).stream()
-                .filter(member -> !member.learner())
-                .map(MemberRecord::id)
+        return MemberRecord.voters(context.raftState().asVoting(machine.members())).stream()
                 .filter(id -> context.peerState().connections.isConnectedFor(id, CONNECTED, context.nowMillis()))
                 .toList();
     }

@@ -61,10 +61,7 @@ final class Repair implements Autopilot.Rule {
         if (machine == null || !alarmed(machine).contains(context.self())) {
             return;
         }
-        List<Long> voters = machine.members().stream()
-                .filter(member -> !member.learner())
-                .map(MemberRecord::id)
-                .toList();
+        List<Long> voters = MemberRecord.voters(machine.members());
         long sound = voters.stream()
                 .filter(Predicate.not(alarmed(machine)::contains))
                 .filter(id -> context.peerState().connections.isConnected(id, context.nowMillis()))

@@ -35,8 +35,8 @@ public final class ForcingRules {
 
     /** @param forcing the ancestor of {@code theirs} that has branched from this member's history */
     public static Fate fate(Data own, Lineage theirs, Lineage forcing, Leader leader) {
-        Position position = new Position(0, own.lineage(), highestRevision(own, forcing));
-        if (position.relationTo(new Position(0, theirs, theirs.revision())) == Relation.BEHIND) {
+        Position position = Position.of(own.lineage(), highestRevision(own, forcing));
+        if (position.relationTo(Position.of(theirs, theirs.revision())) == Relation.BEHIND) {
             return Fate.LEAVE;
         }
         return leader == Leader.LOST ? Fate.REFUSE : Fate.GO_ON;

@@ -61,10 +61,7 @@ record HashTally(HashRound round, Witnesses witnesses, List<MemberRecord> member
     }
 
     private List<Long> voters() {
-        return members.stream()
-                .filter(member -> !member.learner())
-                .map(MemberRecord::id)
-                .toList();
+        return MemberRecord.voters(members);
     }
 
     /** Autopilot rebuilds the member that an alarm names, and it may be this one that lacks revisions. */

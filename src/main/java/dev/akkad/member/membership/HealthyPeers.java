@@ -17,10 +17,7 @@ public final class HealthyPeers {
 
     public static boolean areEnough(
             List<MemberRecord> members, long self, Connections connections, long nowMillis, MemberChange change) {
-        List<Long> voters = members.stream()
-                .filter(member -> !member.learner())
-                .map(MemberRecord::id)
-                .toList();
+        List<Long> voters = MemberRecord.voters(members);
         int healthy = (int) voters.stream()
                 .filter(id -> id == self || connections.isConnectedFor(id, HEALTHY_AFTER, nowMillis))
                 .count();

@@ -5,6 +5,7 @@ import static dev.akkad.member.codec.PeerMessage.RoundTrip.UNTIMED;
 import akka.actor.typed.ActorRef;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.autopilot.Summonses;
 import dev.akkad.member.belonging.PeerRules;
@@ -60,14 +61,15 @@ final class HistoryGuard {
     boolean admitsPing(long from, PeerMessage.RoundTrip trip) {
         Lineage theirs = Lineage.of(trip.history(), trip.source());
         Optional<Lineage> before = histories.announcedBy(from);
-        noteFirstId(before, theirs); // first, or another thread could see the id without what is known of it
+        // First, or another thread could see the id without what is known of it.
+        noteFirstId(histories.lineage(), before, theirs);
         histories.told(from, theirs, env.clock().monotonicMillis());
         if (trip.mayPrecedeRemoval()) {
             turningAway.add(from);
         } else {
             turningAway.remove(from);
         }
-        Self self = self();
+        Self self = self(histories.lineage());
         histories.admit(from, PeerRules.mayAddress(self, new Peer(Optional.of(theirs), theirs)));
         Admission admission = PeerRules.ofHistory(self, theirs);
         if (admission == Admission.UNCONFIRMED && !trip.echo()) {
@@ -95,8 +97,9 @@ final class HistoryGuard {
         }
         Peer peer = new Peer(histories.announcedBy(from), historyIn(message));
         Lineage theirs = peer.lineage();
-        noteFirstId(peer.announced(), theirs);
-        Self self = self();
+        Lineage recorded = histories.lineage();
+        noteFirstId(recorded, peer.announced(), theirs);
+        Self self = self(recorded);
         histories.admit(from, PeerRules.mayAddress(self, peer));
         Admission admission = PeerRules.ofMessage(self, peer, topic(from, message));
         switch (admission) {
@@ -120,15 +123,14 @@ final class HistoryGuard {
         }
     }
 
-    private void noteFirstId(Optional<Lineage> before, Lineage theirs) {
-        if (PeerRules.isOfThisRestore(Lineage.of(histories.own(), histories.snapshot()), before, theirs)) {
+    private void noteFirstId(Lineage recorded, Optional<Lineage> before, Lineage theirs) {
+        if (PeerRules.isOfThisRestore(histories.announced(recorded), before, theirs)) {
             hasServedIn.putIfAbsent(theirs.id(), false);
         }
     }
 
-    private Self self() {
-        Lineage recorded = histories.lineage();
-        Lineage own = Lineage.of(recorded.id(), histories.snapshot());
+    private Self self(Lineage recorded) {
+        Lineage own = histories.announced(recorded);
         if (own.hasId()) {
             return new Self.Named(own);
         }
@@ -191,11 +193,10 @@ final class HistoryGuard {
         if (machine == null || !histories.isReplayed() || machine.lineage().id() != histories.own()) {
             return;
         }
-        List<Optional<Lineage>> voters = machine.members().stream()
-                .filter(member -> !member.learner())
-                .map(voter -> histories.announcedBy(voter.id()))
+        List<Optional<Lineage>> voters = MemberRecord.voters(machine.members()).stream()
+                .map(histories::announcedBy)
                 .toList();
-        PeerRules.exitReason(self().lineage(), theirs, voters)
+        PeerRules.exitReason(histories.announced(histories.lineage()), theirs, voters)
                 .ifPresent(reason -> guardian.tell(new GuardianCommand.Fatal(ExitReason.REFUSED, reason, null)));
     }
 }

@@ -43,10 +43,7 @@ final class HistoryProposer {
             return Optional.empty();
         }
         long now = env.clock().monotonicMillis();
-        List<Long> voters = machine.members().stream()
-                .filter(member -> !member.learner())
-                .map(MemberRecord::id)
-                .toList();
+        List<Long> voters = MemberRecord.voters(machine.members());
         boolean isCurrent = view.leader() != 0 && machine.appliedTerm() == view.term();
         long known = raftState.leads()
                 ? ofMajority(voters)
@@ -61,7 +58,7 @@ final class HistoryProposer {
         }
         nextMillis = now + REPEAT_MILLIS;
         return Optional.of(new Request.SetHistory(
-                Request.SetHistory.Step.NAME, known != 0 ? Lineage.of(known, 0) : named(machine.lineage())));
+                Request.SetHistory.Step.NAME, known != 0 ? Lineage.ofId(known) : named(machine.lineage())));
     }
 
     /** One peer's id is not enough for a leader: that peer may be left of an earlier founding or restore. */

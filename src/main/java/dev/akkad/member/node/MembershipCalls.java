@@ -5,6 +5,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Response;
@@ -122,7 +123,7 @@ final class MembershipCalls {
             refuse(reply, EtcdError.STOPPED);
         } else if (!raftState.leads()) {
             refuse(reply, EtcdError.NOT_LEADER);
-        } else if (!isVoter(machine, to) || raftState.rejoining() == to) {
+        } else if (!MemberRecord.voters(machine.members()).contains(to) || raftState.rejoining() == to) {
             refuse(reply, EtcdError.BAD_TRANSFEREE);
         } else if (to == env.settings().memberId()) {
             reply.complete(new Outcome.Done(new Response.Done(machine.revision())));
@@ -157,10 +158,6 @@ final class MembershipCalls {
         if (inFlight.pending.register(waiting)) {
             target.tell(new RaftCommand.MoveLeader(to, id));
         }
-    }
-
-    private static boolean isVoter(Machine machine, long id) {
-        return machine.members().stream().filter(record -> record.id() == id).anyMatch(record -> !record.learner());
     }
 
     private static void refuse(Reply<Outcome> reply, EtcdError error) {

@@ -24,16 +24,15 @@ record VoterHeaps(List<PeerHeap> heaps, int members, boolean areUpgraded, long a
         long now = env.clock().monotonicMillis();
         List<PeerHeap> heaps = new ArrayList<>();
         boolean areUpgraded = true;
-        for (MemberRecord voter :
-                members.stream().filter(member -> !member.learner()).toList()) {
-            OptionalLong heard = peers.connections.lastHeardMillis(voter.id());
-            areUpgraded &= !peers.protocols.predates(voter.id(), Protocol.HEAP_ACCOUNT);
-            if (voter.id() == env.settings().memberId()) {
-                heaps.add(new PeerHeap(voter.id(), env.heap().plan(), 0));
+        for (long voter : MemberRecord.voters(members)) {
+            OptionalLong heard = peers.connections.lastHeardMillis(voter);
+            areUpgraded &= !peers.protocols.predates(voter, Protocol.HEAP_ACCOUNT);
+            if (voter == env.settings().memberId()) {
+                heaps.add(new PeerHeap(voter, env.heap().plan(), 0));
             } else if (heard.isPresent()
                     ? now - heard.getAsLong() <= SILENCE_MILLIS
-                    : peers.connections.isConnected(voter.id(), now)) {
-                PeerHeap.of(peers, voter.id(), now).ifPresent(heaps::add);
+                    : peers.connections.isConnected(voter, now)) {
+                PeerHeap.of(peers, voter, now).ifPresent(heaps::add);
             }
         }
         return new VoterHeaps(heaps, Math.max(1, members.size()), areUpgraded, now);

@@ -73,9 +73,8 @@ public final class PeerHistories {
     public Lineage lineage() {
         Lineage current = applied.get();
         Lineage known = stored;
-        boolean isApplied = known.id() == 0
-                ? current.id() != 0 || current.kind() != Lineage.Kind.UNKNOWN
-                : known.id() == current.id();
+        boolean isApplied =
+                known.hasId() ? known.id() == current.id() : current.hasId() || current.kind() != Lineage.Kind.UNKNOWN;
         return isApplied ? current : known;
     }
 
@@ -86,7 +85,12 @@ public final class PeerHistories {
 
     /** As in {@link Lineage#snapshot}. */
     public long snapshot() {
-        return source != 0 ? source : lineage().snapshot();
+        return announced(lineage()).snapshot();
+    }
+
+    /** As much of its {@link #lineage} as this member tells its peers. */
+    public Lineage announced(Lineage recorded) {
+        return Lineage.of(recorded.id(), source != 0 ? source : recorded.snapshot());
     }
 
     public void told(long peer, Lineage lineage, long nowMillis) {

@@ -27,7 +27,7 @@ public sealed interface BackupState {
         if (firstWithin.isEmpty() || last.isForgotten()) {
             return new NotExpected();
         }
-        boolean isBeingFounded = lineage.id() == 0;
+        boolean isBeingFounded = !lineage.hasId();
         // A founding far in the future comes from a wrong clock, and would hide a missing backup until then.
         boolean isYoung =
                 Math.abs(wallMillis - lineage.timeMillis()) < firstWithin.get().toMillis();
