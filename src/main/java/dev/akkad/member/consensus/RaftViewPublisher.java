@@ -51,10 +51,10 @@ final class RaftViewPublisher {
             guardian.tell(GuardianCommand.WitnessRecorded.INSTANCE);
         }
         if (hasHadWitness) {
-            raftState.publishWitness(witness);
+
             boolean awaitsConfirmation = witness.absent() == 0 && !raftState.isChangeConfirmed();
             raftState.publishPair(
-                    raft.awaitsStartCheck(), awaitsConfirmation ? raftState.rejoining() : witness.absent());
+                    witness, raft.awaitsStartCheck(), awaitsConfirmation ? raftState.rejoining() : witness.absent());
         }
     }
 

@@ -69,9 +69,12 @@ public final class MutableRaftState implements RaftState {
         isChangeConfirmed = isConfirmed;
     }
 
-    public void publishPair(boolean isStartUnchecked, long rejoiningMember) {
-        awaitsStartCheck = isStartUnchecked;
-        rejoining = rejoiningMember;
+    public void publishPair(WitnessState inForce, boolean isStartUnchecked, long rejoiningMember) {
+        if (!inForce.equals(witness) || isStartUnchecked != awaitsStartCheck || rejoiningMember != rejoining) {
+            witness = inForce;
+            awaitsStartCheck = isStartUnchecked;
+            rejoining = rejoiningMember;
+        }
     }
 
     @Override
@@ -82,10 +85,6 @@ public final class MutableRaftState implements RaftState {
     @Override
     public long rejoining() {
         return rejoining;
-    }
-
-    public void publishWitness(WitnessState inForce) {
-        witness = inForce;
     }
 
     @Override
