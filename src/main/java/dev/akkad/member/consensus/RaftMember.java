@@ -162,14 +162,15 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
             context.watch(journal);
             Consumer<WriteQueue.Write> persist =
                     write -> journal.tell(new JournalCommand.Persist(write.sequence(), write.events(), replies));
-            return RaftRecovery.create(
-                    shared.env(),
-                    shared.raftState(),
-                    shared.peerState(),
-                    guardian,
-                    events -> journal.tell(new JournalCommand.Persist(0, events, replies)),
-                    log -> Behaviors.setup(running -> Behaviors.withTimers(
-                            timers -> new RaftMember(running, timers, shared, guardian, supervision, persist, log))));
+            return new RaftRecovery(
+                            shared.env(),
+                            shared.raftState(),
+                            shared.peerState(),
+                            guardian,
+                            events -> journal.tell(new JournalCommand.Persist(0, events, replies)),
+                            log -> Behaviors.setup(running -> Behaviors.withTimers(timers ->
+                                    new RaftMember(running, timers, shared, guardian, supervision, persist, log))))
+                    .behavior();
         });
     }
 

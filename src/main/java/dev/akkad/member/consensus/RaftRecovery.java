@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
 import akka.actor.typed.Terminated;
+import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberInfo;
@@ -27,72 +28,66 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The behavior of {@link RaftMember} during journal replay. Messages are dropped: peers retry, client requests stay
- * queued.
+ * queued. {@link FoundingCheck} and {@link Fencing} wait in the same way.
+ *
+ * @param persist makes events durable
+ * @param becoming creates the running behavior from the recovered log
  */
-final class RaftRecovery {
+record RaftRecovery(
+        MemberEnvironment env,
+        MutableRaftState raftState,
+        PeerState peerState,
+        ActorRef<GuardianCommand> guardian,
+        Consumer<List<RaftEvent>> persist,
+        Function<RaftLog, Behavior<RaftCommand>> becoming) {
     private static final Logger LOG = LoggerFactory.getLogger(RaftRecovery.class);
 
-    private RaftRecovery() {}
-
-    /**
-     * @param persist makes events durable
-     * @param becoming creates the running behavior from the recovered log
-     */
-    static Behavior<RaftCommand> create(
-            MemberEnvironment env,
-            MutableRaftState raftState,
-            PeerState peerState,
-            ActorRef<GuardianCommand> guardian,
-            Consumer<List<RaftEvent>> persist,
-            Function<RaftLog, Behavior<RaftCommand>> becoming) {
-        Function<RaftLog, Behavior<RaftCommand>> running = log -> {
-            raftState.journalRecovered();
-            boolean founds = bootstrapIfFounding(env.settings(), log, persist);
-            // Under autopilot a founder without a journal cannot start once another is in a term. So its pre-vote must
-            // not put another into one yet, or a crash could leave too few founders for any election.
-            return founds && env.settings().autopilot().enabled()
-                    ? persisting(guardian, () -> becoming.apply(log))
-                    : becoming.apply(log);
-        };
-        Function<RaftLog, Behavior<RaftCommand>> forcing = log -> {
-            List<RaftEvent> alone = alone(env, raftState, log);
-            alone.forEach(log::apply);
-            Forcings.announce(log, peerState.histories);
-            if (alone.isEmpty()) {
-                return running.apply(log);
+    Behavior<RaftCommand> behavior() {
+        return waiting(on(RaftMember.FromJournal.class, message -> {
+            if (message.reply() instanceof JournalReply.Damaged damaged) {
+                return end(
+                        env.settings().autopilot().onDamage(ExitReason.DISK), "journal damaged: " + damaged.reason());
             }
-            persist.accept(alone);
-            return persisting(guardian, () -> running.apply(log));
-        };
-        return Behaviors.receive(RaftCommand.class)
-                .onMessage(RaftMember.FromJournal.class, message -> {
-                    if (message.reply() instanceof JournalReply.Recovered recovered) {
-                        RaftLog log = recovered.log();
-                        boolean isNew = log.lastIndex() == 0 && log.hardState().term() == 0;
-                        raftState.journalReplayed(isNew);
-                        if (isNew) {
-                            peerState.histories.replayed(0);
-                            return FoundingCheck.create(env, raftState, peerState, guardian, () -> running.apply(log));
-                        }
-                        return Fencing.before(() -> forcing.apply(log), log, raftState, peerState, guardian);
-                    }
-                    if (message.reply() instanceof JournalReply.Damaged damaged) {
-                        guardian.tell(new GuardianCommand.Fatal(
-                                env.settings().autopilot().onDamage(ExitReason.DISK),
-                                "journal damaged: " + damaged.reason(),
-                                null));
-                        return Behaviors.empty(); // the guardian ends the member
-                    }
-                    return Behaviors.same(); // a reply to a previous incarnation
-                })
-                .onAnyMessage(any -> Behaviors.same())
-                .onSignal(Terminated.class, stopped -> journalStopped(guardian, stopped))
-                .build();
+            // Any other reply is to a previous incarnation.
+            return message.reply() instanceof JournalReply.Recovered recovered
+                    ? check(recovered.log())
+                    : Behaviors.same();
+        }));
+    }
+
+    private Behavior<RaftCommand> check(RaftLog log) {
+        boolean isNew = log.lastIndex() == 0 && log.hardState().term() == 0;
+        raftState.journalReplayed(isNew);
+        if (isNew) {
+            peerState.histories.replayed(0);
+            return FoundingCheck.before(() -> run(log), this);
+        }
+        return Fencing.before(() -> forceIfAsked(log), log, this);
+    }
+
+    private Behavior<RaftCommand> forceIfAsked(RaftLog log) {
+        List<RaftEvent> alone = alone(log);
+        alone.forEach(log::apply);
+        Forcings.announce(log, peerState.histories);
+        if (alone.isEmpty()) {
+            return run(log);
+        }
+        persist.accept(alone);
+        return persisting(() -> run(log));
+    }
+
+    private Behavior<RaftCommand> run(RaftLog log) {
+        raftState.journalRecovered();
+        boolean founds = bootstrapIfFounding(env.settings(), log);
+        // Under autopilot a founder without a journal cannot start once another is in a term. So its pre-vote must
+        // not put another into one yet, or a crash could leave too few founders for any election.
+        return founds && env.settings().autopilot().enabled()
+                ? persisting(() -> becoming.apply(log))
+                : becoming.apply(log);
     }
 
     /** A founder's empty log begins with the founders as its voters. Returns whether it was empty. */
-    private static boolean bootstrapIfFounding(
-            MemberSettings settings, RaftLog log, Consumer<List<RaftEvent>> persist) {
+    private boolean bootstrapIfFounding(MemberSettings settings, RaftLog log) {
         boolean isEmpty = log.lastIndex() == 0 && log.membership().voters().isEmpty();
         if (isEmpty && !settings.founding().isEmpty()) {
             RaftEvent founded = new RaftEvent.Bootstrapped(Membership.ofVoters(
@@ -104,7 +99,7 @@ final class RaftRecovery {
         return false;
     }
 
-    private static List<RaftEvent> alone(MemberEnvironment env, MutableRaftState raftState, RaftLog log) {
+    private List<RaftEvent> alone(RaftLog log) {
         if (!raftState.mustForceNewCluster()) {
             return List.of();
         }
@@ -117,15 +112,27 @@ final class RaftRecovery {
     }
 
     /** Waits until the first events are durable, because everything else builds on them. */
-    private static Behavior<RaftCommand> persisting(
-            ActorRef<GuardianCommand> guardian, Supplier<Behavior<RaftCommand>> next) {
-        return Behaviors.receive(RaftCommand.class)
-                .onMessage(
-                        RaftMember.FromJournal.class,
-                        message -> message.reply() instanceof JournalReply.Persisted ? next.get() : Behaviors.same())
-                .onAnyMessage(any -> Behaviors.same())
+    private Behavior<RaftCommand> persisting(Supplier<Behavior<RaftCommand>> next) {
+        return waiting(on(
+                RaftMember.FromJournal.class,
+                message -> message.reply() instanceof JournalReply.Persisted ? next.get() : Behaviors.same()));
+    }
+
+    static <M extends RaftCommand> BehaviorBuilder<RaftCommand> on(
+            Class<M> type, Function<M, Behavior<RaftCommand>> then) {
+        return Behaviors.receive(RaftCommand.class).onMessage(type, then::apply);
+    }
+
+    /** Drops all but the expected messages. */
+    Behavior<RaftCommand> waiting(BehaviorBuilder<RaftCommand> expected) {
+        return expected.onAnyMessage(any -> Behaviors.same())
                 .onSignal(Terminated.class, stopped -> journalStopped(guardian, stopped))
                 .build();
+    }
+
+    Behavior<RaftCommand> end(ExitReason exit, String reason) {
+        guardian.tell(new GuardianCommand.Fatal(exit, reason, null));
+        return Behaviors.empty(); // the guardian ends the member
     }
 
     /**

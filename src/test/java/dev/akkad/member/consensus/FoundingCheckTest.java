@@ -38,11 +38,19 @@ final class FoundingCheckTest {
                 .mapToObj(id -> new MemberInfo(id, "m" + id, List.of("http://m" + id), List.of(), false))
                 .toList();
         member = MemberContexts.founding(SELF, infos, sent);
-        return BehaviorTestKit.create(
-                FoundingCheck.create(member.env(), member.raftState(), member.peerState(), guardian.getRef(), () -> {
+        RaftRecovery recovery = new RaftRecovery(
+                member.env(),
+                member.raftState(),
+                member.peerState(),
+                guardian.getRef(),
+                events -> {},
+                log -> Behaviors.empty());
+        return BehaviorTestKit.create(FoundingCheck.before(
+                () -> {
                     founded = true;
                     return Behaviors.empty();
-                }));
+                },
+                recovery));
     }
 
     private static void askAgain(BehaviorTestKit<RaftCommand> check, int times) {

@@ -32,16 +32,17 @@ final class RaftRecoveryTest {
     /** @return the membership after recovery */
     private Membership recover(RaftLog log) {
         List<Membership> running = new ArrayList<>();
-        var actor = BehaviorTestKit.create(RaftRecovery.create(
-                member.env(),
-                member.raftState(),
-                member.peerState(),
-                TestInbox.<GuardianCommand>create().getRef(),
-                written::addAll,
-                recovered -> {
-                    running.add(recovered.membership());
-                    return Behaviors.empty();
-                }));
+        var actor = BehaviorTestKit.create(new RaftRecovery(
+                        member.env(),
+                        member.raftState(),
+                        member.peerState(),
+                        TestInbox.<GuardianCommand>create().getRef(),
+                        written::addAll,
+                        recovered -> {
+                            running.add(recovered.membership());
+                            return Behaviors.empty();
+                        })
+                .behavior());
         actor.run(new RaftMember.FromJournal(new JournalReply.Recovered(log)));
         if (running.isEmpty()) {
             actor.run(new RaftMember.FromJournal(new JournalReply.Persisted(0)));
@@ -62,13 +63,14 @@ final class RaftRecoveryTest {
 
     @Test
     void forceNewClusterIsRepeatedAfterACrashBeforeItsWrite() {
-        var actor = BehaviorTestKit.create(RaftRecovery.create(
-                member.env(),
-                member.raftState(),
-                member.peerState(),
-                TestInbox.<GuardianCommand>create().getRef(),
-                written::addAll,
-                recovered -> Behaviors.empty()));
+        var actor = BehaviorTestKit.create(new RaftRecovery(
+                        member.env(),
+                        member.raftState(),
+                        member.peerState(),
+                        TestInbox.<GuardianCommand>create().getRef(),
+                        written::addAll,
+                        recovered -> Behaviors.empty())
+                .behavior());
         actor.run(new RaftMember.FromJournal(new JournalReply.Recovered(logOf(SELF, 2L, 3L))));
 
         assertThat(recover(logOf(SELF, 2L, 3L))).isEqualTo(Membership.ofVoters(List.of(SELF)));
