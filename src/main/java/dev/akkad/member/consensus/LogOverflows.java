@@ -25,18 +25,18 @@ import org.slf4j.LoggerFactory;
 final class LogOverflows {
     private static final Logger LOG = LoggerFactory.getLogger(LogOverflows.class);
 
-    private final Supplier<ActorRef<OverflowCommand>> spawn;
+    private final Supplier<ActorRef<OverflowKeeper.Command>> spawn;
     private final long runBytes;
     /** The followers for which a read is under way. */
     private final Set<Long> reading = new TreeSet<>();
 
-    private @Nullable ActorRef<OverflowCommand> keeper;
+    private @Nullable ActorRef<OverflowKeeper.Command> keeper;
     private long keptAfter;
     private long keptTo;
     private int unwritten;
 
     /** @param runBytes size of the entries in one append */
-    LogOverflows(Supplier<ActorRef<OverflowCommand>> spawn, long runBytes) {
+    LogOverflows(Supplier<ActorRef<OverflowKeeper.Command>> spawn, long runBytes) {
         this.runBytes = runBytes;
         this.spawn = spawn;
     }
@@ -67,7 +67,7 @@ final class LogOverflows {
         }
         while (keptTo < upTo) {
             List<Entry> run = raft.slice(keptTo + 1, upTo, runBytes);
-            keeper.tell(new OverflowCommand.Keep(raft.termAt(keptTo), run));
+            keeper.tell(new OverflowKeeper.Keep(raft.termAt(keptTo), run));
             unwritten++;
             keptTo += run.size();
         }
@@ -86,17 +86,17 @@ final class LogOverflows {
     /** Requests entries from disk, one read at a time for each follower. Raft asks again for what it still needs. */
     void read(long to, long after, Raft raft) {
         if (keeper != null && after >= keptAfter(raft) && reading.add(to)) {
-            keeper.tell(new OverflowCommand.Read(to, after));
+            keeper.tell(new OverflowKeeper.Read(to, after));
         }
     }
 
     /** @return entries from disk for a follower; null = none */
-    Input.@Nullable OverflowRead heard(OverflowReply reply) {
-        if (reply == OverflowReply.Plain.KEPT) {
+    Input.@Nullable OverflowRead heard(OverflowKeeper.Reply reply) {
+        if (reply == OverflowKeeper.Plain.KEPT) {
             unwritten = Math.max(0, unwritten - 1);
-        } else if (reply == OverflowReply.Plain.LOST) {
+        } else if (reply == OverflowKeeper.Plain.LOST) {
             stop();
-        } else if (reply instanceof OverflowReply.Found found) {
+        } else if (reply instanceof OverflowKeeper.Found found) {
             reading.remove(found.to());
             LogOverflow.Part part = found.part();
             return new Input.OverflowRead(found.to(), found.after(), part.termBefore(), part.entries());
@@ -107,7 +107,7 @@ final class LogOverflows {
     /** Discards the entries on disk. A follower that still needs them gets another snapshot. */
     void stop() {
         if (keeper != null) {
-            keeper.tell(OverflowCommand.Stop.INSTANCE);
+            keeper.tell(OverflowKeeper.Stop.INSTANCE);
             keeper = null;
         }
         unwritten = 0;

@@ -3,88 +3,96 @@ package dev.akkad.member.consensus;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
-import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
-import dev.akkad.member.consensus.OverflowCommand.Keep;
-import dev.akkad.member.consensus.OverflowCommand.Read;
-import dev.akkad.member.consensus.OverflowCommand.Stop;
-import dev.akkad.member.consensus.OverflowReply.Found;
-import dev.akkad.member.consensus.OverflowReply.Plain;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.state.MachineState;
+import dev.akkad.raft.Entry;
 import dev.akkad.store.records.CheckpointStore;
 import dev.akkad.store.records.LogOverflow;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * Stores entries that the leader must drop from memory while a follower still needs them after its snapshot, and reads
  * them back for that follower. On a disk error it stops, and the follower gets another snapshot.
  */
-final class OverflowKeeper extends AbstractBehavior<OverflowCommand> {
+record OverflowKeeper(ActorContext<OverflowKeeper.Command> context, ActorRef<RaftCommand> owner, LogOverflow overflow) {
+    sealed interface Command {}
 
-    private final ActorRef<RaftCommand> owner;
-    private final LogOverflow overflow;
+    /** @param termBefore term of the entry before the first of {@code entries} */
+    record Keep(long termBefore, List<Entry> entries) implements Command {}
 
-    static Behavior<OverflowCommand> create(MachineState machineState, ActorRef<RaftCommand> owner) {
+    /** Reads the entries after index {@code after} for follower {@code to}. */
+    record Read(long to, long after) implements Command {}
+
+    /** The entries are no longer needed. */
+    enum Stop implements Command {
+        INSTANCE
+    }
+
+    sealed interface Reply extends RaftCommand.Internal {}
+
+    enum Plain implements Reply {
+        /** One {@link Keep} is on disk. */
+        KEPT,
+        /** The keeper has stopped and its entries are gone. */
+        LOST
+    }
+
+    record Found(long to, long after, LogOverflow.Part part) implements Reply {}
+
+    static Behavior<Command> create(MachineState machineState, ActorRef<RaftCommand> owner) {
         return Behaviors.setup(context -> {
+            context.setLoggerName(OverflowKeeper.class);
             CheckpointStore store = machineState.store();
             if (store == null) {
-                owner.tell(new RaftMember.FromOverflow(Plain.LOST));
+                owner.tell(Plain.LOST);
                 return Behaviors.stopped();
             }
             try {
-                return new OverflowKeeper(context, owner, store.overflow());
+                return new OverflowKeeper(context, owner, store.overflow()).behavior();
             } catch (IOException e) {
                 return lost(context, owner, e);
             }
         });
     }
 
-    private OverflowKeeper(ActorContext<OverflowCommand> context, ActorRef<RaftCommand> owner, LogOverflow overflow) {
-        super(context);
-        this.owner = owner;
-        this.overflow = overflow;
-    }
-
-    @Override
-    public Receive<OverflowCommand> createReceive() {
-        return newReceiveBuilder()
+    private Behavior<Command> behavior() {
+        return Behaviors.receive(Command.class)
                 .onMessage(Keep.class, this::onKeep)
                 .onMessage(Read.class, this::onRead)
                 .onMessageEquals(Stop.INSTANCE, Behaviors::stopped)
                 .onSignal(PostStop.class, stop -> {
                     overflow.close();
-                    return this;
+                    return Behaviors.same();
                 })
                 .build();
     }
 
-    private Behavior<OverflowCommand> onKeep(Keep keep) {
+    private Behavior<Command> onKeep(Keep keep) {
         try {
             overflow.append(keep.termBefore(), keep.entries());
-            owner.tell(new RaftMember.FromOverflow(Plain.KEPT));
-            return this;
+            owner.tell(Plain.KEPT);
+            return Behaviors.same();
         } catch (IOException e) {
-            return lost(getContext(), owner, e);
+            return lost(context, owner, e);
         }
     }
 
-    private Behavior<OverflowCommand> onRead(Read read) {
+    private Behavior<Command> onRead(Read read) {
         try {
-            Found found = new Found(read.to(), read.after(), overflow.after(read.after()));
-            owner.tell(new RaftMember.FromOverflow(found));
-            return this;
+            owner.tell(new Found(read.to(), read.after(), overflow.after(read.after())));
+            return Behaviors.same();
         } catch (IOException e) {
-            return lost(getContext(), owner, e);
+            return lost(context, owner, e);
         }
     }
 
-    private static Behavior<OverflowCommand> lost(
-            ActorContext<OverflowCommand> context, ActorRef<RaftCommand> owner, IOException failure) {
+    private static Behavior<Command> lost(
+            ActorContext<Command> context, ActorRef<RaftCommand> owner, IOException failure) {
         context.getLog().warn("cannot store log entries on disk for a lagging follower: {}", failure.getMessage());
-        owner.tell(new RaftMember.FromOverflow(Plain.LOST));
+        owner.tell(Plain.LOST);
         return Behaviors.stopped();
     }
 }

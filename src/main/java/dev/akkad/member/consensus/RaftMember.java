@@ -79,8 +79,6 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         INSTANCE
     }
 
-    record FromOverflow(OverflowReply reply) implements RaftCommand.Internal {}
-
     record FromJournal(JournalReply reply) implements RaftCommand.Internal {}
 
     private static final Dispatch<RaftMember, Step.Signal, RaftMember> SIGNALS =
@@ -267,7 +265,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
                 .onMessage(SnapshotDelivered.class, delivered -> settleAfter(() -> senders.delivered(delivered)))
                 .onMessage(SnapshotReceived.class, this::onSnapshotReceived)
                 .onMessage(SnapshotAcked.class, acked -> settleAfter(() -> senders.acked(acked.from(), acked.ack())))
-                .onMessage(FromOverflow.class, overflow -> settleAfter(() -> senders.heard(overflow.reply())))
+                .onMessage(OverflowKeeper.Reply.class, reply -> settleAfter(() -> senders.heard(reply)))
                 .onSignal(Terminated.class, stopped -> RaftRecovery.journalStopped(guardian, stopped))
                 .onSignal(PreRestart.class, signal -> returnReads())
                 .onSignal(PostStop.class, signal -> returnReads())

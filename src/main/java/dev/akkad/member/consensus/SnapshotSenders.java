@@ -119,7 +119,7 @@ final class SnapshotSenders {
                         "overflow",
                         OverflowKeeper.create(shared.machineState(), context.getSelf()),
                         BLOCKING,
-                        () -> context.getSelf().tell(new RaftMember.FromOverflow(OverflowReply.Plain.LOST))),
+                        () -> context.getSelf().tell(OverflowKeeper.Plain.LOST)),
                 env.settings().limits().queues().batchBytes());
     }
 
@@ -259,7 +259,7 @@ final class SnapshotSenders {
         overflows.read(needed.to(), needed.after(), raft);
     }
 
-    void heard(OverflowReply reply) {
+    void heard(OverflowKeeper.Reply reply) {
         Input.OverflowRead read = overflows.heard(reply);
         announceOverflow();
         if (read != null) {

@@ -21,7 +21,7 @@ import java.util.Queue;
  * from a slow disk is split into several writes.
  */
 final class WriteQueue {
-    /** Events that are written together. */
+    /** Events that are written together: those of one step, or of several. */
     record Write(long sequence, List<RaftEvent> events) {
         long entries() {
             long entries = 0;
@@ -32,11 +32,8 @@ final class WriteQueue {
             }
             return entries;
         }
-    }
 
-    /** Events of one step. */
-    private record Gathered(long sequence, List<RaftEvent> events) {
-        long bytes() {
+        private long bytes() {
             long bytes = 0;
             for (RaftEvent event : events) {
                 if (event instanceof RaftEvent.EntriesAppended appended) {
@@ -52,7 +49,7 @@ final class WriteQueue {
     private record Withheld(long sequence, List<Message> messages) {}
 
     private final Deque<Withheld> withheld = new ArrayDeque<>();
-    private final Queue<Gathered> gathering = new ArrayDeque<>();
+    private final Queue<Write> gathering = new ArrayDeque<>();
     private final long writeBytesMax;
     private boolean writing;
     private long persistedSequence;
@@ -65,7 +62,7 @@ final class WriteQueue {
     /** Queues a step's events and the messages that depend on them; returns the messages that can be sent now. */
     List<Message> add(Step step) {
         if (!step.events().isEmpty()) {
-            gathering.add(new Gathered(step.sequence(), step.events()));
+            gathering.add(new Write(step.sequence(), step.events()));
         }
         if (step.messagesAfterWrite().isEmpty()) {
             return List.of();
@@ -96,7 +93,7 @@ final class WriteQueue {
         long sequence = 0;
         long bytes = 0;
         while (bytes < writeBytesMax && !gathering.isEmpty()) {
-            Gathered step = gathering.remove();
+            Write step = gathering.remove();
             events.addAll(step.events());
             sequence = step.sequence();
             bytes += step.bytes();

@@ -51,7 +51,7 @@ final class SlowFollowerTest {
     private final Raft slow = core(SLOW, false);
     private final Deque<Message> wire = new ArrayDeque<>();
     private DataDir data;
-    private BehaviorTestKit<OverflowCommand> keeper;
+    private BehaviorTestKit<OverflowKeeper.Command> keeper;
     private LogOverflows overflows;
     private int snapshotsNeeded;
 
@@ -126,7 +126,7 @@ final class SlowFollowerTest {
             keeper.runOne();
         }
         for (RaftCommand command : shell.getAllReceived()) {
-            Input read = overflows.heard(((RaftMember.FromOverflow) command).reply());
+            Input read = overflows.heard((OverflowKeeper.Reply) command);
             if (read != null) {
                 carryOut(leader, leader.step(read));
             }
