@@ -16,11 +16,9 @@ import dev.akkad.member.belonging.Self;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.protocol.GuardianCommand;
-import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerHistories;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.RaftState;
 import dev.akkad.raft.Message;
 import dev.akkad.store.RestoreArea;
 import java.util.List;
@@ -36,8 +34,7 @@ final class HistoryGuard {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGuard.class);
 
     private final MemberEnvironment env;
-    private final RaftState raftState;
-    private final MachineState machineState;
+    private final MemberContext member;
     private final PeerState peerState;
     private final PeerHistories histories;
     private final ActorRef<GuardianCommand> guardian;
@@ -50,8 +47,7 @@ final class HistoryGuard {
 
     HistoryGuard(MemberContext member, ActorRef<GuardianCommand> guardian) {
         this.env = member.env();
-        this.raftState = member.raftState();
-        this.machineState = member.machineState();
+        this.member = member;
         this.peerState = member.peerState();
         this.histories = peerState.histories;
         this.guardian = guardian;
@@ -108,7 +104,7 @@ final class HistoryGuard {
             case UNCONFIRMED -> peerState.send(from, new PeerMessage.AmIKnown());
             case HAS_NOT_SERVED -> hasServedIn.putIfAbsent(theirs.id(), false);
             case HAS_SERVED, WAS_REMOVED -> hasServedIn.putIfAbsent(theirs.id(), true);
-            case UNANNOUNCED -> peerState.send(from, PeerProbe.roundTrip(env, raftState, peerState, UNTIMED, false));
+            case UNANNOUNCED -> peerState.send(from, PeerProbe.roundTrip(member, UNTIMED, false));
         }
         countDrop(from, admission);
         return admission == Admission.ADMITTED;
@@ -137,7 +133,7 @@ final class HistoryGuard {
         if (recorded.kind() != Lineage.Kind.RESTORED) {
             return isLoneFounder() ? new Self.LoneFounder(own) : new Self.Newcomer(own);
         }
-        Machine machine = machineState.opened();
+        Machine machine = member.machineState().opened();
         return new Self.Restored(
                 own,
                 histories.replayedIndex() > RestoreArea.INDEX,
@@ -147,7 +143,7 @@ final class HistoryGuard {
     }
 
     private boolean isLoneFounder() {
-        Machine machine = machineState.opened();
+        Machine machine = member.machineState().opened();
         return machine == null || machine.members().isEmpty()
                 ? histories.storedIndex() == 0 && env.settings().founding().size() == 1
                 : Summonses.isLoneFounder(machine);
@@ -188,7 +184,7 @@ final class HistoryGuard {
     }
 
     private void exitIfOutnumbered(Lineage theirs) {
-        Machine machine = machineState.opened();
+        Machine machine = member.machineState().opened();
         // Until a forcing is applied, the state machine still lists the removed voters.
         if (machine == null || !histories.isReplayed() || machine.lineage().id() != histories.own()) {
             return;

@@ -58,10 +58,7 @@ public final class HostedMember {
     /** The root behavior. It waits for {@link #start}, because the guardian's ports need the running ActorSystem. */
     public static Behavior<GuardianCommand> root() {
         return Behaviors.receive(GuardianCommand.class)
-                .onMessage(
-                        MemberGuardian.Start.class,
-                        start ->
-                                MemberGuardian.create(start.member(), start.ports(), start.node(), start.supervision()))
+                .onMessage(MemberGuardian.Start.class, MemberGuardian::create)
                 .build();
     }
 

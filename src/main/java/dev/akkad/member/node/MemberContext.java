@@ -2,6 +2,7 @@ package dev.akkad.member.node;
 
 import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.Machine;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.autopilot.PreferredLeader;
@@ -31,6 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * All state of one member that outlives its actors. The guardian hands each actor the parts that it uses.
@@ -82,6 +84,15 @@ public record MemberContext(
                 new LeaseWork(),
                 new ConcurrentHashMap<>(),
                 new WatchCommandQueue());
+    }
+
+    /** The ids of the other members; none until the state machine is published. */
+    Stream<Long> peers() {
+        Machine machine = machineState.machine();
+        long self = env.settings().memberId();
+        return machine == null
+                ? Stream.empty()
+                : machine.members().stream().map(MemberRecord::id).filter(id -> id != self);
     }
 
     public RaftMember.Shared forRaft() {

@@ -177,32 +177,26 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private Optional<Long> adopting = Optional.empty();
     private boolean isEstablished;
 
-    static Behavior<GuardianCommand> create(
-            MemberContext member, MemberPorts ports, MemberNode node, Supervision supervision) {
-        return supervision.root(
-                Behaviors.setup(context -> new MemberGuardian(context, member, ports, node, supervision)));
+    static Behavior<GuardianCommand> create(Start start) {
+        return start.supervision().root(Behaviors.setup(context -> new MemberGuardian(context, start)));
     }
 
-    private MemberGuardian(
-            ActorContext<GuardianCommand> context,
-            MemberContext member,
-            MemberPorts ports,
-            MemberNode node,
-            Supervision supervision) {
+    private MemberGuardian(ActorContext<GuardianCommand> context, Start start) {
         super(context);
-        this.member = member;
+        MemberNode node = start.node();
+        this.member = start.member();
         this.env = member.env();
         this.raftState = member.raftState();
         this.machineState = member.machineState();
         this.inFlight = member.inFlight();
         this.peerState = member.peerState();
-        this.ports = ports;
+        this.ports = start.ports();
         this.reports = node.exchange;
         this.forcedRemoval = new ForcedRemoval(member);
         this.departure = new Departure(member, context);
         this.noSpace = node.admission.alarms::raiseNoSpace;
         this.lowSpace = node.admission::onLowSpace;
-        this.supervision = supervision;
+        this.supervision = start.supervision();
         ActorRef<GuardianCommand> self = context.getSelf();
         ports.upkeep()
                 .onDamage(damage -> self.tell(
@@ -278,14 +272,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         ActorRef<PeerProbe.Command> probe = supervision.spawn(
                 context,
                 "peer-probe",
-                PeerProbe.create(
-                        env,
-                        raftState,
-                        machineState,
-                        peerState,
-                        reports,
-                        preferred,
-                        node.admissions().summonses()),
+                PeerProbe.create(member, reports, preferred, node.admissions().summonses()),
                 DEFAULT);
         peerState.transport().receiver(new PeerRouter(member, raft, context.getSelf(), probe));
     }
@@ -312,8 +299,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
                     AutoCompactor.create(env, raftState, machineState, node.as(Credentials.SELF)::submit),
                     DEFAULT);
         }
-        supervision.spawn(
-                context, "publisher", Publisher.create(env, raftState, machineState, peerState, node), DEFAULT);
+        supervision.spawn(context, "publisher", Publisher.create(member, node), DEFAULT);
         supervision.spawn(
                 context,
                 "timeouts",

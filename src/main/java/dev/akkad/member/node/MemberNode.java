@@ -95,7 +95,7 @@ public final class MemberNode implements Member {
                 env.clock()::monotonicMillis,
                 () -> StatusReport.condition(member, startup()),
                 this::linearize);
-        this.membership = new MembershipCalls(env, raftState, machineState, inFlight, member.peerState());
+        this.membership = new MembershipCalls(member);
         this.admission = new Admission(member, () -> tellRaft(RaftCommand.Drain.INSTANCE));
         this.admissions = new Admissions(member.forAutopilot(this));
         this.reports = new MemberReports(member, admissions, admission.heapRoom);

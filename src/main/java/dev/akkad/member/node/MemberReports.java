@@ -3,7 +3,6 @@ package dev.akkad.member.node;
 import dev.akkad.heap.Budget;
 import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.Machine;
-import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.autopilot.Admissions;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.meter.AutopilotLog;
@@ -24,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes this member's {@link MemberReport}. Thread-safe. */
@@ -113,7 +111,10 @@ public final class MemberReports {
                 member.opening().isOpen() ? member.raftState().tail().roleText(view.learner()) : MemberReport.STARTING,
                 view.leader(),
                 member.machineState().spaceLow(),
-                peers().filter(this::isHeard).limit(MemberReport.HEARD_MAX).toList(),
+                member.peers()
+                        .filter(this::isHeard)
+                        .limit(MemberReport.HEARD_MAX)
+                        .toList(),
                 cut(pageUrl),
                 waits.stuckMillis() >= MemberReport.STUCK_MILLIS
                         || waits.storeStuckMillis() >= MemberReport.STORE_STUCK_MILLIS,
@@ -254,14 +255,6 @@ public final class MemberReports {
 
     private static String cut(String text) {
         return text.substring(0, Math.min(text.length(), TEXT_CHARS_MAX));
-    }
-
-    Stream<Long> peers() {
-        Machine machine = member.machineState().machine();
-        long self = member.env().settings().memberId();
-        return machine == null
-                ? Stream.empty()
-                : machine.members().stream().map(MemberRecord::id).filter(id -> id != self);
     }
 
     boolean isHeard(long peer) {

@@ -1,7 +1,6 @@
 package dev.akkad.member.node;
 
 import akka.actor.typed.ActorRef;
-import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
@@ -10,16 +9,14 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Reply;
-import dev.akkad.member.codec.PeerCodec;
+import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.membership.HealthyPeers;
 import dev.akkad.member.protocol.ForwarderCommand;
 import dev.akkad.member.protocol.RaftCommand;
-import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.remote.PeerUrls;
 import dev.akkad.member.settings.MemberIds;
 import dev.akkad.member.state.ChangeRequests;
 import dev.akkad.member.state.InFlight;
-import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.PendingRequests;
@@ -31,25 +28,20 @@ import org.jspecify.annotations.Nullable;
 final class MembershipCalls {
     private static final long MILLIS_PER_SECOND = 1000;
 
+    private final MemberContext member;
     private final MemberEnvironment env;
     private final RaftState raftState;
-    private final MachineState machineState;
     private final InFlight inFlight;
     private final PeerState peerState;
     private volatile @Nullable ActorRef<ForwarderCommand> forwarder;
     private volatile @Nullable ActorRef<RaftCommand> raft;
 
-    MembershipCalls(
-            MemberEnvironment env,
-            RaftState raftState,
-            MachineState machineState,
-            InFlight inFlight,
-            PeerState peerState) {
-        this.env = env;
-        this.raftState = raftState;
-        this.machineState = machineState;
-        this.inFlight = inFlight;
-        this.peerState = peerState;
+    MembershipCalls(MemberContext member) {
+        this.member = member;
+        this.env = member.env();
+        this.raftState = member.raftState();
+        this.inFlight = member.inFlight();
+        this.peerState = member.peerState();
     }
 
     void connect(ActorRef<ForwarderCommand> changeForwarder, ActorRef<RaftCommand> raftMember) {
@@ -60,7 +52,7 @@ final class MembershipCalls {
     void change(Principal caller, MemberChange.Kind kind, long memberId, List<String> urls, Reply<Outcome> reply) {
         List<String> peerUrls = urls.stream().sorted().toList();
         boolean hasUrls = kind != MemberChange.Kind.REMOVE && kind != MemberChange.Kind.PROMOTE;
-        Machine machine = machineState.machine();
+        Machine machine = member.machineState().machine();
         ActorRef<ForwarderCommand> target = forwarder;
         if (machine == null || target == null || inFlight.isStopping()) {
             refuse(reply, EtcdError.STOPPED);
@@ -117,7 +109,7 @@ final class MembershipCalls {
     }
 
     void moveLeader(long to, Reply<Outcome> reply) {
-        Machine machine = machineState.machine();
+        Machine machine = member.machineState().machine();
         ActorRef<RaftCommand> target = raft;
         if (machine == null || target == null || inFlight.isStopping()) {
             refuse(reply, EtcdError.STOPPED);
@@ -146,8 +138,7 @@ final class MembershipCalls {
     private void announceTransfer(long to) {
         if (peerState.priorities.areInUse()) {
             peerState.priorities.transferBegins(to, env.clock().monotonicMillis());
-            Bytes ping = PeerCodec.encode(PeerProbe.roundTrip(env, raftState, peerState, 0, false));
-            peerState.transport().send(to, PeerTransport.Lane.RAFT, ping);
+            peerState.send(to, PeerProbe.roundTrip(member, PeerMessage.RoundTrip.UNTIMED, false));
         }
     }
 

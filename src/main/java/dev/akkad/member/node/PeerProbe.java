@@ -9,16 +9,16 @@ import dev.akkad.member.autopilot.Summonses;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.Connections;
-import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.MemberRecords;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.RaftState;
 import dev.akkad.member.time.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,34 +40,26 @@ final class PeerProbe {
     /** The echo of the ping that was sent at {@code sentNanos}. */
     record Echoed(long from, long sentNanos, long wallMillis) implements Command {}
 
+    private final MemberContext member;
     private final MemberEnvironment env;
-    private final RaftState raftState;
-    private final MachineState machineState;
     private final PeerState peerState;
     private final long startedMillis;
     private final SortedMap<Long, ProbedLink> links = new TreeMap<>();
     private final SortedMap<Long, Boolean> active = new TreeMap<>();
 
-    private PeerProbe(MemberEnvironment env, RaftState raftState, MachineState machineState, PeerState peerState) {
-        this.env = env;
-        this.raftState = raftState;
-        this.machineState = machineState;
-        this.peerState = peerState;
+    private PeerProbe(MemberContext member) {
+        this.member = member;
+        this.env = member.env();
+        this.peerState = member.peerState();
         this.startedMillis = env.clock().monotonicMillis();
     }
 
     static Behavior<Command> create(
-            MemberEnvironment env,
-            RaftState raftState,
-            MachineState machineState,
-            PeerState peerState,
-            ReportExchange reports,
-            PreferredLeader preferred,
-            Summonses summonses) {
+            MemberContext member, ReportExchange reports, PreferredLeader preferred, Summonses summonses) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            PeerProbe probe = new PeerProbe(env, raftState, machineState, peerState);
+            PeerProbe probe = new PeerProbe(member);
             timers.startTimerWithFixedDelay(Probe.NOW, INTERVAL);
-            MemberSettings.Timing timing = env.settings().timing();
+            MemberSettings.Timing timing = member.env().settings().timing();
             timers.startTimerWithFixedDelay(Probe.GREET, Durations.times(timing.tick(), timing.heartbeatTicks()));
             return Behaviors.receive(Command.class)
                     .onMessageEquals(Probe.NOW, () -> {
@@ -82,33 +74,35 @@ final class PeerProbe {
     }
 
     private Behavior<Command> onProbe(ReportExchange reports) {
-        SortedMap<Long, String> peers = peers();
+        SortedSet<Long> peers = member.peers().collect(Collectors.toCollection(TreeSet::new));
         active.keySet().removeIf(id -> {
-            boolean gone = !peers.containsKey(id);
+            boolean gone = !peers.contains(id);
             if (gone) {
                 env.meters().peers().forget(Long.toHexString(id));
             }
             return gone;
         });
-        links.keySet().retainAll(peers.keySet());
-        peerState.connections.keepOnly(peers.keySet());
-        peerState.protocols.keepOnly(peers.keySet());
-        peerState.sizes.keepOnly(peers.keySet());
-        peerState.priorities.keepOnly(peers.keySet());
-        peerState.replicas.keepOnly(peers.keySet());
+        links.keySet().retainAll(peers);
+        peerState.connections.keepOnly(peers);
+        peerState.protocols.keepOnly(peers);
+        peerState.sizes.keepOnly(peers);
+        peerState.priorities.keepOnly(peers);
+        peerState.replicas.keepOnly(peers);
         peerState.histories.expire(env.clock().monotonicMillis());
-        peers.keySet().forEach(this::probe);
-        reports.round(peers.keySet()); // on this timer, so that an idle member wakes no more often
+        peers.forEach(this::probe);
+        reports.round(peers); // on this timer, so that an idle member wakes no more often
         return Behaviors.same();
     }
 
     /** Pings the peers that have not been heard yet, unmeasured: the first election waits for them. */
     private Behavior<Command> onGreet(TimerScheduler<Command> timers) {
         long now = env.clock().monotonicMillis();
-        List<Long> unheard = peers().keySet().stream()
+        List<Long> unheard = member.peers()
+                .sorted()
                 .filter(peer -> !peerState.connections.isConnected(peer, now))
                 .toList();
-        if (machineState.machine() != null && unheard.isEmpty() || now - startedMillis > Connections.MEETING_MILLIS) {
+        if (member.machineState().machine() != null && unheard.isEmpty()
+                || now - startedMillis > Connections.MEETING_MILLIS) {
             timers.cancel(Probe.GREET);
         } else {
             unheard.forEach(peer -> ping(peer, PeerMessage.RoundTrip.UNTIMED));
@@ -117,8 +111,9 @@ final class PeerProbe {
     }
 
     /** A ping or its echo. Both carry all that this member announces about itself. */
-    static PeerMessage.RoundTrip roundTrip(
-            MemberEnvironment env, RaftState raftState, PeerState peerState, long sentNanos, boolean echo) {
+    static PeerMessage.RoundTrip roundTrip(MemberContext member, long sentNanos, boolean echo) {
+        MemberEnvironment env = member.env();
+        PeerState peerState = member.peerState();
         return new PeerMessage.RoundTrip(
                 sentNanos,
                 echo,
@@ -126,20 +121,10 @@ final class PeerProbe {
                 peerState.histories.snapshot(),
                 env.clock().wallMillis(),
                 env.settings().limits().sizes().entryBytesMax(),
-                raftState.stall().isOwn(env.clock().monotonicMillis()),
+                member.raftState().stall().isOwn(env.clock().monotonicMillis()),
                 env.settings().reconfiguration().replica(),
                 peerState.candidacy(env.clock().monotonicMillis()),
                 peerState.histories.own());
-    }
-
-    private SortedMap<Long, String> peers() {
-        var machine = machineState.machine();
-        SortedMap<Long, String> peers = new TreeMap<>();
-        if (machine != null) {
-            MemberRecords.infos(machine.members()).forEach(info -> peers.put(info.id(), info.name()));
-            peers.remove(env.settings().memberId());
-        }
-        return peers;
     }
 
     private void probe(long peer) {
@@ -155,7 +140,7 @@ final class PeerProbe {
     }
 
     private void ping(long peer, long sentNanos) {
-        peerState.send(peer, roundTrip(env, raftState, peerState, sentNanos, false));
+        peerState.send(peer, roundTrip(member, sentNanos, false));
     }
 
     private Behavior<Command> onEchoed(Echoed echo) {

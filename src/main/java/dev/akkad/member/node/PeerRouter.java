@@ -11,10 +11,8 @@ import dev.akkad.member.meter.Drops.Reason;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.RaftCommand;
 import dev.akkad.member.remote.PeerTransport;
-import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
-import dev.akkad.member.state.RaftState;
 import dev.akkad.raft.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +31,7 @@ final class PeerRouter implements PeerTransport.Receiver {
     private final ActorRef<RaftCommand> raft;
     private final ActorRef<GuardianCommand> guardian;
     private final MemberEnvironment env;
-    private final RaftState raftState;
-    private final MachineState machineState;
+    private final MemberContext member;
     private final PeerState peerState;
     private final HistoryGuard histories;
     private final ActorRef<PeerProbe.Command> probe;
@@ -48,8 +45,7 @@ final class PeerRouter implements PeerTransport.Receiver {
         this.raft = raft;
         this.guardian = guardian;
         this.env = member.env();
-        this.raftState = member.raftState();
-        this.machineState = member.machineState();
+        this.member = member;
         this.peerState = member.peerState();
         this.histories = new HistoryGuard(member, guardian);
         this.probe = probe;
@@ -106,7 +102,7 @@ final class PeerRouter implements PeerTransport.Receiver {
     public void turnedAway(long from) {
         echo(from, PeerMessage.RoundTrip.UNTIMED); // first, so that a member of another history does not believe it
         peerState.send(from, new PeerMessage.YouAreRemoved());
-        Machine machine = machineState.opened();
+        Machine machine = member.machineState().opened();
         if (machine != null && machine.lineage().kind() == Lineage.Kind.FORCED) {
             peerState.send(
                     from, new PeerMessage.RemovedByForce(machine.lineage().encode()));
@@ -136,14 +132,14 @@ final class PeerRouter implements PeerTransport.Receiver {
     }
 
     private void echo(long to, long sentNanos) {
-        peerState.send(to, PeerProbe.roundTrip(env, raftState, peerState, sentNanos, true));
+        peerState.send(to, PeerProbe.roundTrip(member, sentNanos, true));
     }
 
     private void onAnnouncement(long from, PeerMessage.RoundTrip trip) {
         peerState.protocols.told(from, trip.protocol());
         peerState.replicas.told(from, trip.replica()); // first, or its size limit would count for a moment
         peerState.sizes.told(from, trip.entryBytesMax());
-        raftState.stall().told(from, trip.stalled());
+        member.raftState().stall().told(from, trip.stalled());
         peerState.priorities.told(from, trip.candidacy(), env.clock().monotonicMillis());
 
         if (trip.echo()) {

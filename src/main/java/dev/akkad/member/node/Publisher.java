@@ -1,10 +1,7 @@
 package dev.akkad.member.node;
 
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.AbstractBehavior;
-import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
@@ -31,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Publishes this member's name and client URLs through the log and, on the leader, the cluster version ({@link
  * ClusterVersion}). The member is ready when its own publication is applied here, and it has caught up.
  */
-final class Publisher extends AbstractBehavior<Publisher.Command> {
+final class Publisher {
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration QUICK_POLL_INTERVAL = Duration.ofMillis(3);
@@ -49,13 +46,11 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
      */
     private static final long OVERDUE_MILLIS = 5000;
 
-    sealed interface Command {}
-
-    private enum Look implements Command {
+    enum Look {
         INSTANCE
     }
 
-    private final TimerScheduler<Command> timers;
+    private final TimerScheduler<Look> timers;
     private final MemberEnvironment env;
     private final RaftState raftState;
     private final MachineState machineState;
@@ -77,45 +72,36 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
 
     private long proposedAtMillis = Long.MIN_VALUE / 2;
 
-    static Behavior<Command> create(
-            MemberEnvironment env,
-            RaftState raftState,
-            MachineState machineState,
-            PeerState peerState,
-            MemberNode node) {
-        return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new Publisher(context, timers, env, raftState, machineState, peerState, node)));
+    static Behavior<Look> create(MemberContext member, MemberNode node) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            Publisher publisher = new Publisher(
+                    timers,
+                    member,
+                    node,
+                    context.getSystem().settings().config().getInt("akkad.quick-polls"));
+            return Behaviors.receiveMessage(look -> {
+                publisher.poll();
+                return Behaviors.same();
+            });
+        }));
     }
 
-    private Publisher(
-            ActorContext<Command> context,
-            TimerScheduler<Command> timers,
-            MemberEnvironment env,
-            RaftState raftState,
-            MachineState machineState,
-            PeerState peerState,
-            MemberNode node) {
-        super(context);
+    private Publisher(TimerScheduler<Look> timers, MemberContext member, MemberNode node, int quickPolls) {
         this.timers = timers;
-        this.env = env;
-        this.raftState = raftState;
-        this.machineState = machineState;
-        this.peerState = peerState;
+        this.env = member.env();
+        this.raftState = member.raftState();
+        this.machineState = member.machineState();
+        this.peerState = member.peerState();
         this.node = node;
         this.startupLog = new StartupLog(env.clock());
         this.history = new HistoryProposer(env, raftState, peerState);
         this.startedAtMillis = env.clock().monotonicMillis();
         this.agreedAtMillis = startedAtMillis;
-        this.quickPollsLeft = context.getSystem().settings().config().getInt("akkad.quick-polls");
+        this.quickPollsLeft = quickPolls;
         timers.startTimerWithFixedDelay(Look.INSTANCE, POLL_INTERVAL);
     }
 
-    @Override
-    public Receive<Command> createReceive() {
-        return newReceiveBuilder().onMessageEquals(Look.INSTANCE, this::onPoll).build();
-    }
-
-    private Behavior<Command> onPoll() {
+    private void poll() {
         if (!published && quickPollsLeft > 0 && raftState.view().leader() != 0) {
             quickPollsLeft--;
             timers.startSingleTimer("quick", Look.INSTANCE, QUICK_POLL_INTERVAL);
@@ -123,21 +109,23 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
         startupLog.observe(node.startup());
         Machine machine = machineState.machine();
         long now = env.clock().monotonicMillis();
-        if (machine != null) {
-            history.next(machine).ifPresent(set -> node.admission.propose(machine, Principal.SELF, set, outcome -> {}));
+        if (machine == null) {
+            return;
         }
-        if (machine == null || raftState.view().leader() == 0 || now - proposedAtMillis < REPEAT_MILLIS) {
+        history.next(machine).ifPresent(set -> node.admission.propose(machine, Principal.SELF, set, outcome -> {}));
+        if (raftState.view().leader() == 0 || now - proposedAtMillis < REPEAT_MILLIS) {
             // The last proposal may be applied already: check the state instead of waiting for its reply.
-            return machine == null ? this : check(machine);
+            check(machine);
+            return;
         }
         boolean isPublished = isPublished(machine);
         if (!isPublished && machineState.appliedIndex() == 0) {
             // Publish only with a non-empty log: a published member that restarts without one is rejected
             // (FoundingCheck).
-            return this;
+            return;
         }
         if (!isPublished && (isAsRestored(machine) || peerState.histories.isContested(now))) {
-            return this;
+            return;
         }
         Optional<Request.SetClusterVersion> next = next(machine, now);
         if (next.isEmpty()) {
@@ -157,7 +145,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
                     new Request.PublishMember(settings.memberId(), settings.name(), settings.clientUrls()),
                     now);
         }
-        return check(machine);
+        check(machine);
     }
 
     /** A published member that is still as it was restored counts as restored again (HistoryGuard). */
@@ -171,7 +159,7 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
         node.admission.propose(machine, Principal.SELF, request, outcome -> {});
     }
 
-    private Behavior<Command> check(Machine machine) {
+    private void check(Machine machine) {
         logVersionChange(machine);
         if (!published && isPublished(machine) && node.startup().isWhole() && hasCaughtUp(machine)) {
             published = true;
@@ -184,7 +172,6 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
             settled = true;
             timers.startTimerWithFixedDelay(Look.INSTANCE, SETTLED_POLL_INTERVAL);
         }
-        return this;
     }
 
     /**
@@ -227,11 +214,9 @@ final class Publisher extends AbstractBehavior<Publisher.Command> {
 
     private boolean isPublished(Machine machine) {
         MemberSettings settings = env.settings();
-        Optional<MemberRecord> self = machine.members().stream()
-                .filter(record -> record.id() == settings.memberId())
-                .findFirst();
-        return self.isPresent()
-                && self.get().name().equals(settings.name())
-                && self.get().clientUrls().equals(settings.clientUrls());
+        return machine.members().stream()
+                .anyMatch(self -> self.id() == settings.memberId()
+                        && self.name().equals(settings.name())
+                        && self.clientUrls().equals(settings.clientUrls()));
     }
 }

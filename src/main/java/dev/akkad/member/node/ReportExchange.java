@@ -96,7 +96,7 @@ public final class ReportExchange {
 
     /** For figures of the same moment, while somebody looks or a leader is held up. */
     public void askPeers() {
-        reports.peers().filter(this::canReport).forEach(this::ask);
+        member.peers().filter(this::canReport).forEach(this::ask);
     }
 
     /** Akka takes ten seconds or more to notice a lost node, so a request is repeated on the peer link. */
@@ -157,7 +157,7 @@ public final class ReportExchange {
     }
 
     private boolean isPeer(long id) {
-        return reports.peers().anyMatch(peer -> peer == id);
+        return member.peers().anyMatch(peer -> peer == id);
     }
 
     public PeerReports.@Nullable Received of(long peer) {

@@ -93,7 +93,6 @@ final class PeerRouterTest {
     }
 
     private Bytes echo(long sentNanos) {
-        return PeerCodec.encode(
-                PeerProbe.roundTrip(member.env(), member.raftState(), member.peerState(), sentNanos, true));
+        return PeerCodec.encode(PeerProbe.roundTrip(member, sentNanos, true));
     }
 }
