@@ -5,12 +5,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.akkad.pki.Authority;
 import dev.akkad.pki.KeyedCertificate;
+import dev.akkad.store.SnapshotFile;
 import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.toolkit.session.Session;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,8 +103,8 @@ public final class Secrets {
     /** Only if the request has changed. Its checksum is as the templates of older releases computed it. */
     private void issue(ObjectNode secret, JsonNode request, JsonNode authoritySecret) throws IOException {
         String trusted = text(authoritySecret, CERTIFICATE);
-        String checksum =
-                sha256(JSON.writeValueAsBytes(List.of(request, wanted.path("days"), wanted.path("renewal"), trusted)));
+        byte[] asked = JSON.writeValueAsBytes(List.of(request, wanted.path("days"), wanted.path("renewal"), trusted));
+        String checksum = HexFormat.of().formatHex(SnapshotFile.sha256().digest(asked));
         ObjectNode annotations = secret.withObject("/metadata/annotations");
         if (annotations.path(REQUEST).asText().equals(checksum)
                 && !text(secret, KEY).isEmpty()) {
@@ -128,14 +127,6 @@ public final class Secrets {
                         request.path("cn").asText(), Authority.Use.BOTH, hosts, Duration.ofDays(Math.max(1, days))));
         put(secret, "ca.crt", trusted);
         annotations.put(REQUEST, checksum);
-    }
-
-    private static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     private static String text(JsonNode secret, String key) {

@@ -1,8 +1,7 @@
 package dev.akkad.setup;
 
+import dev.akkad.store.SnapshotFile;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -176,10 +175,6 @@ record Updater(Draft draft, String folder, String records, Consumer<String> repo
     }
 
     static String digest(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JDK has no SHA-256", e);
-        }
+        return HexFormat.of().formatHex(SnapshotFile.sha256().digest(bytes));
     }
 }

@@ -92,7 +92,13 @@ final class DefragmentTest {
         DataDir data = DataDir.open(directory);
         data.found(new Identity(CLUSTER, MEMBER, "m1"));
         return MemberSystem.start(
-                settings, RemoteSettings.ofUrls(url, url), true, data, portDecorator, (ending, reason) -> {});
+                settings,
+                RemoteSettings.ofUrls(url, url),
+                true,
+                data,
+                portDecorator,
+                hosted -> {},
+                (ending, reason) -> {});
     }
 
     private static <T> T within(CompletableFuture<T> future) throws Exception {

@@ -133,10 +133,6 @@ final class Backlog {
         return end;
     }
 
-    synchronized boolean isEmpty() {
-        return entries.isEmpty();
-    }
-
     synchronized long stored() {
         return stored;
     }

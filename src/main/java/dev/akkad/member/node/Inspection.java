@@ -23,7 +23,6 @@ import dev.akkad.mvcc.KeyRange;
 import dev.akkad.raft.WitnessState;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -99,11 +98,6 @@ public final class Inspection implements Diagnosis {
 
     public WitnessState witness() {
         return member.raftState().witness();
-    }
-
-    /** When a peer last answered a ping, by {@link #clock}. */
-    public OptionalLong lastHeardMillis(long peer) {
-        return member.peerState().connections.lastHeardMillis(peer);
     }
 
     /** Rises with every change of users, roles or passwords; 0 until the state is whole. */

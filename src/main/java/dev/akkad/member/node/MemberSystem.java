@@ -175,21 +175,10 @@ public final class MemberSystem {
      * @param remote the peer settings from the flags
      * @param isAddressNamed whether the flags set the member's own address explicitly
      * @param portDecorator wraps the member's ports
+     * @param prepare runs before the first actor starts
      * @param fatal called once, with the reason, when the member cannot continue
      * @throws IOException when journal or store cannot be opened, including {@code JournalDamagedException}
      */
-    public static MemberSystem start(
-            MemberSettings settings,
-            RemoteSettings remote,
-            boolean isAddressNamed,
-            DataDir directory,
-            PortDecorator portDecorator,
-            BiConsumer<ExitReason, String> fatal)
-            throws IOException {
-        return start(settings, remote, isAddressNamed, directory, portDecorator, hosted -> {}, fatal);
-    }
-
-    /** @param prepare runs before the first actor starts */
     public static MemberSystem start(
             MemberSettings settings,
             RemoteSettings remote,

@@ -2,7 +2,6 @@ package dev.akkad.member.node;
 
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.state.MemberPorts;
-import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.member.time.Clock;
 import dev.akkad.store.journal.JournalLog;
 
@@ -13,17 +12,6 @@ import dev.akkad.store.journal.JournalLog;
 public interface PortDecorator {
     /** Wraps nothing. */
     PortDecorator NONE = new PortDecorator() {};
-
-    /** Wraps only the actors. */
-    static PortDecorator of(BehaviorDecorator actors) {
-        return new PortDecorator() {
-            @Override
-            public MemberPorts ports(MemberPorts real) {
-                return new MemberPorts(
-                        real.incoming(), real.stores(), real.upkeep(), real.cluster(), real.fatal(), actors);
-            }
-        };
-    }
 
     default Clock clock(Clock real) {
         return real;

@@ -10,7 +10,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Member;
-import dev.akkad.member.node.PortDecorator;
+import dev.akkad.member.node.Decorators;
 import dev.akkad.member.supervision.ActorKiller;
 import dev.akkad.member.supervision.ActorKind;
 import java.util.List;
@@ -32,7 +32,7 @@ final class LeasesIT {
     @BeforeEach
     void start() {
         TestCluster cluster = TestCluster.create(Program.AKKAD, 1);
-        cluster.member(0).decoratedBy(PortDecorator.of(killer));
+        cluster.member(0).decoratedBy(Decorators.ofActors(killer));
         member = cluster.started().member(0).node();
     }
 

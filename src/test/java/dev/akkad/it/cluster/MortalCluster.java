@@ -243,6 +243,7 @@ public final class MortalCluster implements Members, AutoCloseable {
                         true,
                         data,
                         this,
+                        hosted -> {},
                         (ending, reason) -> end.complete(ending + ": " + reason));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -22,7 +22,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.node.PortDecorator;
+import dev.akkad.member.node.Decorators;
 import dev.akkad.member.supervision.ActorKiller;
 import dev.akkad.member.supervision.ActorKind;
 import dev.akkad.mvcc.KeyRange;
@@ -262,7 +262,7 @@ final class ActorKillIT {
                     .limit(3)
                     .toList();
             IntStream.range(0, 3)
-                    .forEach(index -> cluster.member(index).decoratedBy(PortDecorator.of(killers.get(index))));
+                    .forEach(index -> cluster.member(index).decoratedBy(Decorators.ofActors(killers.get(index))));
             cluster.startAll();
             Leases leases = new Leases(cluster);
             leases.grant(1, 120);

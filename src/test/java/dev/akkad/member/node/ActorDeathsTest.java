@@ -98,7 +98,8 @@ final class ActorDeathsTest {
                 RemoteSettings.ofUrls(url, url),
                 true,
                 data,
-                PortDecorator.of(killer),
+                Decorators.ofActors(killer),
+                hosted -> {},
                 (ending, reason) -> ended.accept(ending + ": " + reason));
         within(system.whenReady());
         return system;

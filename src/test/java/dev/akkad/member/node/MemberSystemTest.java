@@ -39,7 +39,7 @@ final class MemberSystemTest {
     private record Recorder(List<String> steps) implements PortDecorator, BehaviorDecorator {
         @Override
         public MemberPorts ports(MemberPorts real) {
-            return PortDecorator.of(this).ports(real);
+            return Decorators.ofActors(this).ports(real);
         }
 
         @Override
@@ -76,7 +76,7 @@ final class MemberSystemTest {
     void aGuardianFailureStopsTheMemberAndIsReported() {
         Deaths deaths = new Deaths();
         TestCluster cluster = TestCluster.create(Program.AKKAD, 1);
-        ClusterMember member = cluster.member(0).decoratedBy(PortDecorator.of(deaths.of(0)));
+        ClusterMember member = cluster.member(0).decoratedBy(Decorators.ofActors(deaths.of(0)));
         cluster.startAll();
 
         var unused = deaths.at("guardian", Object.class);

@@ -126,7 +126,12 @@ final class RemotingTest {
                 "one member has missed it for long",
                 LIMIT,
                 () -> seen.clock().monotonicMillis()
-                                - seen.lastHeardMillis(follower.id).orElseThrow()
+                                - ((MemberNode) seen.member())
+                                        .context()
+                                        .peerState()
+                                        .connections
+                                        .lastHeardMillis(follower.id)
+                                        .orElseThrow()
                         > JoinRules.ABSENCE.toMillis());
         assertThat(admissions.isAbsent(follower.id, JoinRules.ABSENCE)).isFalse();
 
@@ -314,6 +319,7 @@ final class RemotingTest {
                     true,
                     data,
                     this,
+                    hosted -> {},
                     (ending, reason) -> harm.add("member " + id + " ends: " + reason));
         }
 
@@ -360,7 +366,7 @@ final class RemotingTest {
 
         @Override
         public MemberPorts ports(MemberPorts real) {
-            return PortDecorator.of(this).ports(real);
+            return Decorators.ofActors(this).ports(real);
         }
 
         @Override
