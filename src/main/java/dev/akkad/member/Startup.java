@@ -1,5 +1,6 @@
 package dev.akkad.member;
 
+import dev.akkad.member.verdict.FailoverRules;
 import dev.akkad.member.verdict.Finding;
 import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.member.verdict.Verdicts;
@@ -45,7 +46,7 @@ public record Startup(Phase phase, long applied, long target, long snapshotBytes
     public Finding verdict(Optional<PairStatus> pair) {
         boolean awaitsOthers = phase == Phase.AWAITING_LEADER || phase == Phase.AWAITING_WITNESS;
         return awaitsOthers && pair.orElse(null) instanceof PairStatus.Waiting waiting
-                ? Verdicts.waitingAtStart(waiting)
+                ? FailoverRules.waitingAtStart(waiting)
                 : Verdicts.starting(phase.text());
     }
 }

@@ -7,18 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** What keeps a member from joining or from being repaired, now or the next time. */
-final class AutopilotRules {
+record AutopilotRules(ClusterView seen) {
     /** Longer than the default grace period and a comparison of hashes. */
     private static final long WAIT_MILLIS_MIN = 30_000;
-
-    private final ClusterView seen;
-
-    AutopilotRules(ClusterView seen) {
-        this.seen = seen;
-    }
 
     List<Optional<Finding>> findings() {
         return List.of(otherHistories(), waiting(), filesAside(), noCredentials(), paused());
@@ -47,7 +40,7 @@ final class AutopilotRules {
 
     private Optional<Finding> waiting() {
         List<MemberView> members = seen.reporting(report -> report.autopilotWaitMillis() >= WAIT_MILLIS_MIN);
-        return about(
+        return Finding.about(
                         members,
                         Kind.AUTOPILOT_WAITS,
                         "Autopilot cannot go on with a join, a repair or a promotion.",
@@ -58,9 +51,8 @@ final class AutopilotRules {
     }
 
     private Optional<Finding> filesAside() {
-        List<MemberView> members = seen.reporting(MemberReport::filesAside);
-        return about(
-                members,
+        return Finding.about(
+                seen.reporting(MemberReport::filesAside),
                 Kind.FILES_ASIDE,
                 "Autopilot has rebuilt a member, and cannot rebuild it again while its old files are there.",
                 member -> "The data directory of " + member.name() + " holds member.damaged.",
@@ -71,7 +63,7 @@ final class AutopilotRules {
     }
 
     private Optional<Finding> noCredentials() {
-        return about(
+        return Finding.about(
                 seen.reporting(MemberReport::lacksJoinCredentials),
                 Kind.NO_JOIN_CREDENTIALS,
                 "Authentication is on, so autopilot would refuse a member that has lost its data.",
@@ -84,19 +76,10 @@ final class AutopilotRules {
         if (!seen.isAutopilotPaused()) {
             return Optional.empty();
         }
-        return Optional.of(new Finding(
+        return Optional.of(Finding.of(
                 Kind.AUTOPILOT_PAUSED,
                 "An operator has paused autopilot. It replaces, repairs and promotes no member, and ends no alarm.",
-                0,
                 List.of(),
-                List.of(),
-                List.of(Advice.of("When the maintenance is over:", seen.command("autopilot resume")))));
-    }
-
-    private static Optional<Finding> about(
-            List<MemberView> members, Kind kind, String headline, Function<MemberView, String> reason, Advice advice) {
-        return members.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Finding.about(members, kind, headline, reason, advice));
+                Advice.of("When the maintenance is over:", seen.command("autopilot resume"))));
     }
 }

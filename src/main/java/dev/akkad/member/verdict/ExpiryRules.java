@@ -11,12 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What goes wrong by time alone: certificates and backups. */
-final class ExpiryRules {
-    private final ClusterView seen;
-
-    ExpiryRules(ClusterView seen) {
-        this.seen = seen;
-    }
+record ExpiryRules(ClusterView seen) {
 
     List<Optional<Finding>> findings() {
         return List.of(certificates(true), certificates(false), missingBackup(), staleBackup());
@@ -25,16 +20,13 @@ final class ExpiryRules {
     private Optional<Finding> certificates(boolean areExpired) {
         List<MemberView> members =
                 seen.members(member -> !expiries(member, areExpired).isEmpty());
-        if (members.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(Finding.about(
+        return Finding.about(
                 members,
                 areExpired ? Kind.CERTIFICATE_EXPIRED : Kind.CERTIFICATE_EXPIRING,
                 "New TLS connections to " + Words.names(members) + (areExpired ? " fail." : " will soon fail."),
                 member -> String.join(" ", expiries(member, areExpired)),
                 Advice.of("Replace the file that the member's log names. It is reloaded without a restart."
-                        + " Under --auto-tls, delete it and restart.")));
+                        + " Under --auto-tls, delete it and restart."));
     }
 
     /** A silent voter's last report counts too: the expiry may be the reason for its silence. */
@@ -62,16 +54,13 @@ final class ExpiryRules {
         if (!(seen.backup() instanceof BackupState.Missing)) {
             return Optional.empty();
         }
-        return Optional.of(new Finding(
+        return Optional.of(Finding.of(
                 Kind.MISSING_BACKUP,
                 "No backup has reported since this cluster was founded or recovered.",
-                0,
-                List.of(),
                 List.of("The settings of " + seen.self().name() + " name a backup (--backup-file)."),
-                List.of(
-                        Advice.of("Start akkadctl backup run, which is the service akkad-backup, or read its log."
-                                + " If its host is gone, move it with akkadutl update --backup-hosts."),
-                        forgetBackups())));
+                Advice.of("Start akkadctl backup run, which is the service akkad-backup, or read its log."
+                        + " If its host is gone, move it with akkadutl update --backup-hosts."),
+                forgetBackups()));
     }
 
     private Optional<Finding> staleBackup() {
@@ -80,13 +69,15 @@ final class ExpiryRules {
         }
         LastBackup backup = stale.report();
         long age = seen.now() - backup.completeUntilMillis();
-        return Optional.of(new Finding(
-                Kind.STALE_BACKUP,
-                "The last reported backup is " + Words.span(Math.abs(age)) + (age < 0 ? " in the future." : " old."),
-                age < 0 ? 0 : backup.completeUntilMillis() + backup.staleAfterMillis(),
-                List.of(),
-                List.of("The next was due within " + Words.span(backup.staleAfterMillis()) + " (--stale-after)."),
-                List.of(Advice.of("Start the backup program again, or read its log."), forgetBackups())));
+        return Optional.of(Finding.of(
+                        Kind.STALE_BACKUP,
+                        "The last reported backup is " + Words.span(Math.abs(age))
+                                + (age < 0 ? " in the future." : " old."),
+                        List.of("The next was due within " + Words.span(backup.staleAfterMillis())
+                                + " (--stale-after)."),
+                        Advice.of("Start the backup program again, or read its log."),
+                        forgetBackups())
+                .withSince(age < 0 ? 0 : backup.completeUntilMillis() + backup.staleAfterMillis()));
     }
 
     private Advice forgetBackups() {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Whether a pair with a witness would survive the loss of a member, and what to do after one. */
-record FailoverRules(ClusterView seen) {
+public record FailoverRules(ClusterView seen) {
     static final Advice BEFORE_FORCING =
             Advice.of("Force a member only if the other's disk is lost for good, and read docs/deploy/pair.md first.");
 
@@ -91,7 +91,8 @@ record FailoverRules(ClusterView seen) {
                 advice);
     }
 
-    static Finding waitingAtStart(PairStatus.Waiting status) {
+    /** Like {@link Verdicts#starting}, so it has no name, revision or error of the storage. */
+    public static Finding waitingAtStart(PairStatus.Waiting status) {
         ObstacleText text = ObstacleText.of(status.obstacle(), "this member");
         String symptom =
                 Character.toUpperCase(text.symptom().charAt(0)) + text.symptom().substring(1);

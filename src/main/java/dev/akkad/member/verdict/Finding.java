@@ -2,6 +2,7 @@ package dev.akkad.member.verdict;
 
 import dev.akkad.base.Shell;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -91,15 +92,22 @@ public record Finding(
         }
     }
 
-    /** With one reason for each member. */
-    static Finding about(
+    /** One that concerns no member in particular. */
+    static Finding of(Kind kind, String headline, List<String> because, Advice... advice) {
+        return new Finding(kind, headline, 0, List.of(), because, List.of(advice));
+    }
+
+    /** With one reason for each member; empty if there is no member. */
+    static Optional<Finding> about(
             List<MemberView> members,
             Kind kind,
             String headline,
             Function<MemberView, String> reason,
             Advice... advice) {
-        return new Finding(
-                kind, headline, 0, members, members.stream().map(reason).toList(), List.of(advice));
+        return members.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        kind, headline, 0, members, members.stream().map(reason).toList(), List.of(advice)));
     }
 
     Finding withSince(long time) {

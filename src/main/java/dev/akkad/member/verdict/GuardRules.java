@@ -32,13 +32,11 @@ record GuardRules(ClusterView seen) {
 
     private Optional<Finding> finding(Kind kind, long guards, String headline, String reason, String advice) {
         List<MemberView> members = seen.reporting(report -> (report.failedGuards() & guards) != 0);
-        return members.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Finding.about(
-                        members,
-                        kind,
-                        headline.replace("%s", Words.names(members)),
-                        member -> reason.replace("%s", member.name()),
-                        Advice.of(advice)));
+        return Finding.about(
+                members,
+                kind,
+                headline.replace("%s", Words.names(members)),
+                member -> reason.replace("%s", member.name()),
+                Advice.of(advice));
     }
 }

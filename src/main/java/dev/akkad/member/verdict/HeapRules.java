@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Heaps that the data have nearly filled. */
+/** Heaps that the data have nearly filled, and their budgets that clients have filled. */
 record HeapRules(ClusterView seen) {
     /** A write is refused if it would pass the limit, so the data stop just below it. */
     private static final double AT_LIMIT = 0.97;
@@ -19,7 +19,7 @@ record HeapRules(ClusterView seen) {
     private static final int HISTORY_SHARE_MIN = 50;
 
     List<Optional<Finding>> findings() {
-        return List.of(ownHeaps(), smallestVoter());
+        return List.of(ownHeaps(), smallestVoter(), fullBudgets());
     }
 
     private Optional<Finding> ownHeaps() {
@@ -41,13 +41,8 @@ record HeapRules(ClusterView seen) {
                 ? "The heap of " + Words.names(members) + " is nearly full. " + consequence
                 : "The heap of " + Words.names(full) + " is full. Puts are refused; reads and deletes work.";
         Finding.Kind kind = full.isEmpty() ? Finding.Kind.HEAP_NEARLY_FULL : Finding.Kind.HEAP_FULL;
-        return Optional.of(new Finding(
-                kind,
-                headline,
-                0,
-                members,
-                members.stream().map(HeapRules::usage).toList(),
-                advice(members)));
+        return Finding.about(
+                members, kind, headline, HeapRules::usage, advice(members).toArray(Advice[]::new));
     }
 
     /**
@@ -66,10 +61,7 @@ record HeapRules(ClusterView seen) {
         long limit = smallest.reported().heapPlan().limitBytes();
         List<MemberView> refusing = seen.reporting(
                 report -> report.enforcesHeap() && report.heapDataBytes() >= AT_LIMIT * limit && !isAtLimit(report));
-        if (refusing.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(Finding.about(
+        return Finding.about(
                 refusing,
                 Finding.Kind.HEAP_FULL,
                 Words.subject(refusing, "refuses", "refuse") + " puts: the data there would not fit into the heap of "
@@ -81,7 +73,20 @@ record HeapRules(ClusterView seen) {
                                 smallest.name(),
                                 ByteCounts.text(limit)),
                 Advice.of("After a compaction this passes, because running reads delay it for at most 30 s."),
-                restartAdvice(List.of(smallest), largestData(refusing))));
+                restartAdvice(List.of(smallest), largestData(refusing)));
+    }
+
+    private Optional<Finding> fullBudgets() {
+        List<MemberView> members = seen.reporting(report -> !report.fullBudget().isEmpty());
+        return Finding.about(
+                members,
+                Finding.Kind.BUDGET_FULL,
+                "Clients have filled a budget of the heap of " + Words.names(members)
+                        + ". The clients that hold the most are refused first.",
+                member -> "On " + member.name() + ", " + member.reported().fullBudget() + ".",
+                Advice.of("If one client holds most of it, that client probably leaks connections or streams."
+                        + " Restart it."),
+                Advice.of("Otherwise spread the clients over the members, or raise -Xmx in AKKAD_JAVA_OPTS."));
     }
 
     private static boolean isAtLimit(MemberReport report) {

@@ -9,16 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Whether every member has a leader, and keeps it. */
-final class LeaderRules {
+record LeaderRules(ClusterView seen) {
     private static final int RESTLESS_ELECTIONS = 3;
-
-    private final ClusterView seen;
-    private final String self;
-
-    LeaderRules(ClusterView seen) {
-        this.seen = seen;
-        this.self = seen.self().name();
-    }
 
     List<Optional<Finding>> findings() {
         return List.of(noLeader(), notServing(), restless());
@@ -32,6 +24,7 @@ final class LeaderRules {
         if (!isLeaderless(seen.own()) || seen.waitsForPair() || new ReachRules(seen).lacksMajority()) {
             return Optional.empty();
         }
+        String self = seen.self().name();
         List<String> because = new ArrayList<>();
         because.add("%s hears %d of the %d voting members, which is enough for an election."
                 .formatted(self, seen.votersHeard(), seen.voters()));
@@ -65,10 +58,7 @@ final class LeaderRules {
         List<MemberView> members = seen.members(member -> member.isAwaited() && !member.isVoter()
                 || member.reports(report ->
                         report.starting() || isJoining(report) || isLeaderless(report) && !isLeaderless(seen.own())));
-        if (members.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(Finding.about(
+        return Finding.about(
                 members,
                 Kind.NOT_SERVING,
                 Words.subject(members, "takes", "take") + " no writes.",
@@ -76,7 +66,7 @@ final class LeaderRules {
                         + (member.isAwaited()
                                 ? " is a learner that has not answered yet."
                                 : whyNotServing(member.reported())),
-                Advice.of("If this lasts, read the log there, and look at the network to the leader.")));
+                Advice.of("If this lasts, read the log there, and look at the network to the leader."));
     }
 
     /** It refuses its clients, and the cluster has a voter fewer than its operator counts on. */
@@ -102,17 +92,17 @@ final class LeaderRules {
         List<String> because = new ArrayList<>();
         because.add("Planned transfers do not count.");
         for (ClusterView.Election election : own.subList(Math.max(0, own.size() - RESTLESS_ELECTIONS), own.size())) {
-            String cause = election.cause().isEmpty() ? "" : "; on " + self + ": " + election.cause();
+            String cause =
+                    election.cause().isEmpty() ? "" : "; on " + seen.self().name() + ": " + election.cause();
             because.add("Term %d began %s ago%s."
                     .formatted(election.term(), Words.span(seen.now() - election.at()), cause));
         }
-        return new Finding(
-                Kind.RESTLESS,
-                "The leader changed " + witness.reported().elections()
-                        + " times in ten minutes; writes pause each time.",
-                own.isEmpty() ? 0 : own.get(0).at(),
-                List.of(),
-                because,
-                List.of(Advice.of("Look for crashes, slow disks, long pauses or a lossy network.")));
+        return Finding.of(
+                        Kind.RESTLESS,
+                        "The leader changed " + witness.reported().elections()
+                                + " times in ten minutes; writes pause each time.",
+                        because,
+                        Advice.of("Look for crashes, slow disks, long pauses or a lossy network."))
+                .withSince(own.isEmpty() ? 0 : own.get(0).at());
     }
 }

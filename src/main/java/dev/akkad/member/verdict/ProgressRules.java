@@ -125,22 +125,16 @@ final class ProgressRules {
     private Optional<Finding> behind() {
         List<MemberView> members = seen.members(
                 member -> (member.isLate() || member.behind() >= FAR_BEHIND_ENTRIES) && !stuck.contains(member));
-        if (members.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(Finding.about(
+        return Finding.about(
                 members,
                 Kind.BEHIND,
                 Words.subject(members, "lags", "lag") + " behind the others; clients there wait.",
                 ProgressRules::positions,
-                Advice.of("After a start this passes. If the number grows, look at the disk and processors there.")));
+                Advice.of("After a start this passes. If the number grows, look at the disk and processors there."));
     }
 
     private Optional<Finding> slowDisk() {
         List<MemberView> slow = seen.reporting(report -> report.syncMicros() > SLOW_SYNC_MICROS);
-        if (slow.isEmpty()) {
-            return Optional.empty();
-        }
         List<Advice> advice =
                 new ArrayList<>(List.of(Advice.of("Give it a disk of its own, or find what else writes there.")));
         List<MemberView> leader = slow.stream()
@@ -153,45 +147,40 @@ final class ProgressRules {
                     "Meanwhile, make " + fast.get(0).name() + " the leader:",
                     ClusterView.commandAt(leader, "move-leader " + fast.get(0).hexId())));
         }
-        return Optional.of(Finding.about(
+        return Finding.about(
                 slow,
                 Kind.SLOW_DISK,
                 "The disk of " + Words.names(slow) + " is slow, and every write waits for "
                         + (seen.isPair() ? "the disk of each voter." : "a majority's disks."),
                 member -> "%s took up to %d ms for a write in the last minute; 10 ms is normal."
                         .formatted(member.name(), member.reported().syncMicros() / 1000),
-                advice.toArray(Advice[]::new)));
+                advice.toArray(Advice[]::new));
     }
 
     private Optional<Finding> waitingLogins() {
         List<MemberView> members = seen.reporting(report -> report.loginWaitMillis() >= SLOW_LOGIN_MILLIS);
-        if (members.isEmpty()) {
-            return Optional.empty();
-        }
-        Finding finding = Finding.about(
-                members,
-                Kind.LOGINS_WAIT,
-                "Logins at " + Words.names(members) + " wait for their passwords to be checked.",
-                member -> "The oldest at %s has waited %d s."
-                        .formatted(member.name(), member.reported().loginWaitMillis() / 1000),
-                Advice.of(
-                        "After a restart this passes. Otherwise, find out who logs in so often:",
-                        ClusterView.commandAt(members, "top")));
-        return Optional.of(finding.withSince(seen.since(members, MemberReport::loginWaitMillis)));
+        return Finding.about(
+                        members,
+                        Kind.LOGINS_WAIT,
+                        "Logins at " + Words.names(members) + " wait for their passwords to be checked.",
+                        member -> "The oldest at %s has waited %d s."
+                                .formatted(member.name(), member.reported().loginWaitMillis() / 1000),
+                        Advice.of(
+                                "After a restart this passes. Otherwise, find out who logs in so often:",
+                                ClusterView.commandAt(members, "top")))
+                .map(finding -> finding.withSince(seen.since(members, MemberReport::loginWaitMillis)));
     }
 
     private Optional<Finding> slowWatcher() {
         List<MemberView> members = seen.reporting(report -> report.slowWatchersMillis() >= SLOW_WATCHER_MILLIS);
-        if (members.isEmpty()) {
-            return Optional.empty();
-        }
-        Finding finding = Finding.about(
-                members,
-                Kind.SLOW_WATCHER,
-                "Watchers of " + Words.names(members) + " stay behind: they read slowly, or resume from long ago.",
-                member -> Words.count(member.reported().slowWatchers(), "watcher is", "watchers are") + " behind on "
-                        + member.name() + ". Other clients do not wait for that.",
-                Advice.of("The Watches screen of that member's page names the client."));
-        return Optional.of(finding.withSince(seen.since(members, MemberReport::slowWatchersMillis)));
+        return Finding.about(
+                        members,
+                        Kind.SLOW_WATCHER,
+                        "Watchers of " + Words.names(members)
+                                + " stay behind: they read slowly, or resume from long ago.",
+                        member -> Words.count(member.reported().slowWatchers(), "watcher is", "watchers are")
+                                + " behind on " + member.name() + ". Other clients do not wait for that.",
+                        Advice.of("The Watches screen of that member's page names the client."))
+                .map(finding -> finding.withSince(seen.since(members, MemberReport::slowWatchersMillis)));
     }
 }

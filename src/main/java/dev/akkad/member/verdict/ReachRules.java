@@ -32,7 +32,7 @@ final class ReachRules {
         if (seen.waitsForPair()) {
             return List.of(learnerGone());
         }
-        return List.of(lacksMajority() ? Optional.of(noMajority()) : memberGone(), learnerGone(), linkDown());
+        return List.of(lacksMajority() ? noMajority() : memberGone(), learnerGone(), linkDown());
     }
 
     /** Another leader that is heard has a majority of its own, or soon steps down. */
@@ -42,7 +42,7 @@ final class ReachRules {
         return !follows && !silentVoters.isEmpty() && seen.votersHeard() < seen.quorum();
     }
 
-    private Finding noMajority() {
+    private Optional<Finding> noMajority() {
         List<MemberView> heard =
                 seen.peers().stream().filter(MemberView::isHeard).toList();
         LongSummaryStatistics times = lastAnswers(silentVoters);
@@ -62,7 +62,7 @@ final class ReachRules {
                         Advice.of(advice),
                         STALE_READS,
                         seen.isPair() ? FailoverRules.BEFORE_FORCING : LOST_FOR_GOOD)
-                .withSince(times.getMax());
+                .map(finding -> finding.withSince(times.getMax()));
     }
 
     private String needOfWrite() {
@@ -128,15 +128,12 @@ final class ReachRules {
         List<MemberView> cut = seen.peers().stream()
                 .filter(peer -> !unreachedBy(peer).isEmpty())
                 .toList();
-        if (cut.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(Finding.about(
+        return Finding.about(
                 cut,
                 Kind.LINK_DOWN,
                 "Some running members do not reach each other.",
                 peer -> peer.name() + " gets no answer from " + Words.names(unreachedBy(peer)) + ".",
-                Advice.of("Look at the network, firewalls and peer certificates between them.")));
+                Advice.of("Look at the network, firewalls and peer certificates between them."));
     }
 
     private List<MemberView> unreachedBy(MemberView peer) {

@@ -21,11 +21,10 @@ public final class Verdicts {
         List<Finding> found = Stream.of(
                         new ReachRules(seen).findings(),
                         new LeaderRules(seen).findings(),
-                        List.of(failover(seen)),
+                        List.of(new FailoverRules(seen).finding()),
                         new ProgressRules(seen).findings(),
                         new SpaceRules(seen).findings(),
                         new HeapRules(seen).findings(),
-                        new BudgetRules(seen).findings(),
                         new ExpiryRules(seen).findings(),
                         new GuardRules(seen).findings(),
                         new AutopilotRules(seen).findings(),
@@ -39,22 +38,11 @@ public final class Verdicts {
 
     /** For a member that cannot tell yet who may see more. */
     public static Finding starting(String phase) {
-        return new Finding(
+        return Finding.of(
                 Kind.STARTING,
                 "This member answers no client yet: it is " + phase + ".",
-                0,
                 List.of(),
-                List.of(),
-                List.of(Advice.of("If this lasts, ask the other members, and start those that are stopped.")));
-    }
-
-    /** Like {@link #starting}, so it has no name, revision or error of the storage. */
-    public static Finding waitingAtStart(PairStatus.Waiting status) {
-        return FailoverRules.waitingAtStart(status);
-    }
-
-    private static Optional<Finding> failover(ClusterView seen) {
-        return seen.isPair() || seen.pair().isPresent() ? new FailoverRules(seen).finding() : Optional.empty();
+                Advice.of("If this lasts, ask the other members, and start those that are stopped."));
     }
 
     private static Optional<Finding> corrupt(ClusterView seen) {
@@ -96,23 +84,17 @@ public final class Verdicts {
         if (seen.mode() == StandbyState.Mode.SERVING || seen.mode() == StandbyState.Mode.STANDBY) {
             return Optional.empty();
         }
-        return Optional.of(new Finding(
+        return Optional.of(Finding.of(
                 Kind.CUTTING_OVER,
                 "A cut-over has begun, and clients wait for its end.",
-                0,
                 List.of(),
-                List.of(),
-                List.of(Advice.of(
-                        "If its command has exited, run that again, or with --abort in place of --cut-over."))));
+                Advice.of("If its command has exited, run that again, or with --abort in place of --cut-over.")));
     }
 
     private static Optional<Finding> notJudged(ClusterView seen) {
         List<MemberView> unknown = seen.members(member -> member.isHeard() && !member.reports(MemberReport::complete));
-        if (unknown.isEmpty()) {
-            return Optional.empty();
-        }
         Predicate<MemberView> isOlder = member -> member.isOlder() || member.isCurrent();
-        return Optional.of(Finding.about(
+        return Finding.about(
                 unknown,
                 Kind.NOT_JUDGED,
                 "A fault of " + Words.names(unknown) + " could go unnoticed.",
@@ -123,7 +105,7 @@ public final class Verdicts {
                 Advice.of(
                         unknown.stream().allMatch(isOlder)
                                 ? "Finish the upgrade."
-                                : "If this lasts, read the log there.")));
+                                : "If this lasts, read the log there."));
     }
 
     private static String tolerance(ClusterView seen) {
@@ -143,13 +125,10 @@ public final class Verdicts {
     private static Finding good(ClusterView seen) {
         String members = tolerance(seen);
         if (seen.mode() == StandbyState.Mode.STANDBY) {
-            return new Finding(
+            return Finding.of(
                     Kind.STANDBY,
                     "This cluster is a copy of another. It serves serializable reads and watches.",
-                    0,
-                    List.of(),
-                    List.of(members, "Only akkadctl follow knows how current the copy is."),
-                    List.of());
+                    List.of(members, "Only akkadctl follow knows how current the copy is."));
         }
         long leader = seen.own().leader();
         List<String> because = new ArrayList<>();
@@ -158,7 +137,7 @@ public final class Verdicts {
             because.add("The witness is not used while there are more than two voters.");
         }
         aboutBackup(seen).ifPresent(because::add);
-        return new Finding(Kind.HEALTHY, members, 0, List.of(), because, List.of());
+        return Finding.of(Kind.HEALTHY, members, because);
     }
 
     /** What there is to say of a backup that is no finding. */
