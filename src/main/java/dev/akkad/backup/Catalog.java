@@ -61,6 +61,10 @@ public final class Catalog {
         return all(kind, generation).descendingSet().stream().findFirst();
     }
 
+    public Name newestOrStart(Kind kind, long generation) {
+        return newest(kind, generation).orElse(Name.start(generation));
+    }
+
     /** Oldest first. */
     public List<Heartbeat> heartbeats() {
         return heartbeats;

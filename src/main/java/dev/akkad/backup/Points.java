@@ -168,11 +168,11 @@ public final class Points {
     }
 
     private Lineage lineageOf(Name snapshot) throws IOException {
-        try {
-            return Origin.of(repository.header(snapshot)).lineage();
-        } catch (DamagedException e) {
-            return Lineage.UNKNOWN; // a verification reports it
-        }
+        return repository
+                .intactHeader(snapshot)
+                .map(Origin::of)
+                .map(Origin::lineage)
+                .orElse(Lineage.UNKNOWN);
     }
 
     /** The highest revision of all generations: clients may have seen it. */
@@ -196,11 +196,7 @@ public final class Points {
 
     private long knownEnd(Name snapshot) throws IOException {
         if (snapshot.kind() == Kind.START) {
-            try {
-                return repository.header(snapshot).getRevision();
-            } catch (DamagedException e) {
-                return 0; // a verification reports it
-            }
+            return repository.intactHeader(snapshot).map(Header::getRevision).orElse(0L);
         }
         long end = end(snapshot).revision();
         return end < Long.MAX_VALUE

@@ -180,6 +180,15 @@ public final class Repository {
         }
     }
 
+    /** Empty if a lifecycle rule has archived or deleted it, or if it is damaged; a verification reports that. */
+    public Optional<Header> intactHeader(Name name) throws IOException {
+        try {
+            return Optional.of(header(name));
+        } catch (DamagedException e) {
+            return Optional.empty();
+        }
+    }
+
     private static Header header(Name name, byte[] start) throws IOException {
         Header header = GzipHeader.decode(
                 Label.isIn(start)

@@ -6,7 +6,6 @@ import dev.akkad.backup.Heartbeat;
 import dev.akkad.backup.Name;
 import dev.akkad.backup.Name.Kind;
 import dev.akkad.backup.Origin;
-import dev.akkad.backup.Repository;
 import dev.akkad.backup.TargetRecord;
 import dev.akkad.client.ChangeFeed;
 import dev.akkad.client.Deadline;
@@ -57,22 +56,20 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
         return tail.get();
     }
 
-    private Repository repository() {
-        return run.repository();
-    }
-
     /** Empty if another program is, or may be, about to store something. */
     private Optional<Tail> tryOnce()
             throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
         Origin origin = identify();
         succession.beginAttempt();
-        Catalog catalog = repository().catalog();
-        Ownership found = new Ownership(catalog, TargetRecord.read(repository().storage(), catalog), origin);
+        Catalog catalog = run.repository.catalog();
+        Ownership found = new Ownership(catalog, TargetRecord.read(run.repository.storage(), catalog), origin);
         long generation = catalog.newestGeneration();
         Optional<Name> snapshot = catalog.newest(Kind.SNAPSHOT);
         if (snapshot.isPresent()) {
-            run.requireNoDowngrade(
-                    header(snapshot.get()).map(Header::getRecipients).orElse(0L));
+            run.requireNoDowngrade(run.repository
+                    .intactHeader(snapshot.get())
+                    .map(Header::getRecipients)
+                    .orElse(0L));
         }
         if (!succession.permitsRecipients(found)) {
             return Optional.empty();
@@ -93,7 +90,7 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
         }
         Optional<Tail> tail = begin(found, "the cluster id was " + Origin.of(last), false);
         if (tail.isPresent()
-                && run.settings().takesOverFrom().isEmpty()
+                && run.settings.takesOverFrom().isEmpty()
                 && formerOrigins(catalog).stream().skip(1).anyMatch(origin::hasIdsOf)) {
             onSharedTarget.run();
         }
@@ -129,7 +126,7 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
         if (compacted > last.getRevision()) {
             // Another program may have received the compacted revisions, and not yet stored them.
             boolean isRecent =
-                    !run.clocks().hasPassed(run.settings().changesInterval().multipliedBy(2), timeOf(last));
+                    !run.clocks.hasPassed(run.settings.changesInterval().multipliedBy(2), timeOf(last));
             return isRecent
                     ? Optional.empty()
                     : begin(
@@ -140,16 +137,16 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
         Optional<List<Event>> events = compare(stored, compacted);
         if (events.isEmpty()) {
             boolean isRekeyed = last.getRecipients() != 0
-                    && last.getRecipients() != repository().recipients().id();
+                    && last.getRecipients() != run.repository.recipients().id();
             return beginOtherHistory(
                     found,
                     "the cluster's revision " + last.getRevision() + " no longer matches the backup's"
                             + (isRekeyed ? ", or no recipient is the same" : ""));
         }
-        if (!run.tenure().claim(found.record(), catalog, found.cluster(), generation)) {
+        if (!run.tenure.claim(found.record(), catalog, found.cluster(), generation)) {
             return Optional.empty();
         }
-        run.workspace().log("generation " + generation + " continues after revision " + last.getRevision());
+        run.workspace.log("generation " + generation + " continues after revision " + last.getRevision());
         Change change = Change.newBuilder()
                 .setRevision(last.getRevision())
                 .setTime(currentUntil(last, catalog.heartbeats(generation)))
@@ -169,20 +166,11 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
     }
 
     private Comparison end(Catalog catalog, long generation) throws IOException {
-        return repository().comparison(catalog.newest(Kind.CHANGES, generation).orElse(Name.start(generation)));
+        return run.repository.comparison(catalog.newestOrStart(Kind.CHANGES, generation));
     }
 
     private Optional<Header> start(long generation) throws IOException {
-        return header(Name.start(generation));
-    }
-
-    /** Empty if a lifecycle rule has archived or deleted it, or if it is damaged; a verification reports that. */
-    private Optional<Header> header(Name name) throws IOException {
-        try {
-            return Optional.of(repository().header(name));
-        } catch (DamagedException e) {
-            return Optional.empty();
-        }
+        return run.repository.intactHeader(Name.start(generation));
     }
 
     private static Instant timeOf(Header header) {
@@ -194,8 +182,7 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
         List<Origin> origins = new ArrayList<>();
         long newest = catalog.newestGeneration();
         for (long generation = newest; generation > Math.max(0, newest - GENERATIONS_COMPARED); generation--) {
-            Optional<Header> header =
-                    header(catalog.newest(Kind.SNAPSHOT, generation).orElse(Name.start(generation)));
+            Optional<Header> header = run.repository.intactHeader(catalog.newestOrStart(Kind.SNAPSHOT, generation));
             (header.isPresent() ? header : lastHeader(catalog, generation))
                     .map(Origin::of)
                     .ifPresent(origins::add);
@@ -204,7 +191,7 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
     }
 
     private Optional<Header> lastHeader(Catalog catalog, long generation) throws IOException {
-        return header(catalog.newest(Kind.CHANGES, generation).orElse(Name.start(generation)));
+        return run.repository.intactHeader(catalog.newestOrStart(Kind.CHANGES, generation));
     }
 
     private boolean mayBegin(Ownership found) throws IOException, RpcException, Failure, InterruptedException {
@@ -300,12 +287,12 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
             throws IOException, RpcException, ChangeFeed.GapException, Failure, InterruptedException {
         long generation = found.catalog().newestGeneration() + 1;
         Origin origin = found.cluster();
-        if (!mayBegin(found) || !run.tenure().claim(found.record(), found.catalog(), origin, generation)) {
+        if (!mayBegin(found) || !run.tenure.claim(found.record(), found.catalog(), origin, generation)) {
             return Optional.empty();
         }
         Source.Position position = source.position();
         long revision = position.revision();
-        Instant time = run.clocks().later(position.time());
+        Instant time = run.clocks.later(position.time());
         // Opened first, so that a slow snapshot cannot lose to a compaction.
         ChangeFeed feed = source.batchedFeed(revision + 1);
         try {
@@ -317,10 +304,9 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
                                     ? List.of()
                                     : events(revision, 1).get(0))
                     .build();
-            if (repository().create(Name.start(generation), origin.header().setReturns(returns), List.of(current))) {
-                run.workspace()
-                        .log("generation %d begins at revision %d of cluster %x: %s"
-                                .formatted(generation, revision, origin.clusterId(), reason));
+            if (run.repository.create(Name.start(generation), origin.header().setReturns(returns), List.of(current))) {
+                run.workspace.log("generation %d begins at revision %d of cluster %x: %s"
+                        .formatted(generation, revision, origin.clusterId(), reason));
                 return Optional.of(new Tail(generation, time, origin, current, feed));
             }
         } catch (IOException | RpcException | ChangeFeed.GapException e) {

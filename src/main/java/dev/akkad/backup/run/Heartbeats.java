@@ -41,28 +41,23 @@ final class Heartbeats {
 
     /** Learns from its previous run how often a job runs. */
     synchronized void follow(List<Heartbeat> earlier) {
-        if (run.settings().once() && last.isEmpty() && !earlier.isEmpty()) {
-            Duration since = Duration.between(
-                    earlier.get(earlier.size() - 1).time(), run.clocks().now());
+        if (run.settings.once() && last.isEmpty() && !earlier.isEmpty()) {
+            Duration since = Duration.between(earlier.get(earlier.size() - 1).time(), run.clocks.now());
             cadence = since.compareTo(CADENCE_MIN) < 0
                     ? Duration.ZERO
-                    : Collections.min(List.of(
-                            since.plus(since.dividedBy(2)), run.settings().staleAfter()));
+                    : Collections.min(List.of(since.plus(since.dividedBy(2)), run.settings.staleAfter()));
         }
     }
 
     private Duration interval() {
         long seconds =
-                run.settings().changesInterval().multipliedBy(UPLOADS_PER_BEAT).toSeconds();
+                run.settings.changesInterval().multipliedBy(UPLOADS_PER_BEAT).toSeconds();
         return Duration.ofSeconds(Math.max(INTERVAL_SECONDS_MIN, Math.min(seconds, INTERVAL_SECONDS_MAX)));
     }
 
     synchronized void beatIfDue(Recorder.Recording recording) throws IOException {
         if (next.isOver() && !hasEnded) {
-            write(
-                    recording,
-                    interval().multipliedBy(MISSED_BEATS),
-                    run.settings().staleAfter());
+            write(recording, interval().multipliedBy(MISSED_BEATS), run.settings.staleAfter());
         }
     }
 
@@ -73,11 +68,9 @@ final class Heartbeats {
             write(
                     recording,
                     Duration.ZERO,
-                    run.settings().once()
-                            ? run.settings().staleAfter()
-                            : interval().multipliedBy(MISSED_BEATS));
+                    run.settings.once() ? run.settings.staleAfter() : interval().multipliedBy(MISSED_BEATS));
         } catch (IOException | UncheckedIOException e) {
-            run.workspace().log("warning: cannot record where the backup ends: " + FileText.of(e));
+            run.workspace.log("warning: cannot record where the backup ends: " + FileText.of(e));
         }
     }
 
@@ -88,7 +81,7 @@ final class Heartbeats {
         }
         long stored = recording.backlog().stored();
         Heartbeat beat = new Heartbeat(
-                run.clocks().later(seen.getValue()),
+                run.clocks.later(seen.getValue()),
                 process,
                 recording.generation(),
                 stored,
@@ -96,13 +89,13 @@ final class Heartbeats {
                 running,
                 Collections.max(List.of(running, cadence)),
                 Collections.max(List.of(running, expected)));
-        Storage storage = run.repository().storage();
+        Storage storage = run.repository.storage();
         storage.create(beat.toString(), out -> {});
         Optional<Heartbeat> replaced = last.filter(
                 old -> old.generation() == beat.generation() && !old.toString().equals(beat.toString()));
         last = Optional.of(beat);
         next = Deadline.after(interval());
-        if (replaced.isPresent() && run.settings().deletes()) {
+        if (replaced.isPresent() && run.settings.deletes()) {
             storage.delete(replaced.get().toString());
         }
     }

@@ -6,7 +6,6 @@ import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.toolkit.daemon.Source;
-import dev.akkad.toolkit.daemon.Workspace;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.backuppb.Change;
 import java.time.Duration;
@@ -41,8 +40,7 @@ final class Receiver {
     private final Continuity.Tail tail;
     private final Anchor anchor;
     private final Backlog backlog;
-    private final Clocks clocks;
-    private final Workspace workspace;
+    private final Run run;
     private final Map<Long, Long> ttls = new HashMap<>();
     private Deadline ttlsExpire = Deadline.after(TTL_CACHE);
     private long received;
@@ -62,8 +60,7 @@ final class Receiver {
         this.tail = tail;
         this.anchor = recording.anchor();
         this.backlog = recording.backlog();
-        this.clocks = run.clocks();
-        this.workspace = run.workspace();
+        this.run = run;
         this.received = tail.last().getRevision();
     }
 
@@ -135,7 +132,7 @@ final class Receiver {
         anchor.moveTo(changes.get(changes.size() - 1));
         received += revisions.size();
         if (backlog.isFull()) {
-            workspace.log("the storage is behind: the watch pauses after revision " + received);
+            run.workspace.log("the storage is behind: the watch pauses after revision " + received);
             backlog.awaitRoom();
         }
     }
@@ -151,7 +148,7 @@ final class Receiver {
     private Change change(ChangeFeed.Revision revision) {
         Change.Builder change = Change.newBuilder()
                 .setRevision(revision.number())
-                .setTime(clocks.later(revision.arrival()).toEpochMilli())
+                .setTime(run.clocks.later(revision.arrival()).toEpochMilli())
                 .setCompactRevision(compactRevision)
                 .addAllEvents(revision.events());
         leases(revision).forEach(lease -> change.putLeaseTtls(lease, ttl(lease)));
@@ -160,8 +157,8 @@ final class Receiver {
             change.setLateSince(tail.last().getTime());
         } else if (earliest.get().plus(LATE).isBefore(revision.arrival())
                 || revision.arrival().isBefore(lateUntil)
-                || clocks.areFarApart()) {
-            change.setLateSince(clocks.earlier(earliest.get()).toEpochMilli());
+                || run.clocks.areFarApart()) {
+            change.setLateSince(run.clocks.earlier(earliest.get()).toEpochMilli());
         }
         return change.build();
     }

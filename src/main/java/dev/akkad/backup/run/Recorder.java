@@ -56,7 +56,7 @@ final class Recorder {
 
     /** Ends a recording whose generation was deleted, or replaced by another program. */
     void requireNewest(Recording current) throws IOException, RpcException, Failure, InterruptedException {
-        Repository repository = run.repository();
+        Repository repository = run.repository;
         Name next = Name.start(current.generation() + 1);
         boolean isReplaced = repository.exists(next);
         if (!isReplaced && exists(current.generation())) {
@@ -78,7 +78,7 @@ final class Recorder {
     }
 
     private boolean isRecordedOwner(Recording current) throws IOException {
-        return TargetRecord.read(run.repository().storage(), run.listing().refresh())
+        return TargetRecord.read(run.repository.storage(), run.listing.refresh())
                 .owner()
                 .filter(current.anchor().origin()::hasIdsOf)
                 .isPresent();
@@ -86,15 +86,14 @@ final class Recorder {
 
     /** Its start is its oldest object, and so the first that a lifecycle rule deletes. */
     private boolean exists(long generation) throws IOException {
-        Name known =
-                run.listing().recent().newest(Name.Kind.SNAPSHOT, generation).orElse(Name.start(generation));
-        return run.repository().exists(known) || run.listing().refresh().newestGeneration() >= generation;
+        Name known = run.listing.recent().newestOrStart(Name.Kind.SNAPSHOT, generation);
+        return run.repository.exists(known) || run.listing.refresh().newestGeneration() >= generation;
     }
 
     /** The backup goes on: this cluster may be the one that matters. */
     private void onSharedTarget() {
         isTargetShared = true;
-        run.workspace().log("warning: " + sharedTarget().text());
+        run.workspace.log("warning: " + sharedTarget().text());
     }
 
     void requireOwnTarget() throws Failure {
@@ -106,13 +105,13 @@ final class Recorder {
     private Failure sharedTarget() {
         return new Failure(
                 Failure.ERROR,
-                "another cluster is backed up to " + run.repository().storage() + "; each needs its own target");
+                "another cluster is backed up to " + run.repository.storage() + "; each needs its own target");
     }
 
     void run() throws Failure, InterruptedException {
         while (!isStopping) {
             try {
-                record(new Source(client, run.settings().callTimeout(), run.isDownloading::get));
+                record(new Source(client, run.settings.callTimeout(), run.isDownloading::get));
             } catch (RpcException e) {
                 watch.failed(e);
                 client.failOver(Deadline.NEVER);
@@ -131,19 +130,19 @@ final class Recorder {
     /** A member that has come back empty must not end the backup of the others. */
     private void onFailure(Failure failure) throws Failure, InterruptedException {
         if (!(failure.getCause() instanceof Succession.RefusedException)
-                || !run.tenure().wasGranted()
-                || run.settings().once()) {
+                || !run.tenure.wasGranted()
+                || run.settings.once()) {
             throw failure;
         }
         watch.failed(new IOException(failure.text()));
-        Deadline.after(run.settings().changesInterval())
+        Deadline.after(run.settings.changesInterval())
                 .within(Duration.ofMinutes(1))
                 .await();
         client.failOver(Deadline.NEVER);
     }
 
     void compareClocks() {
-        run.clocks().compare(client.settings());
+        run.clocks.compare(client.settings());
     }
 
     private void record(Source source)
@@ -151,16 +150,15 @@ final class Recorder {
         compareClocks();
         Source second = source.copy();
         Continuity.Tail tail = new Continuity(run, source, new Succession(run, source), this::onSharedTarget).find();
-        Backlog backlog = new Backlog(tail.last().getRevision(), run.settings().changesInterval());
+        Backlog backlog = new Backlog(tail.last().getRevision(), run.settings.changesInterval());
         Recording current = new Recording(tail.generation(), new Anchor(tail.origin(), tail.last()), second, backlog);
         recording = current;
-        run.metrics().began(tail.generation(), tail.began());
-        Thread uploader =
-                run.start("upload", new Uploader(run.repository(), current, upload, run::requestSnapshot)::run);
+        run.metrics.began(tail.generation(), tail.began());
+        Thread uploader = run.start("upload", new Uploader(run.repository, current, upload, run::requestSnapshot)::run);
         try {
             new Receiver(source, tail, current, run).run(() -> {
                 watch.succeeded();
-                run.metrics().recorded(current);
+                run.metrics.recorded(current);
             });
         } catch (ChangeFeed.GapException e) {
             backlog.end(Backlog.End.GAP);
@@ -170,7 +168,7 @@ final class Recorder {
             backlog.end(Backlog.End.STOPPED);
             tail.feed().close();
             uploader.join();
-            run.metrics().recorded(current);
+            run.metrics.recorded(current);
         }
     }
 
@@ -182,12 +180,12 @@ final class Recorder {
             try {
                 last.backlog().awaitStored(last.source().copy().position().revision());
             } catch (RpcException e) {
-                run.workspace().log("the cluster may have later revisions: " + FileText.of(e));
+                run.workspace.log("the cluster may have later revisions: " + FileText.of(e));
             }
             last.backlog().end(Backlog.End.STOPPED);
             last.backlog().awaitStored(Long.MAX_VALUE);
-            run.heartbeats().end(last);
-            run.workspace().log("stopped after revision " + last.backlog().stored());
+            run.heartbeats.end(last);
+            run.workspace.log("stopped after revision " + last.backlog().stored());
         }
     }
 }

@@ -27,14 +27,14 @@ final class Reporter {
 
     /** Only progress is reported, so that a program that is stuck does not overwrite the report of one that works. */
     void reportIfDue() throws InterruptedException {
-        Instant completeUntil = run.metrics().completeUntil();
+        Instant completeUntil = run.metrics.completeUntil();
         if (next.isOver() && !completeUntil.equals(reported)) {
             report(recorder.awaitRecording().source(), completeUntil);
         }
     }
 
     void report(Source source, Instant completeUntil) throws InterruptedException {
-        Duration staleAfter = run.settings().staleAfter();
+        Duration staleAfter = run.settings.staleAfter();
         if (staleAfter.isZero()) {
             return;
         }
@@ -43,7 +43,7 @@ final class Reporter {
             reported = completeUntil;
         } catch (RpcException e) {
             if (e.code() != GrpcCode.UNIMPLEMENTED) { // etcd, or an older release
-                run.workspace().log("warning: cannot report the backup to the cluster: " + FileText.of(e));
+                run.workspace.log("warning: cannot report the backup to the cluster: " + FileText.of(e));
             }
         }
         next = Deadline.after(staleAfter.dividedBy(REPORTS_UNTIL_STALE)).within(INTERVAL_MAX);

@@ -27,15 +27,15 @@ final class Run implements AutoCloseable {
         void run() throws Failure, InterruptedException;
     }
 
-    private final Settings settings;
-    private final Repository repository;
-    private final Workspace workspace;
-    private final BackupMetrics metrics = new BackupMetrics();
-    private final Listing listing;
-    private final Clocks clocks;
-    private final Tenure tenure = new Tenure(this);
-    private final Heartbeats heartbeats = new Heartbeats(this);
-    private final AtomicBoolean needsSnapshot = new AtomicBoolean();
+    final Settings settings;
+    final Repository repository;
+    final Workspace workspace;
+    final BackupMetrics metrics = new BackupMetrics();
+    final Listing listing;
+    final Clocks clocks;
+    final Tenure tenure = new Tenure(this);
+    final Heartbeats heartbeats = new Heartbeats(this);
+    final AtomicBoolean needsSnapshot = new AtomicBoolean();
 
     /** It outlasts a connection, because the watch may fail over during a download. */
     final AtomicBoolean isDownloading = new AtomicBoolean();
@@ -51,45 +51,9 @@ final class Run implements AutoCloseable {
         this.clocks = new Clocks(workspace);
     }
 
-    Settings settings() {
-        return settings;
-    }
-
-    Repository repository() {
-        return repository;
-    }
-
-    Workspace workspace() {
-        return workspace;
-    }
-
-    Listing listing() {
-        return listing;
-    }
-
-    Clocks clocks() {
-        return clocks;
-    }
-
-    Tenure tenure() {
-        return tenure;
-    }
-
-    Heartbeats heartbeats() {
-        return heartbeats;
-    }
-
     /** After damage. */
     void requestSnapshot() {
         needsSnapshot.set(true);
-    }
-
-    AtomicBoolean needsSnapshot() {
-        return needsSnapshot;
-    }
-
-    BackupMetrics metrics() {
-        return metrics;
     }
 
     /** A forgotten flag must not put secrets into the storage. @param stored the id of the newest recipients */

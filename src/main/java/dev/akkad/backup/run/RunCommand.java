@@ -54,9 +54,7 @@ public final class RunCommand {
                 MetricsPort unused = url.isEmpty()
                         ? null
                         : new MetricsPort(
-                                url,
-                                run.metrics()::text,
-                                () -> run.metrics().trouble(run.settings().staleAfter()))) {
+                                url, run.metrics::text, () -> run.metrics.trouble(run.settings.staleAfter()))) {
             new ScratchFile(workspace.directory()).close();
             run(run, client);
         }
@@ -100,7 +98,7 @@ public final class RunCommand {
             if (!run.await("stop", recorder::stop, Deadline.after(STOP_TIMEOUT))) {
                 throw new Failure(Failure.INTERRUPTED, "stopped before the last changes were stored");
             }
-            if (run.settings().once()) {
+            if (run.settings.once()) {
                 throw new Failure(Failure.INTERRUPTED, "interrupted");
             }
         }

@@ -58,9 +58,9 @@ final class Schedule {
         boolean isProbed = start.attempt(this::probe);
         run.start("watch", recorder::run);
         // Nothing is deleted before the target is known to be this cluster's.
-        if (!run.tenure().await(LISTING_DELAY)) {
-            start.attempt(run.repository()::catalog);
-            run.tenure().await();
+        if (!run.tenure.await(LISTING_DELAY)) {
+            start.attempt(run.repository::catalog);
+            run.tenure.await();
         }
         while (!isProbed) {
             retention.attempt(this::prune);
@@ -68,7 +68,7 @@ final class Schedule {
             isProbed = start.attempt(this::probe);
         }
         run.start("heartbeat", () -> repeat(() -> heartbeat.attempt(this::beat)));
-        if (run.settings().once()) {
+        if (run.settings.once()) {
             once();
             return;
         }
@@ -91,7 +91,7 @@ final class Schedule {
     private void repeat(Run.Work work) throws Failure, InterruptedException {
         while (true) {
             work.run();
-            Deadline.after(run.settings().changesInterval()).within(TICK_MAX).await();
+            Deadline.after(run.settings.changesInterval()).within(TICK_MAX).await();
         }
     }
 
@@ -119,30 +119,30 @@ final class Schedule {
 
     private void beat() throws IOException, Failure, InterruptedException {
         Recorder.Recording recording = recorder.awaitRecording();
-        run.tenure().renew();
-        run.heartbeats().beatIfDue(recording);
+        run.tenure.renew();
+        run.heartbeats.beatIfDue(recording);
     }
 
     private void prune() throws IOException, Failure {
-        if (!run.settings().deletes()) {
+        if (!run.settings.deletes()) {
             return;
         }
-        run.tenure().renew();
-        Pruner pruner = new Pruner(run.repository(), run.tenure().retention());
-        Instant now = run.clocks().earlier(Instant.now());
-        Catalog recent = run.listing().recent();
+        run.tenure.renew();
+        Pruner pruner = new Pruner(run.repository, run.tenure.retention());
+        Instant now = run.clocks.earlier(Instant.now());
+        Catalog recent = run.listing.recent();
         if (nextAbort.isOver()) {
             nextAbort = Deadline.after(Pruner.STALE_UPLOAD);
             pruner.abortUploads(now);
             pruner.deleteOldHeartbeats(recent, now);
         }
         if (pruner.isDue(recent, now)) {
-            Pruner.Plan plan = pruner.plan(run.listing().refresh(), now);
+            Pruner.Plan plan = pruner.plan(run.listing.refresh(), now);
             pruner.carryOut(plan, now);
             if (!plan.expired().isEmpty()) {
-                run.workspace().log("deleted expired objects: " + plan.summary());
+                run.workspace.log("deleted expired objects: " + plan.summary());
             }
-            run.listing().refresh();
+            run.listing.refresh();
         }
     }
 
@@ -155,19 +155,18 @@ final class Schedule {
             throw new IOException("the watch ended before revision " + revision);
         }
         recording.backlog().seen(position);
-        run.heartbeats().end(recording);
-        run.workspace().log("backed up to revision " + revision);
+        run.heartbeats.end(recording);
+        run.workspace.log("backed up to revision " + revision);
         reporter.report(recording.source(), position.time());
     }
 
     /** A wrong target or wrong credentials are not retried. */
     private void probe() throws IOException, Failure {
-        Storage storage = run.repository().storage();
+        Storage storage = run.repository.storage();
         try {
             boolean isNew = storage.create(PROBE, out -> {});
             if (isNew && storage.create(PROBE, out -> {})) {
-                run.workspace()
-                        .log("warning: " + storage + " ignores If-None-Match; only one program may back up to it");
+                run.workspace.log("warning: " + storage + " ignores If-None-Match; only one program may back up to it");
             }
         } catch (FileSystemException e) {
             if (FileText.of(e).matches(".*(No space left|quota exceeded).*")) {
@@ -181,19 +180,17 @@ final class Schedule {
 
     /** A backup that cannot delete is still a backup, so that is only a warning. */
     private void requireRights(Storage storage) throws Failure {
-        List<Storage.Right> missing =
-                storage.missingRights(PROBE, run.settings().deletes());
+        List<Storage.Right> missing = storage.missingRights(PROBE, run.settings.deletes());
         String complaint = "the credentials for " + storage + " lack "
                 + missing.stream().map(Storage.Right::name).collect(Collectors.joining(", "));
         if (!missing.stream().allMatch(Storage.Right::isForDeleting)) {
             throw new Failure(Failure.ERROR, complaint)
                     .withHint("akkadctl: a bucket's policy may also demand --s3-sse or --s3-kms-key-id");
         } else if (!missing.isEmpty()) {
-            run.workspace()
-                    .log("warning: " + complaint
-                            + (run.settings().deletes()
-                                    ? ", so retention will fail; grant that, or pass --no-delete"
-                                    : ", so a failed upload leaves its parts"));
+            run.workspace.log("warning: " + complaint
+                    + (run.settings.deletes()
+                            ? ", so retention will fail; grant that, or pass --no-delete"
+                            : ", so a failed upload leaves its parts"));
         }
     }
 }

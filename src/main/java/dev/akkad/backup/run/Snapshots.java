@@ -5,7 +5,6 @@ import dev.akkad.backup.History;
 import dev.akkad.backup.Name;
 import dev.akkad.backup.Name.Kind;
 import dev.akkad.backup.Origin;
-import dev.akkad.backup.Repository;
 import dev.akkad.backup.SnapshotIndex;
 import dev.akkad.backup.run.Recorder.Recording;
 import dev.akkad.client.Client;
@@ -16,7 +15,6 @@ import dev.akkad.store.SnapshotFile;
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.toolkit.daemon.ScratchFile;
 import dev.akkad.toolkit.daemon.Source;
-import dev.akkad.toolkit.daemon.Workspace;
 import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.toolkit.print.Sizes;
 import dev.akkad.wire.pb.backuppb.Header;
@@ -28,7 +26,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Decides when a snapshot is due, and takes it. */
 final class Snapshots {
@@ -46,28 +43,18 @@ final class Snapshots {
     private static final int ATTEMPTS = 3;
 
     private final Run run;
-    private final Repository repository;
-    private final Listing listing;
-    private final Workspace workspace;
 
     /** Up to a tenth shorter, so that one of two programs comes first. A cron job always gets the whole tenth. */
     private final Duration interval;
 
-    private final Clocks clocks;
-    private final AtomicBoolean isRequested;
     private long bytesAtListing;
     private boolean hasStored;
     private DownloadPause pause = DownloadPause.NONE;
 
     Snapshots(Run run) {
-        Duration full = run.settings().fullInterval();
+        Duration full = run.settings.fullInterval();
         this.run = run;
-        this.repository = run.repository();
-        this.listing = run.listing();
-        this.workspace = run.workspace();
-        this.clocks = run.clocks();
-        this.isRequested = run.needsSnapshot();
-        int permille = run.settings().once() ? 100 : ThreadLocalRandom.current().nextInt(100);
+        int permille = run.settings.once() ? 100 : ThreadLocalRandom.current().nextInt(100);
         this.interval = full.minus(full.dividedBy(1000).multipliedBy(permille));
     }
 
@@ -80,13 +67,13 @@ final class Snapshots {
         Recording before = recordings.current();
         long bytes = before.backlog().storedBytes();
         if (Math.abs(bytes - bytesAtListing) > LISTING_BYTES
-                || reason(listing.recent(), before).isPresent()) {
+                || reason(run.listing.recent(), before).isPresent()) {
             Recording recording = before;
             while (!pause.end(recording.generation()).isOver()) {
                 pause.end(recording.generation()).within(GAP_CHECK_INTERVAL).await();
                 recording = recordings.current();
             }
-            Optional<String> reason = reason(listing.refresh(), recording); // another program may have taken it
+            Optional<String> reason = reason(run.listing.refresh(), recording); // another program may have taken it
             bytesAtListing = bytes;
             if (reason.isPresent()) {
                 try {
@@ -95,20 +82,21 @@ final class Snapshots {
                     pause = pause.shortened();
                     throw e;
                 } catch (DamagedException e) {
-                    isRequested.set(true); // it may have a name, and would count as the newest
+                    run.needsSnapshot.set(true); // it may have a name, and would count as the newest
                     throw e;
                 }
-                isRequested.set(false);
+                run.needsSnapshot.set(false);
                 hasStored = true;
-                listing.refresh();
+                run.listing.refresh();
             }
         }
     }
 
     /** Only if the newest revision could not be restored otherwise. */
     void takeIfMissing(Recording recording) throws IOException, RpcException, Failure, InterruptedException {
-        if (isRequested.get()
-                || listing.recent()
+        if (run.needsSnapshot.get()
+                || run.listing
+                        .recent()
                         .newest(Kind.SNAPSHOT, recording.generation())
                         .isEmpty()) {
             takeIfDue(() -> recording);
@@ -123,18 +111,18 @@ final class Snapshots {
         }
         Header header;
         try {
-            header = repository.header(newest);
+            header = run.repository.header(newest);
         } catch (DamagedException e) {
             return Optional.of(FileText.of(e));
         }
         run.requireNoDowngrade(header.getRecipients()); // another program may have changed to encryption
-        if (isRequested.get()) {
+        if (run.needsSnapshot.get()) {
             return Optional.of("the backup is damaged");
         }
         // After a wrong clock, another snapshot of the same revision would still not be the newest.
-        boolean isAhead = newest.time().isAfter(clocks.now())
+        boolean isAhead = newest.time().isAfter(run.clocks.now())
                 && newest.revision() >= recording.backlog().stored();
-        boolean isOld = !isAhead && clocks.hasPassed(interval, newest.time());
+        boolean isOld = !isAhead && run.clocks.hasPassed(interval, newest.time());
         if (isOld && !isIdleSince(newest, recording)) {
             return Optional.of("--full-interval has passed");
         }
@@ -143,7 +131,7 @@ final class Snapshots {
             return Optional.of("the changes have outgrown the last one");
         }
         // Two programs with other recipients would otherwise answer each other's snapshots.
-        if (!hasStored && header.getRecipients() != repository.recipients().id()) {
+        if (!hasStored && header.getRecipients() != run.repository.recipients().id()) {
             return Optional.of(
                     header.getRecipients() == 0
                             ? "the last one is not encrypted, and earlier objects stay readable until they expire"
@@ -151,28 +139,28 @@ final class Snapshots {
         }
         boolean isSame = header.getAuth().equals(recording.source().auth());
         if (isOld && isSame) {
-            run.metrics().snapshotIsCurrent();
+            run.metrics.snapshotIsCurrent();
         }
         return isSame ? Optional.empty() : Optional.of("users or roles have changed");
     }
 
     /** Retention counts time by the snapshots, so an idle cluster still gets one now and then. */
     private boolean isIdleSince(Name snapshot, Recording recording) throws RpcException, InterruptedException {
-        return !clocks.hasPassed(run.tenure().retention().snapshotIntervalMax(), snapshot.time())
+        return !run.clocks.hasPassed(run.tenure.retention().snapshotIntervalMax(), snapshot.time())
                 && recording.source().position().revision() == snapshot.revision();
     }
 
     /** Through a temporary file: the stream has no revision, and slow storage must not hold up a member. */
     private void take(Recording recording, Recordings recordings, String reason)
             throws IOException, RpcException, Failure, InterruptedException {
-        workspace.log("taking a snapshot: " + reason);
+        run.workspace.log("taking a snapshot: " + reason);
 
-        try (ScratchFile file = new ScratchFile(workspace.directory())) {
+        try (ScratchFile file = new ScratchFile(run.workspace.directory())) {
             Header.Builder header = recording.anchor().origin().snapshotHeader();
             Source.Position position = download(recording, file, header);
             requireSameCluster(recording, recordings);
-            SnapshotFile.verifyHash(file.channel(), workspace.hashProgress());
-            try (History history = History.of(SnapshotFile.open(file.channel()), workspace)) {
+            SnapshotFile.verifyHash(file.channel(), run.workspace.hashProgress());
+            try (History history = History.of(SnapshotFile.open(file.channel()), run.workspace)) {
                 if (history.revision() < position.revision()) { // a proxy may have asked another member
                     throw new IOException(
                             "it is stale: revision " + history.revision() + " instead of " + position.revision());
@@ -188,7 +176,7 @@ final class Snapshots {
 
     /** Then a snapshot is verified as it is stored, because this program cannot read it later. */
     private boolean isEncrypted() {
-        return !repository.recipients().isEmpty();
+        return !run.repository.recipients().isEmpty();
     }
 
     /**
@@ -200,7 +188,7 @@ final class Snapshots {
         long began = System.nanoTime();
         run.isDownloading.set(true);
         try (Client client = recording.source().newClient()) {
-            Source source = new Source(client, run.settings().callTimeout());
+            Source source = new Source(client, run.settings.callTimeout());
             header.setAuth(source.auth()).setHash(source.hash(0));
             Source.Position position = source.position();
             Anchor anchor = recording.anchor();
@@ -236,7 +224,7 @@ final class Snapshots {
 
     private void receive(SnapshotResponse piece, ScratchFile file, Header.Builder header) {
         if (header.getTime() == 0) {
-            header.setTime(clocks.now().toEpochMilli());
+            header.setTime(run.clocks.now().toEpochMilli());
         }
         try {
             piece.getBlob().writeTo(file.out());
@@ -245,7 +233,7 @@ final class Snapshots {
         }
         long received = header.getContentBytes() + piece.getBlob().size();
         header.setContentBytes(received);
-        workspace.progress("receiving the snapshot", received, received + piece.getRemainingBytes());
+        run.workspace.progress("receiving the snapshot", received, received + piece.getRemainingBytes());
     }
 
     /** The changes go first: a later program compares only them with the cluster, so no snapshot may be ahead. */
@@ -256,25 +244,26 @@ final class Snapshots {
             throw new IOException("the watch ended before revision " + header.getRevision());
         }
         // It must sort after one of the same revision that a clock has stamped ahead.
-        listing.recent()
+        run.listing
+                .recent()
                 .newest(Kind.SNAPSHOT, recording.generation())
                 .filter(newest -> newest.revision() == header.getRevision())
                 .ifPresent(newest ->
                         header.setTime(Math.max(header.getTime(), newest.time().toEpochMilli() + 1)));
         Name name = Name.snapshot(recording.generation(), header.getRevision(), Instant.ofEpochMilli(header.getTime()));
         long bytes = header.getContentBytes();
-        boolean isOwn = repository.create(
+        boolean isOwn = run.repository.create(
                 name,
                 header.build(),
-                out -> file.in().transferTo(workspace.metered("storing the snapshot", bytes, out)));
-        workspace.log("stored a snapshot of revision " + name.revision() + ", " + Sizes.text(bytes) + ": " + name);
+                out -> file.in().transferTo(run.workspace.metered("storing the snapshot", bytes, out)));
+        run.workspace.log("stored a snapshot of revision " + name.revision() + ", " + Sizes.text(bytes) + ": " + name);
         if (isOwn) {
-            new SnapshotIndex(repository, name, workspace)
+            new SnapshotIndex(run.repository, name, run.workspace)
                     .create(history, recording.anchor().origin());
         }
         if (isOwn && isEncrypted()) {
-            repository.mark(name.marker(Kind.VERIFIED, clocks.now()));
-            workspace.log("verified the snapshot of revision " + name.revision() + " as it was stored");
+            run.repository.mark(name.marker(Kind.VERIFIED, run.clocks.now()));
+            run.workspace.log("verified the snapshot of revision " + name.revision() + " as it was stored");
         }
     }
 }

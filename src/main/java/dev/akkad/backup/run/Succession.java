@@ -52,7 +52,7 @@ final class Succession {
             throws IOException, RpcException, Failure, InterruptedException {
         Decision decision = found.mayBegin(former, written, keys, attempt());
         if (decision instanceof Ownership.CompareKeys) {
-            boolean isRestored = new RestoredKeys(run.repository(), found.catalog(), source).exist();
+            boolean isRestored = new RestoredKeys(run.repository, found.catalog(), source).exist();
             keys = isRestored ? Keys.FROM_THE_BACKUP : Keys.OTHER;
             decision = found.mayBegin(former, written, keys, attempt());
         }
@@ -65,31 +65,28 @@ final class Succession {
     /** Returns false if it has waited for a process with other recipients to stop. */
     boolean permitsRecipients(Ownership found) throws Failure, InterruptedException {
         TargetRecord record = found.record();
-        run.tenure().requireOwnRecipients(record);
+        run.tenure.requireOwnRecipients(record);
         if (record.hasTwoSources()
-                && !run.settings().hasTwoRecipientFlags()
-                && !run.repository()
+                && !run.settings.hasTwoRecipientFlags()
+                && !run.repository
                         .recipients()
                         .abbreviations()
                         .containsAll(record.abbreviationsOf(record.recipients()))) {
-            throw new Failure(
-                            Failure.ERROR,
-                            "this run would drop a recipient of "
-                                    + run.repository().storage())
+            throw new Failure(Failure.ERROR, "this run would drop a recipient of " + run.repository.storage())
                     .withHint(
                             "akkadctl: pass both --encrypt-to and --recipients-file; they may name the same recipient");
         }
-        Decision decision = found.mayEncryptTo(run.repository().recipients().id(), attempt());
+        Decision decision = found.mayEncryptTo(run.repository.recipients().id(), attempt());
         if (decision instanceof Refused) {
-            throw run.tenure().outdatedRecipients(record);
+            throw run.tenure.outdatedRecipients(record);
         }
         return follow(decision);
     }
 
     private Ownership.Attempt attempt() {
-        Instant now = run.clocks().earlier(listed);
+        Instant now = run.clocks.earlier(listed);
         return new Ownership.Attempt(
-                run.heartbeats().process(), run.settings(), run.tenure().wasGranted(), now, awaited, isWaitOver);
+                run.heartbeats.process(), run.settings, run.tenure.wasGranted(), now, awaited, isWaitOver);
     }
 
     /** Pauses if the decision is to wait, and returns whether the process may go on. */
@@ -98,9 +95,8 @@ final class Succession {
             if (!awaited.equals(Optional.of(wait))) {
                 awaited = Optional.of(wait);
                 timer = Deadline.after(wait.silence());
-                run.workspace()
-                        .log("another process wrote to the target at " + wait.heard() + "; waiting until " + wait.end()
-                                + " to see whether it has stopped");
+                run.workspace.log("another process wrote to the target at " + wait.heard() + "; waiting until "
+                        + wait.end() + " to see whether it has stopped");
             }
             Deadline.after(POLL).await();
         }
@@ -115,7 +111,7 @@ final class Succession {
         return new Failure(
                         Failure.ERROR,
                         "another cluster is backed up to %s: it belongs to cluster %s, and %s"
-                                .formatted(run.repository().storage(), owner, reason))
+                                .formatted(run.repository.storage(), owner, reason))
                 .withHint("akkadctl: each cluster needs its own target. Only if this one replaces the owner,"
                         + " add --take-over-from " + owner.id())
                 .withCause(new RefusedException());

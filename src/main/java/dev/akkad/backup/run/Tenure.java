@@ -31,26 +31,24 @@ final class Tenure {
      * written. Returns false if the record has changed since those checks.
      */
     synchronized boolean claim(TargetRecord found, Catalog catalog, Origin owner, long generation) throws IOException {
-        run.heartbeats().follow(catalog.heartbeats());
-        Retention retention = found.retention(
-                run.settings().retention(), catalog, run.clocks().now());
+        run.heartbeats.follow(catalog.heartbeats());
+        Retention retention = found.retention(run.settings.retention(), catalog, run.clocks.now());
         TargetRecord wanted = found.withOwner(owner, generation)
-                .withRecipients(run.repository().recipients(), run.settings().hasTwoRecipientFlags());
+                .withRecipients(run.repository.recipients(), run.settings.hasTwoRecipientFlags());
         Optional<TargetRecord> stored;
         try {
             stored = found.replace(
-                    run.repository().storage(), run.settings().deletes() ? wanted.withRetention(retention) : wanted);
+                    run.repository.storage(), run.settings.deletes() ? wanted.withRetention(retention) : wanted);
         } catch (IOException e) {
             grant(new Grant(found, owner, retention)); // on full storage, retention has to go first
             throw e;
         }
         if (stored.isPresent()) {
             if (!stored.get().retention().equals(found.retention())) {
-                run.workspace()
-                        .log("the target now records " + retention
-                                + found.retention()
-                                        .map(before -> ", in place of " + before)
-                                        .orElse(""));
+                run.workspace.log("the target now records " + retention
+                        + found.retention()
+                                .map(before -> ", in place of " + before)
+                                .orElse(""));
             }
             grant(new Grant(stored.get(), owner, retention));
         }
@@ -82,11 +80,11 @@ final class Tenure {
     /** Follows what other processes have recorded, and ends this one if that leaves it no right to write. */
     synchronized void renew() throws IOException, Failure {
         Grant held = grant;
-        Storage storage = run.repository().storage();
+        Storage storage = run.repository.storage();
         if (held == null || !held.record().isOutdated(storage)) {
             return;
         }
-        Catalog catalog = run.listing().refresh();
+        Catalog catalog = run.listing.refresh();
         TargetRecord found = TargetRecord.read(storage, catalog);
         requireOwnRecipients(found);
         Optional<Origin> other = new Ownership(catalog, found, held.owner()).otherOwner();
@@ -95,7 +93,7 @@ final class Tenure {
         }
         // Once another process has shortened the retention, one without flags would do so again and again.
         Retention recorded = found.retention().orElse(held.retention());
-        Retention own = run.settings().retention().orElse(recorded).atLeast(recorded);
+        Retention own = run.settings.retention().orElse(recorded).atLeast(recorded);
         grant = new Grant(
                 own.equals(recorded)
                         ? found
@@ -111,7 +109,7 @@ final class Tenure {
         if (held != null
                 && found.recipients() != 0
                 && found.recipients() != held.record().recipients()
-                && found.recipients() != run.repository().recipients().id()) {
+                && found.recipients() != run.repository.recipients().id()) {
             throw outdatedRecipients(found);
         }
     }
@@ -120,7 +118,7 @@ final class Tenure {
         return new Failure(
                         Failure.ERROR,
                         "another process has changed the recipients of "
-                                + run.repository().storage() + " to "
+                                + run.repository.storage() + " to "
                                 + String.join("..., ", found.abbreviationsOf(found.recipients())) + "...")
                 .withHint("akkadctl: give all processes the same recipients");
     }

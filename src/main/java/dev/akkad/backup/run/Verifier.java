@@ -27,15 +27,13 @@ final class Verifier {
     }
 
     void verifyIfDue() throws IOException {
-        if (pause.isOver() && !run.repository().recipients().isEmpty()) {
+        if (pause.isOver() && !run.repository.recipients().isEmpty()) {
             checkHeaders();
         }
-        if (!pause.isOver()
-                || !run.repository().recipients().isEmpty()
-                || !isDue(run.listing().recent())) {
+        if (!pause.isOver() || !run.repository.recipients().isEmpty() || !isDue(run.listing.recent())) {
             return;
         }
-        Catalog catalog = run.listing().refresh(); // another program may have done it
+        Catalog catalog = run.listing.refresh(); // another program may have done it
         if (isDue(catalog)) {
             verify(catalog, catalog.all(Kind.SNAPSHOT).last());
         }
@@ -46,23 +44,22 @@ final class Verifier {
         Name verified = catalog.newest(Kind.VERIFIED).map(Name::snapshot).orElse(Name.start(1));
         return hasCurrentSnapshot(catalog)
                 && catalog.all(Kind.VERIFIED).tailSet(verified).stream()
-                        .allMatch(
-                                marker -> run.clocks().hasPassed(run.settings().verifyInterval(), marker.marked()));
+                        .allMatch(marker -> run.clocks.hasPassed(run.settings.verifyInterval(), marker.marked()));
     }
 
     private void verify(Catalog catalog, Name newest) throws IOException {
         Name first = catalog.newest(Kind.VERIFIED)
                 .map(Name::snapshot)
                 .orElse(catalog.all().first());
-        Verification.Result result = Verification.from(first, new Replay(run.repository(), catalog, run.workspace()));
+        Verification.Result result = Verification.from(first, new Replay(run.repository, catalog, run.workspace));
         report(result.damage());
         if (result.sound().contains(newest)) {
-            run.repository().mark(newest.marker(Kind.VERIFIED, run.clocks().now()));
-            run.workspace().log("verified the snapshot of revision " + newest.revision() + "; " + result.summary());
-            run.listing().refresh();
+            run.repository.mark(newest.marker(Kind.VERIFIED, run.clocks.now()));
+            run.workspace.log("verified the snapshot of revision " + newest.revision() + "; " + result.summary());
+            run.listing.refresh();
         } else {
             run.requestSnapshot();
-            pause = Deadline.after(run.settings().verifyInterval()).within(PAUSE_AFTER_DAMAGE);
+            pause = Deadline.after(run.settings.verifyInterval()).within(PAUSE_AFTER_DAMAGE);
         }
     }
 
@@ -72,10 +69,10 @@ final class Verifier {
 
     /** Of the objects that the newest revision needs. */
     private void checkHeaders() throws IOException {
-        if (hasCurrentSnapshot(run.listing().recent())) {
-            Catalog all = run.listing().refresh();
+        if (hasCurrentSnapshot(run.listing.recent())) {
+            Catalog all = run.listing.refresh();
             Catalog needed = all.from(all.all(Kind.SNAPSHOT).last());
-            Spans found = Spans.ofPart(run.repository(), needed, run.workspace());
+            Spans found = Spans.ofPart(run.repository, needed, run.workspace);
             List<String> damage = new ArrayList<>(found.damage());
             damage.addAll(found.archived());
             long reached = found.spans().isEmpty() ? 0 : found.spans().get(0).last();
@@ -89,14 +86,14 @@ final class Verifier {
             if (!damage.isEmpty()) {
                 run.requestSnapshot();
             }
-            pause = Deadline.after(run.settings().verifyInterval()).within(PAUSE_AFTER_DAMAGE);
+            pause = Deadline.after(run.settings.verifyInterval()).within(PAUSE_AFTER_DAMAGE);
         }
     }
 
     private void report(List<String> damage) {
-        damage.forEach(finding -> run.workspace().log("verification failed: " + finding));
+        damage.forEach(finding -> run.workspace.log("verification failed: " + finding));
         hasFoundDamage |= !damage.isEmpty();
-        run.metrics().verified(damage.size());
+        run.metrics.verified(damage.size());
     }
 
     boolean hasFoundDamage() {

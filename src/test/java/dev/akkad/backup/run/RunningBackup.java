@@ -110,7 +110,7 @@ public final class RunningBackup implements AutoCloseable {
 
     long metric(String name) {
         String start = "akkad_backup_" + name + " ";
-        return run.metrics()
+        return run.metrics
                 .text()
                 .lines()
                 .filter(line -> line.startsWith(start))
