@@ -191,9 +191,7 @@ final class Checks implements AutoCloseable {
             Optional<Risk> risk = ClientChecks.remaining(
                     measured, context.flags().duration("hold-timeout").dividedBy(2));
             if (risk.isPresent()) {
-                throw new Failure(
-                                Failure.ERROR,
-                                risk.get().text() + ". " + risk.get().remedy())
+                throw Failure.error(risk.get().text() + ". " + risk.get().remedy())
                         .withHint(override(EnumSet.of(Check.CLIENTS), "--cut-over"));
             }
         }

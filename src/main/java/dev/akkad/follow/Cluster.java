@@ -197,10 +197,8 @@ final class Cluster implements AutoCloseable {
 
     private void requireOwn(ResponseHeader header) throws Failure {
         if (header.getClusterId() != id) {
-            throw new Failure(
-                    Failure.ERROR,
-                    "the %s is cluster %x, but one of its endpoints answers for %x"
-                            .formatted(role(), id, header.getClusterId()));
+            throw Failure.error("the %s is cluster %x, but one of its endpoints answers for %x"
+                    .formatted(role(), id, header.getClusterId()));
         }
     }
 
@@ -263,14 +261,12 @@ final class Cluster implements AutoCloseable {
             if (status.isEmpty()) {
                 silent.add(address);
             } else if (status.get().getHeader().getClusterId() != id) {
-                throw new Failure(
-                                Failure.ERROR,
-                                "the %s's endpoints belong to several clusters: %s answers for %x, another for %x"
-                                        .formatted(
-                                                role(),
-                                                address.text(),
-                                                status.get().getHeader().getClusterId(),
-                                                id))
+                throw Failure.error("the %s's endpoints belong to several clusters: %s answers for %x, another for %x"
+                                .formatted(
+                                        role(),
+                                        address.text(),
+                                        status.get().getHeader().getClusterId(),
+                                        id))
                         .withHint(
                                 "akkadctl: members form one cluster only if all were given the same --initial-cluster");
             }
@@ -286,15 +282,13 @@ final class Cluster implements AutoCloseable {
                     Position.of(hasStandbyState && !silent.contains(address) ? lineageAt(address) : Lineage.UNKNOWN);
             for (Map.Entry<Address, Position> other : seen.entrySet()) {
                 if (found.isOfOtherHistoryThan(other.getValue())) {
-                    throw new Failure(
-                                    Failure.ERROR,
-                                    "the %s's endpoints belong to several histories: %s has %x, and %s has %x"
-                                            .formatted(
-                                                    role(),
-                                                    other.getKey().text(),
-                                                    other.getValue().lineage().id(),
-                                                    address.text(),
-                                                    found.lineage().id()))
+                    throw Failure.error("the %s's endpoints belong to several histories: %s has %x, and %s has %x"
+                                    .formatted(
+                                            role(),
+                                            other.getKey().text(),
+                                            other.getValue().lineage().id(),
+                                            address.text(),
+                                            found.lineage().id()))
                             .withHint("akkadctl: akkadctl status at each of them says where its data came from");
                 }
             }

@@ -65,7 +65,7 @@ record Context(
     }
 
     static Failure failure(Refusal refusal) {
-        return new Failure(Failure.ERROR, FileText.of(refusal)).withCause(refusal);
+        return Failure.error(FileText.of(refusal)).withCause(refusal);
     }
 
     Replicator replicator(OptionalLong attempt) {
@@ -73,7 +73,7 @@ record Context(
     }
 
     void print(String line) {
-        session.io().out().println(line);
+        session.println(line);
         session.io().out().flush();
     }
 }

@@ -79,8 +79,7 @@ final class CutOver {
                     !isPrepared(replicator, checks);
                     Deadline.after(PAUSE).await()) {
                 if (deadline.isOver()) {
-                    throw new Failure(
-                            Failure.ERROR, "cannot replay: a cluster fails, or another cut-over holds the target");
+                    throw Failure.error("cannot replay: a cluster fails, or another cut-over holds the target");
                 }
             }
             return switchOver(replicator, checks);
@@ -113,7 +112,7 @@ final class CutOver {
             throws RpcException, IOException, Failure, InterruptedException {
         for (int tries = 1; !replicator.compareHashes(voters); tries++) {
             if (tries == COMPARISONS_MAX) {
-                throw new Failure(Failure.ERROR, "cannot compare the hashes: compactions keep coming in between");
+                throw Failure.error("cannot compare the hashes: compactions keep coming in between");
             }
             Deadline.after(PAUSE.multipliedBy(1L << tries)).await();
         }
@@ -130,7 +129,7 @@ final class CutOver {
                 return;
             }
         }
-        throw new Failure(Failure.ERROR, "the lag stays above " + lagMax.toMillis() + " ms")
+        throw Failure.error("the lag stays above " + lagMax.toMillis() + " ms")
                 .withHint("akkadctl: cut over when there are fewer writes, or raise --max-lag");
     }
 
@@ -181,13 +180,11 @@ final class CutOver {
                 if (cause instanceof RpcException && !source.hasStandbyState()) {
                     liftLateFence();
                 }
-                throw new Failure(Failure.ERROR, "aborted the cut-over, and the source serves: " + reason)
+                throw Failure.error("aborted the cut-over, and the source serves: " + reason)
                         .withHint(cause instanceof Failure failure ? failure.hint() : "");
             }
         } catch (RpcException e) {
-            throw new Failure(
-                            Failure.ERROR,
-                            "the cut-over failed (" + reason + "), and so did its abort: " + Task.describe(e))
+            throw Failure.error("the cut-over failed (" + reason + "), and so did its abort: " + Task.describe(e))
                     .withHint("akkadctl: clients may be waiting; run this command again, or abort it:"
                             + context.advice().follow("--abort"));
         }
@@ -217,9 +214,7 @@ final class CutOver {
                             ? "The hashes are equal at the source's last revision, " + last.getHashRevision() + "."
                             : "The source's last revision is compacted, so its hashes cannot be compared.");
         } catch (RpcException e) {
-            throw new Failure(
-                            Failure.ERROR,
-                            "the target serves, but the last hashes were not compared: " + e.getMessage())
+            throw Failure.error("the target serves, but the last hashes were not compared: " + e.getMessage())
                     .withHint("akkadctl: run this command again");
         }
     }

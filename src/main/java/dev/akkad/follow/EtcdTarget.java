@@ -229,7 +229,7 @@ final class EtcdTarget implements Target {
         }
         Source member = cluster.currentMember();
         if (member.renew(EtcdLeases.withoutLocks(member.leases())).containsValue(0L)) {
-            throw new Failure(Failure.ERROR, "a lease has expired at the target");
+            throw Failure.error("a lease has expired at the target");
         }
     }
 

@@ -71,10 +71,8 @@ final class FenceKeeper {
 
     synchronized void requireNothingMissed() throws Failure {
         if (!missed.isEmpty()) {
-            throw new Failure(
-                            Failure.ERROR,
-                            "the target serves, but lacks " + String.join(" and ", missed)
-                                    + " that the source took after the cut-over")
+            throw Failure.error("the target serves, but lacks " + String.join(" and ", missed)
+                            + " that the source took after the cut-over")
                     .withHint("akkadctl: keep the source's data directories, and repeat those changes at the target");
         }
     }

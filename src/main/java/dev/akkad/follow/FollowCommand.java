@@ -128,7 +128,7 @@ public final class FollowCommand {
         CutOverProtocol.Result result = context.resolve();
         if (result == CutOverProtocol.Result.COMPLETED) {
             context.protocol().requireFence();
-            throw new Failure(Failure.ERROR, "too late to abort: the target serves");
+            throw Failure.error("too late to abort: the target serves");
         }
         context.print(
                 result == CutOverProtocol.Result.NONE
@@ -189,13 +189,11 @@ public final class FollowCommand {
 
     private static void requirePair(Cluster source, Cluster target) throws Failure {
         if (source.id() == target.id()) {
-            throw new Failure(
-                            Failure.ERROR,
-                            "the source and the target are the same cluster, " + Long.toHexString(source.id()))
+            throw Failure.error("the source and the target are the same cluster, " + Long.toHexString(source.id()))
                     .withHint("akkadctl: give each cluster's own client URLs, not the fronts");
         }
         if (!source.hasStandbyState() && !target.hasStandbyState()) {
-            throw new Failure(Failure.ERROR, "neither the source nor the target is an akkad that supports standbys");
+            throw Failure.error("neither the source nor the target is an akkad that supports standbys");
         }
     }
 }

@@ -233,14 +233,14 @@ final class Replicator implements AutoCloseable {
         copyCompaction();
         target.restartLeases();
         if (!leases(targetReader).equals(leases)) {
-            throw new Failure(Failure.ERROR, "the leases of the target differ from the source's");
+            throw Failure.error("the leases of the target differ from the source's");
         }
         AuthStatusResponse auth = source.auth();
         if (!target.hasAccounts(auth)) {
-            throw new Failure(Failure.ERROR, "users or roles have just changed at the source");
+            throw Failure.error("users or roles have just changed at the source");
         }
         if (targetReader.revision() != revision || source.revision() != revision) {
-            throw new Failure(Failure.ERROR, "the source or the target has changed after revision " + revision);
+            throw Failure.error("the source or the target has changed after revision " + revision);
         }
         return new Drained(revision, auth);
     }

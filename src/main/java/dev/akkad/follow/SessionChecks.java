@@ -146,8 +146,7 @@ final class SessionChecks {
         if (refusal.isPresent()
                 && refusal.get().code() == GrpcCode.DEADLINE_EXCEEDED
                 && !refusal.get().isUnconnected()) {
-            throw new Failure(
-                            Failure.ERROR, "the target uses simple tokens: etcd would hang on those that clients bring")
+            throw Failure.error("the target uses simple tokens: etcd would hang on those that clients bring")
                     .withHint("akkadctl: start etcd with --auth-token=jwt,...");
         } else if (refusal.isPresent() && !refusal.get().isStaleToken()) {
             throw refusal.get();

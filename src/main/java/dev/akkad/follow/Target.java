@@ -68,7 +68,7 @@ interface Target extends AutoCloseable {
     }
 
     static Failure stranded(String reason) {
-        return new Failure(Failure.ERROR, reason).withCause(new Stranded());
+        return Failure.error(reason).withCause(new Stranded());
     }
 
     static Failure diverged(String evidence) {

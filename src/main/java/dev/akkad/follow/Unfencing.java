@@ -26,27 +26,25 @@ record Unfencing(Session session, Cluster source, ClientSettings target, Advice 
     void run() throws RpcException, Refusal, Failure, InterruptedException {
         if (source.hasStandbyState()) {
             requireLost(List.of());
-            throw new Failure(Failure.ERROR, "--unfence is for etcd")
+            throw Failure.error("--unfence is for etcd")
                     .withHint("akkadctl: a promotion lets an akkad source serve again, and bumps its revision:"
                             + advice.promoteSource());
         }
         ClusterParty fenced = new ClusterParty(source);
         List<AlarmMember> fences = Fences.among(fenced.alarms());
         if (fences.isEmpty()) {
-            session.io().out().println("The source is not fenced.");
+            session.println("The source is not fenced.");
             return;
         }
         List<String> doubts = requireLost(fences);
         if (!doubts.isEmpty() && !session.flags().isSet("force")) {
-            throw new Failure(Failure.ERROR, "cannot tell whether the target is lost: " + String.join("; ", doubts))
+            throw Failure.error("cannot tell whether the target is lost: " + String.join("; ", doubts))
                     .withHint("akkadctl: the fence is for the cluster whose id ends in " + Fences.target(fences.get(0))
                             + ". Make sure that none of its members runs, or can start again. Only then:"
                             + advice.follow("--unfence", "--force"));
         }
         CutOverProtocol.lift(fenced, fences);
-        session.io()
-                .out()
-                .println("Lifted the fence: the source serves. Do not start the target again on its old data.");
+        session.println("Lifted the fence: the source serves. Do not start the target again on its old data.");
     }
 
     /** Returns what leaves a doubt. One wiped member may have founded a cluster of its own, so each is asked. */
@@ -64,7 +62,7 @@ record Unfencing(Session session, Cluster source, ClientSettings target, Advice 
                     doubts.add("%s answers for another cluster, %x".formatted(address.text(), member.id()));
                 }
             } catch (RpcException e) {
-                throw new Failure(Failure.ERROR, "the target is not lost: a member runs at " + address.text())
+                throw Failure.error("the target is not lost: a member runs at " + address.text())
                         .withHint("akkadctl: it does not answer (" + Task.describe(e)
                                 + "); bring its majority back, or stop it");
             }

@@ -21,8 +21,7 @@ final class Worker implements AutoCloseable {
 
     Worker(Task task, Duration pause, Task.Step step) {
         this.thread = DaemonThreads.unstarted("follow " + task.name(), () -> repeat(task, pause, step));
-        thread.setUncaughtExceptionHandler(
-                (same, e) -> failure = new Failure(Failure.ERROR, task.name() + " failed: " + e));
+        thread.setUncaughtExceptionHandler((same, e) -> failure = Failure.error(task.name() + " failed: " + e));
         thread.start();
     }
 
@@ -44,7 +43,7 @@ final class Worker implements AutoCloseable {
             step.run();
         } catch (RpcException e) {
             if (OVER_LIMIT.matcher(e.text()).find()) {
-                throw new Failure(Failure.ERROR, "the target refuses a change of the source: " + e.text())
+                throw Failure.error("the target refuses a change of the source: " + e.text())
                         .withHint("akkadctl: raise the target's --max-request-bytes or --max-txn-ops");
             }
             throw e;

@@ -11,16 +11,15 @@ public final class Decisions {
     public static void withdraw(Session session) throws Failure, IOException {
         session.requireWords(0, "kubernetes withdraw takes no argument");
         Release.ofThisPod().update(Decisions::withdrawFrom);
-        session.io().out().println("The order is withdrawn. Members that have current data start again.");
+        session.println("The order is withdrawn. Members that have current data start again.");
     }
 
     static void withdrawFrom(ClusterState state) throws Failure {
         if (state.bootstrap().isEmpty()) {
-            throw new Failure(Failure.ERROR, "there is no order, or it has been carried out");
+            throw Failure.error("there is no order, or it has been carried out");
         }
         if (state.forcing().isPresent()) {
-            throw new Failure(
-                            Failure.ERROR,
+            throw Failure.error(
                             state.forcing().get() + " may have been forced already, and would serve beside the others")
                     .withHint("akkadctl: recover from another pod, or from the backup");
         }
@@ -35,9 +34,9 @@ public final class Decisions {
         Pod pod = volumes.pod(name).orElseThrow(() -> Failure.arguments("there is no pod " + name));
         DataDirectory data = volumes.waiting(pod)
                 .flatMap(Report::inPlace)
-                .orElseThrow(() -> new Failure(Failure.ERROR, name + " does not wait with data"));
+                .orElseThrow(() -> Failure.error(name + " does not wait with data"));
         if (release.peers().around(name, 0) != Peers.Presence.SERVING) {
-            throw new Failure(Failure.ERROR, "no majority serves, so choose with kubernetes recover");
+            throw Failure.error("no majority serves, so choose with kubernetes recover");
         }
         String plan =
                 name + " is to keep its data aside, and join the serving cluster. It has " + data.describe() + ".";
@@ -47,8 +46,6 @@ public final class Decisions {
                 state.admit(pod);
             });
         }
-        session.io()
-                .out()
-                .println(plan + (session.flags().isSet("yes") ? "" : "\nNothing was changed; to do it, add --yes"));
+        session.println(plan + (session.flags().isSet("yes") ? "" : "\nNothing was changed; to do it, add --yes"));
     }
 }

@@ -40,7 +40,7 @@ record Namespace(ApiClient api, String name) {
     static String variable(String name) throws Failure {
         String value = Typed.environment().getOrDefault(name, "");
         if (value.isEmpty()) {
-            throw new Failure(Failure.ERROR, name + " is not set")
+            throw Failure.error(name + " is not set")
                     .withHint("akkadctl: this command runs in the pods of akkad's Helm chart; see docs/deploy/helm.md");
         }
         return value;

@@ -51,7 +51,7 @@ public final class PreStop {
             boolean awaits = release.statefulSets().scale().isScaledAway(pod)
                     && release.read().state().members().containsKey(pod);
             if (awaits && removal.isOver()) {
-                throw new Failure(Failure.ERROR, pod + " is scaled away, but stops while it is still a member");
+                throw Failure.error(pod + " is scaled away, but stops while it is still a member");
             }
             return awaits;
         } catch (IOException e) {
@@ -64,7 +64,7 @@ public final class PreStop {
         Deadline useless = Deadline.after(UNREADY_MAX);
         while (!useless.isOver() && holds(release, pod, (updates, own) -> !updates.isSpare(own))) {
             if (patience.isOver()) {
-                throw new Failure(Failure.ERROR, pod + " stops for an update, although the majority needs it");
+                throw Failure.error(pod + " stops for an update, although the majority needs it");
             }
             if (release.peers().isReady(pod)) {
                 useless = Deadline.after(UNREADY_MAX);

@@ -73,18 +73,18 @@ public final class Recovery {
                             case SURVIVOR -> checkSurvivor(bootstrap, directories);
                         };
         if (!flags.isSet("yes")) {
-            session.io().out().println(plan + "\nNothing was changed; to do it, add --yes");
+            session.println(plan + "\nNothing was changed; to do it, add --yes");
             return;
         }
         release.update(current -> {
             if (current.incarnation() != state.incarnation()) {
-                throw new Failure(Failure.ERROR, "the cluster was recovered just now; nothing was changed");
+                throw Failure.error("the cluster was recovered just now; nothing was changed");
             }
             current.request(
                     bootstrap,
                     directories.values().stream().flatMap(List::stream).toList());
         });
-        session.io().out().println(plan);
+        session.println(plan);
         session.flush();
         await(bootstrap);
     }
@@ -97,7 +97,7 @@ public final class Recovery {
             throws Failure, IOException {
         String problem = backup.isConfigured() ? backup.look().problem() : "none is configured";
         if (!problem.isEmpty() && bootstrap.replaces()) {
-            throw new Failure(Failure.ERROR, "the backup cannot be read here: " + problem);
+            throw Failure.error("the backup cannot be read here: " + problem);
         } else if (!problem.isEmpty()) {
             return "\nThe backup cannot be read here: " + problem;
         }
@@ -115,18 +115,15 @@ public final class Recovery {
         DataDirectory data = directories.getOrDefault(bootstrap.founder(), List.of()).stream()
                 .filter(each -> each.name().equals(bootstrap.directory()))
                 .findAny()
-                .orElseThrow(
-                        () -> new Failure(Failure.ERROR, bootstrap.founder() + " has no " + bootstrap.directory()));
+                .orElseThrow(() -> Failure.error(bootstrap.founder() + " has no " + bootstrap.directory()));
         if (bootstrap.replaces() && !data.isRead()) {
-            throw new Failure(Failure.ERROR, "those data of " + bootstrap.founder() + " could not be read");
+            throw Failure.error("those data of " + bootstrap.founder() + " could not be read");
         }
         BackupView view = backup.look();
         Optional<Points.End> newer = view.newerThan(data);
         if (newer.isPresent() && !bootstrap.discardsNewer()) {
-            throw new Failure(
-                            Failure.ERROR,
-                            "%s has %s, but the backup has %s"
-                                    .formatted(bootstrap.founder(), data.describe(), BackupView.describe(newer.get())))
+            throw Failure.error("%s has %s, but the backup has %s"
+                            .formatted(bootstrap.founder(), data.describe(), BackupView.describe(newer.get())))
                     .withHint("akkadctl: recover from the backup, or add --discard-newer");
         }
         return "\nIt has " + data.describe() + "."
@@ -148,7 +145,7 @@ public final class Recovery {
     private Bootstrap bootstrap(String word) throws Failure {
         List<String> voters = volumes.scale().voterPods();
         if (voters.isEmpty()) {
-            throw new Failure(Failure.ERROR, "the cluster is scaled to zero");
+            throw Failure.error("the cluster is scaled to zero");
         }
         Bootstrap.Source source = switch (word) {
             case "backup" -> Bootstrap.Source.BACKUP;
@@ -185,11 +182,10 @@ public final class Recovery {
         for (int i = 0; i < LOOKS; i++) {
             ClusterView view = members.look();
             if (view instanceof ClusterView.Serving) {
-                throw new Failure(Failure.ERROR, "the cluster has a majority, and needs no recovery")
+                throw Failure.error("the cluster has a majority, and needs no recovery")
                         .withHint("akkadctl: to replace its data all the same, add --replace");
             } else if (view instanceof ClusterView.Refusing refusing) {
-                throw new Failure(
-                        Failure.ERROR, "cannot tell whether the cluster has a majority: " + refusing.reason());
+                throw Failure.error("cannot tell whether the cluster has a majority: " + refusing.reason());
             }
         }
     }
@@ -198,7 +194,7 @@ public final class Recovery {
     private static void requireNoneReady(List<Pod> pods) throws Failure {
         for (Pod pod : pods) {
             if (pod.isReady() && !pod.isDeleted()) {
-                throw new Failure(Failure.ERROR, pod.name() + " is ready, so the cluster seems to have a majority")
+                throw Failure.error(pod.name() + " is ready, so the cluster seems to have a majority")
                         .withHint("akkadctl: a member stays ready for half a minute after it has lost the majority");
             }
         }
@@ -212,18 +208,18 @@ public final class Recovery {
             ClusterState current = release.read().state();
             if (current.incarnation() == bootstrap.incarnation()
                     && !current.members().isEmpty()) {
-                session.io().out().println("The cluster serves again: " + current.status());
+                session.println("The cluster serves again: " + current.status());
                 return;
             } else if (!current.problem().isEmpty()) {
-                throw new Failure(Failure.ERROR, bootstrap.describe() + ", but " + current.problem())
+                throw Failure.error(bootstrap.describe() + ", but " + current.problem())
                         .withHint("akkadctl: the members wait until that is mended,"
                                 + " or you recover otherwise or withdraw");
             } else if (current.incarnation() != bootstrap.incarnation()
                     && current.bootstrap().filter(bootstrap::equals).isEmpty()) {
-                throw new Failure(Failure.ERROR, "this order was withdrawn or replaced, or the majority has returned");
+                throw Failure.error("this order was withdrawn or replaced, or the majority has returned");
             }
             log.say(current.status());
         }
-        throw new Failure(Failure.ERROR, "the controller has not seen the cluster serve yet; the recovery goes on");
+        throw Failure.error("the controller has not seen the cluster serve yet; the recovery goes on");
     }
 }

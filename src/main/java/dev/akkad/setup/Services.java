@@ -71,7 +71,7 @@ record Services(HostSystem system, Draft host, Consumer<String> report) {
         }
         for (String command : mayRun ? commands : List.<String>of()) {
             if (!system.systemctl(command)) {
-                throw new Failure(Failure.ERROR, "installed, but not started")
+                throw Failure.error("installed, but not started")
                         .withHint("akkadutl: systemctl " + command + " has failed; when that is mended, install again");
             }
         }

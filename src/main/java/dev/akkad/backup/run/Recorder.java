@@ -103,8 +103,7 @@ final class Recorder {
     }
 
     private Failure sharedTarget() {
-        return new Failure(
-                Failure.ERROR,
+        return Failure.error(
                 "another cluster is backed up to " + run.repository.storage() + "; each needs its own target");
     }
 

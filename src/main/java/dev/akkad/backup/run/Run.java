@@ -59,7 +59,7 @@ final class Run implements AutoCloseable {
     /** A forgotten flag must not put secrets into the storage. @param stored the id of the newest recipients */
     void requireNoDowngrade(long stored) throws Failure {
         if (repository.recipients().isEmpty() && stored != 0) {
-            throw new Failure(Failure.ERROR, "the backup in " + repository.storage() + " is encrypted")
+            throw Failure.error("the backup in " + repository.storage() + " is encrypted")
                     .withHint("akkadctl: pass --encrypt-to; a backup without encryption needs another target");
         }
     }
@@ -75,7 +75,7 @@ final class Run implements AutoCloseable {
     Thread start(String name, Work work) {
         Thread thread = DaemonThreads.unstarted(name, () -> perform(work));
         thread.setUncaughtExceptionHandler(
-                (failed, e) -> outcomes.add(Optional.of(new Failure(Failure.ERROR, name + " failed: " + e))));
+                (failed, e) -> outcomes.add(Optional.of(Failure.error(name + " failed: " + e))));
         threads.add(thread);
         thread.start();
         return thread;

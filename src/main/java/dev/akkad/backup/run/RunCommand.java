@@ -39,7 +39,7 @@ public final class RunCommand {
                     && !Files.isDirectory(Path.of(
                             file.target()))) { // Members would take a new directory for an unused backup, and found an
                 // empty cluster.
-                throw new Failure(Failure.ERROR, "there is no directory " + file.target() + "; is its volume mounted?");
+                throw Failure.error("there is no directory " + file.target() + "; is its volume mounted?");
             }
             file.offerTo(session.flags(), name -> true);
             session.ignoreVariablesOf(file.flags().keySet());

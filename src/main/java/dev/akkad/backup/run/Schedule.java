@@ -103,7 +103,7 @@ final class Schedule {
         recorder.requireOwnTarget();
         retention.complete(this::prune);
         if (verifier.hasFoundDamage()) {
-            throw new Failure(Failure.ERROR, "the backup is damaged before its newest snapshot");
+            throw Failure.error("the backup is damaged before its newest snapshot");
         }
     }
 
@@ -173,7 +173,7 @@ final class Schedule {
                 throw e;
             }
             requireRights(storage);
-            throw new Failure(Failure.ERROR, "cannot write to " + storage + ": " + FileText.of(e));
+            throw Failure.error("cannot write to " + storage + ": " + FileText.of(e));
         }
         requireRights(storage);
     }
@@ -184,7 +184,7 @@ final class Schedule {
         String complaint = "the credentials for " + storage + " lack "
                 + missing.stream().map(Storage.Right::name).collect(Collectors.joining(", "));
         if (!missing.stream().allMatch(Storage.Right::isForDeleting)) {
-            throw new Failure(Failure.ERROR, complaint)
+            throw Failure.error(complaint)
                     .withHint("akkadctl: a bucket's policy may also demand --s3-sse or --s3-kms-key-id");
         } else if (!missing.isEmpty()) {
             run.workspace.log("warning: " + complaint

@@ -72,7 +72,7 @@ final class Succession {
                         .recipients()
                         .abbreviations()
                         .containsAll(record.abbreviationsOf(record.recipients()))) {
-            throw new Failure(Failure.ERROR, "this run would drop a recipient of " + run.repository.storage())
+            throw Failure.error("this run would drop a recipient of " + run.repository.storage())
                     .withHint(
                             "akkadctl: pass both --encrypt-to and --recipients-file; they may name the same recipient");
         }
@@ -108,10 +108,8 @@ final class Succession {
             case STRANGER -> "cluster " + cluster + " is not known to be restored from it";
             case STILL_WRITTEN, TOO_LONG_FOR_ONCE -> "that cluster is still being backed up";
         };
-        return new Failure(
-                        Failure.ERROR,
-                        "another cluster is backed up to %s: it belongs to cluster %s, and %s"
-                                .formatted(run.repository.storage(), owner, reason))
+        return Failure.error("another cluster is backed up to %s: it belongs to cluster %s, and %s"
+                        .formatted(run.repository.storage(), owner, reason))
                 .withHint("akkadctl: each cluster needs its own target. Only if this one replaces the owner,"
                         + " add --take-over-from " + owner.id())
                 .withCause(new RefusedException());

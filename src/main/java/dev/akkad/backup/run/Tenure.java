@@ -115,11 +115,9 @@ final class Tenure {
     }
 
     Failure outdatedRecipients(TargetRecord found) {
-        return new Failure(
-                        Failure.ERROR,
-                        "another process has changed the recipients of "
-                                + run.repository.storage() + " to "
-                                + String.join("..., ", found.abbreviationsOf(found.recipients())) + "...")
+        return Failure.error("another process has changed the recipients of "
+                        + run.repository.storage() + " to "
+                        + String.join("..., ", found.abbreviationsOf(found.recipients())) + "...")
                 .withHint("akkadctl: give all processes the same recipients");
     }
 }

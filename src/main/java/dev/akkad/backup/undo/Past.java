@@ -117,10 +117,8 @@ final class Past implements Closeable {
             history = open(revision);
         }
         if (!holds(history, revision)) {
-            throw new Failure(
-                    Failure.ERROR,
-                    "the snapshot holds revisions " + history.oldestRevision() + " to " + history.revision() + ", not "
-                            + revision);
+            throw Failure.error("the snapshot holds revisions " + history.oldestRevision() + " to " + history.revision()
+                    + ", not " + revision);
         }
         Kinship kinship = new Kinship(session, revision);
         history.scanVisible(revision, (key, value) -> {
@@ -184,7 +182,7 @@ final class Past implements Closeable {
 
     private void refuseOther(String evidence, String flag, boolean isAccepted) throws Failure {
         if (!isAccepted && !session.flags().isSet("other-history")) {
-            throw new Failure(Failure.ERROR, evidence)
+            throw Failure.error(evidence)
                     .withHint("akkadctl: it may be another cluster's backup; if this cluster was restored since, add "
                             + flag);
         }

@@ -46,7 +46,7 @@ public final class StoredHistory implements KeyChanges.Listener {
                 printer.readBackup(flags);
             }
             if (!printer.hasFound) {
-                throw new Failure(Failure.ERROR, "no key " + session.word(0) + " in " + flags.text("from"));
+                throw Failure.error("no key " + session.word(0) + " in " + flags.text("from"));
             }
         }
     }
@@ -101,7 +101,7 @@ public final class StoredHistory implements KeyChanges.Listener {
 
     private void print(String line) {
         workspace.close(); // erases the bar
-        session.io().out().println(line);
+        session.println(line);
         session.io().out().flush();
     }
 }

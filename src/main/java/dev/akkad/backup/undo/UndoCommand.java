@@ -137,7 +137,7 @@ public final class UndoCommand {
                 }
                 refused++;
                 next++;
-                session.io().out().println("failed " + text(step.key()) + " (" + e.getMessage() + ")");
+                session.println("failed " + text(step.key()) + " (" + e.getMessage() + ")");
             }
             session.flush();
         }
@@ -158,7 +158,7 @@ public final class UndoCommand {
             case SKIP_LEASED -> "skip   " + key + " (leased; see --with-leases)";
             case SKIP_LEASE_ENDED -> "skip   " + key + " (its lease has ended)";
         };
-        session.io().out().println(line);
+        session.println(line);
     }
 
     private void summarize(String toWrite) throws Failure {
@@ -168,9 +168,9 @@ public final class UndoCommand {
         int skipped = count(Action.SKIP_WRITTEN) + count(Action.SKIP_LEASED) + count(Action.SKIP_LEASE_ENDED);
         String line = String.format(
                 Locale.ROOT, format, count(Action.CREATE), count(Action.UPDATE), count(Action.DELETE), skipped);
-        session.io().out().println(counts.isEmpty() && refused == 0 ? "nothing to undo" : line);
+        session.println(counts.isEmpty() && refused == 0 ? "nothing to undo" : line);
         if (refused > 0) {
-            throw new Failure(Failure.ERROR, "the cluster refused " + refused + " of the keys; the others are done");
+            throw Failure.error("the cluster refused " + refused + " of the keys; the others are done");
         }
     }
 

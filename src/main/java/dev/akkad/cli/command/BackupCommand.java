@@ -95,6 +95,6 @@ final class BackupCommand {
     private static void forget(Session session) throws Failure, InterruptedException {
         session.requireWords(0, "backup forget accepts no arguments");
         session.call(VerdictCalls.REPORT_BACKUP, BackupReport.getDefaultInstance());
-        session.io().out().println("No backup is expected until backup run reports again");
+        session.println("No backup is expected until backup run reports again");
     }
 }

@@ -95,12 +95,10 @@ final class StandbyCommands {
         }
         StandbyStatus status = session.call(StandbyCalls.STATUS, StatusRequest.getDefaultInstance());
         if (status.getMode() == StandbyMode.SERVING) {
-            throw new Failure(Failure.ERROR, "this cluster is not a standby: it already serves");
+            throw Failure.error("this cluster is not a standby: it already serves");
         }
         if (status.getMode() == StandbyMode.FENCED && !session.flags().isSet("unfence")) {
-            throw new Failure(
-                            Failure.ERROR,
-                            "this cluster is the source of an unfinished cut-over, whose target may serve")
+            throw Failure.error("this cluster is the source of an unfinished cut-over, whose target may serve")
                     .withHint("akkadctl: run akkadctl follow --abort; only if the target is lost, add --unfence");
         }
         StandbyChange change = StandbyChange.newBuilder()
@@ -117,11 +115,9 @@ final class StandbyCommands {
     private static void print(Session session, StandbyStatus status) {
         boolean isJson = session.flags().text("write-out").equals("json");
         long revision = status.getHeader().getRevision();
-        session.io()
-                .out()
-                .println(
-                        isJson
-                                ? "{\"mode\":\"" + status.getMode() + "\",\"revision\":" + revision + "}"
-                                : status.getMode() + " at revision " + revision);
+        session.println(
+                isJson
+                        ? "{\"mode\":\"" + status.getMode() + "\",\"revision\":" + revision + "}"
+                        : status.getMode() + " at revision " + revision);
     }
 }

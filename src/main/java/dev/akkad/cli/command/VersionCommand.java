@@ -10,8 +10,8 @@ import dev.akkad.toolkit.session.Session;
 final class VersionCommand {
     static final Command<Session> VERSION = Command.<Session>of(
                     "version", "", "Prints the version of etcdctl", session -> {
-                        session.io().out().println("etcdctl version: " + EtcdVersion.RELEASE);
-                        session.io().out().println("API version: " + EtcdVersion.MINOR);
+                        session.println("etcdctl version: " + EtcdVersion.RELEASE);
+                        session.println("API version: " + EtcdVersion.MINOR);
                     })
             .examples("version", "the etcd version that this tool matches");
 

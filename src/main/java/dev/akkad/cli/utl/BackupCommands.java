@@ -122,7 +122,7 @@ final class BackupCommands {
     }
 
     static <T> T read(Job job, String target, Reading<T> reading) throws Failure, IOException {
-        try (Storage storage = Targets.open(target, job.flags(), job.io().err()::println);
+        try (Storage storage = Targets.open(target, job.flags(), job::remark);
                 CommandWorkspace workspace =
                         new CommandWorkspace(job.io(), CommandWorkspace.workDirectory(job.flags()), () -> "")) {
             Repository repository = job.flags().isGiven("identity")
@@ -136,17 +136,11 @@ final class BackupCommands {
 
     private static void holds(Job job) throws Failure, IOException {
         requireWords(job, 1);
-        try (Storage storage =
-                Targets.open(job.words().get(0), job.flags(), job.io().err()::println)) {
+        try (Storage storage = Targets.open(job.words().get(0), job.flags(), job::remark)) {
             Catalog catalog = new Repository(storage).catalog();
-            job.io()
-                    .out()
-                    .println(catalog.newest(Name.Kind.SNAPSHOT)
-                            .map(snapshot -> "a cluster, with a snapshot of " + snapshot.time())
-                            .orElse(
-                                    catalog.all().isEmpty()
-                                            ? "nothing"
-                                            : "the remains of a cluster, without a snapshot"));
+            job.println(catalog.newest(Name.Kind.SNAPSHOT)
+                    .map(snapshot -> "a cluster, with a snapshot of " + snapshot.time())
+                    .orElse(catalog.all().isEmpty() ? "nothing" : "the remains of a cluster, without a snapshot"));
         }
     }
 
@@ -157,7 +151,7 @@ final class BackupCommands {
             job.io().out().print(format.apply(spans.spans()));
             job.io().out().flush();
             // Not on standard output, whose lines scripts take for spans.
-            replay.catalog().all(Name.Kind.PINNED).forEach(pin -> job.io().err().println("pinned: " + describe(pin)));
+            replay.catalog().all(Name.Kind.PINNED).forEach(pin -> job.remark("pinned: " + describe(pin)));
             return spans;
         });
         requireIntact(job, found.damage(), found.archived());
@@ -182,7 +176,7 @@ final class BackupCommands {
                             : catalog.all().first(),
                     replay);
         });
-        job.io().out().println(result.summary());
+        job.println(result.summary());
         List<String> errors = new ArrayList<>(result.damage());
         result.locked().stream()
                 .findFirst()
@@ -212,7 +206,7 @@ final class BackupCommands {
             int objects = 0;
             for (KeyUse use : KeyUse.of(replay, errors::add)) {
                 boolean isLocked = repository.hasIdentities() && use.isLockedIn(repository);
-                job.io().out().println(describe(use, record) + (isLocked ? ", locked" : ""));
+                job.println(describe(use, record) + (isLocked ? ", locked" : ""));
                 objects += isLocked ? use.objects() : 0;
             }
             return objects;
@@ -235,9 +229,9 @@ final class BackupCommands {
 
     private static void requireIntact(Job job, List<String> damage, List<String> archived) throws Failure {
         job.io().out().flush();
-        archived.forEach(text -> job.io().err().println("warning: " + text));
+        archived.forEach(text -> job.remark("warning: " + text));
         if (!damage.isEmpty()) {
-            throw new Failure(Failure.ERROR, String.join("\nError: ", damage));
+            throw Failure.error(String.join("\nError: ", damage));
         }
     }
 
@@ -251,7 +245,7 @@ final class BackupCommands {
             Pruner pruner = new Pruner(replay.repository(), record.retention(given, replay.catalog(), now));
             Pruner.Plan plan = pruner.plan(replay.catalog(), now);
             if (isDry) {
-                plan.expired().forEach(job.io().out()::println);
+                plan.expired().forEach(job::println);
             } else {
                 pruner.carryOut(plan, now);
                 pruner.abortUploads(now);
@@ -264,7 +258,7 @@ final class BackupCommands {
             }
             return plan;
         });
-        job.io().out().println((isDry ? "would delete" : "deleted") + " expired objects: " + done.summary());
+        job.println((isDry ? "would delete" : "deleted") + " expired objects: " + done.summary());
     }
 
     private static void pin(Job job) throws Failure, IOException {
@@ -277,7 +271,7 @@ final class BackupCommands {
             requireWhole(replay, repository.catalog(), pin); // a retention may have been quicker
             return pin;
         });
-        job.io().out().println("pinned " + describe(set));
+        job.println("pinned " + describe(set));
     }
 
     private static void requireWhole(Replay replay, Catalog catalog, Name pin) throws IOException {
@@ -309,11 +303,11 @@ final class BackupCommands {
             }
             return pins;
         });
-        job.io().out().println("unpinned " + describe(removed.get(0)));
+        job.println("unpinned " + describe(removed.get(0)));
     }
 
     private static void keygen(Job job) throws Failure, IOException {
         requireWords(job, 1);
-        job.io().out().println(Identities.generate(TypedPaths.of(job.words().get(0))));
+        job.println(Identities.generate(TypedPaths.of(job.words().get(0))));
     }
 }

@@ -145,10 +145,8 @@ final class BackupRestore {
                 hasMemberFlags ? job.words().size() : 1,
                 replay -> new BackupRestore(job, replay).toDirectory(directory, restored));
         if (member.witness().file() != null) {
-            job.io()
-                    .err()
-                    .println("warning: its first start fences the witness, which ends the former pair's failover;"
-                            + " for a rehearsal, start it without witness-file");
+            job.remark("warning: its first start fences the witness, which ends the former pair's failover;"
+                    + " for a rehearsal, start it without witness-file");
         }
     }
 
@@ -204,15 +202,14 @@ final class BackupRestore {
             if (witness != null) { // A fence cannot be undone, and the restore may have taken long.
                 RecoveryClaim.requireFree(replay, name, givenUp);
                 recovery.requirePublishable();
-                new RecoveryFence(witness, job.flags().isSet("force-without-fence"))
-                        .write(job.io().out()::println);
+                new RecoveryFence(witness, job.flags().isSet("force-without-fence")).write(job::println);
             }
             RecoveryClaim.make(replay, name, givenUp);
             recovery.publish();
         } finally {
             recovery.cleanUp();
         }
-        job.io().out().println("recovered revision " + restore.point.revision() + "; " + restore.contents);
+        job.println("recovered revision " + restore.point.revision() + "; " + restore.contents);
         return restore.point;
     }
 
@@ -238,14 +235,13 @@ final class BackupRestore {
                 directory,
                 member,
                 bump,
-                revision -> job.io()
-                        .out()
-                        .println("restored " + directory + " at revision " + revision + " for " + member.identity()));
-        Ownership.advice(directory).ifPresent(job.io().err()::println);
+                revision -> job.println(
+                        "restored " + directory + " at revision " + revision + " for " + member.identity()));
+        Ownership.advice(directory).ifPresent(job::remark);
         if (member.members().size() > 1) {
-            job.io().err().println("the other members must restore the same: give them --state " + state(bump));
+            job.remark("the other members must restore the same: give them --state " + state(bump));
         } else {
-            job.io().err().println("this is a cluster of one; for more members, restore with their --initial-cluster");
+            job.remark("this is a cluster of one; for more members, restore with their --initial-cluster");
         }
         return report(bump);
     }
@@ -302,12 +298,10 @@ final class BackupRestore {
 
     private Points.Point report(long bump) {
         job.io().out().flush();
-        job.io().err().println("its state is " + state(bump));
-        job.io().err().println(contents);
-        job.io()
-                .err()
-                .println("it holds revision " + point.revision() + " of generation "
-                        + point.snapshot().generation());
+        job.remark("its state is " + state(bump));
+        job.remark(contents);
+        job.remark("it holds revision " + point.revision() + " of generation "
+                + point.snapshot().generation());
         return point;
     }
 }

@@ -82,10 +82,8 @@ final class CertificateCommands {
     private static void issue(Job job) throws Failure, IOException {
         String user = job.words().get(1);
         Outcome outcome = change(job, lifetime(job), directory -> directory.addClient(user));
-        job.io()
-                .out()
-                .println("Wrote " + directory(job).resolve("clients").resolve(user)
-                        + ". It may do what the cluster allows the user " + user + ".");
+        job.println("Wrote " + directory(job).resolve("clients").resolve(user)
+                + ". It may do what the cluster allows the user " + user + ".");
         printInstall(job, outcome.foldersToInstall());
     }
 
@@ -94,14 +92,14 @@ final class CertificateCommands {
         rows.forEach(
                 row -> job.io().out().printf("%-7s  %s  %s%n", EnumNames.of(row.state()), row.expiry(), row.file()));
         if (rows.stream().anyMatch(CertificateRow::needsRenewal)) {
-            throw new Failure(Failure.ERROR, "a certificate is due for renewal")
+            throw Failure.error("a certificate is due for renewal")
                     .withHint("akkadutl: run renew, or rekey for an authority; revoke one that is no longer needed");
         }
     }
 
     private static void renew(Job job) throws Failure, IOException {
         change(job, lifetime(job), ClusterDirectory::renew);
-        job.io().out().println("Copy them to where they are used. No member needs a restart for a certificate.");
+        job.println("Copy them to where they are used. No member needs a restart for a certificate.");
     }
 
     /** Relative to the directory, also if a shell has completed it from the working directory. */
@@ -120,7 +118,7 @@ final class CertificateCommands {
 
     static void printRevocation(Job job, Outcome outcome) {
         if (outcome.foldersToInstall().isEmpty()) {
-            job.io().out().println("The members' folders had these revocations already.");
+            job.println("The members' folders had these revocations already.");
         }
         printInstall(job, outcome.foldersToInstall());
         PrintStream out = job.io().out();
@@ -135,17 +133,15 @@ final class CertificateCommands {
         long step = job.flags().number("step");
         if (!folder.equals("authority") && !job.flags().isGiven("step")) {
             Outcome outcome = change(job, lifetime(job), directory -> directory.rekey(folder));
-            job.io()
-                    .out()
-                    .println("Never copy " + folder + " to a host that was stolen. If its user or host is sound,"
-                            + " give it the folder before the others get theirs, which avoids an outage.");
+            job.println("Never copy " + folder + " to a host that was stolen. If its user or host is sound,"
+                    + " give it the folder before the others get theirs, which avoids an outage.");
             printRevocation(job, outcome);
         } else if (folder.equals("authority") && step >= 1 && step <= AFTER_STEP.size()) {
             Outcome outcome = change(job, lifetime(job), directory -> directory.replaceAuthorities((int) step));
             printInstall(job, outcome.foldersToInstall());
-            job.io().out().println(AFTER_STEP.get((int) step - 1));
+            job.println(AFTER_STEP.get((int) step - 1));
             if (step == AFTER_STEP.size() && outcome.hasWitness()) {
-                job.io().out().println("Restart no member of a pair while akkadctl status says \"One copy\".");
+                job.println("Restart no member of a pair while akkadctl status says \"One copy\".");
             }
         } else {
             throw Failure.arguments("the folder authority needs --step 1, 2 or 3, and no other folder takes it");

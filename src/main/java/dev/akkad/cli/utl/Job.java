@@ -22,6 +22,15 @@ public record Job(Io io, Parsed<?> line) {
         return line.words();
     }
 
+    void println(Object line) {
+        io.out().println(line);
+    }
+
+    /** On standard error, where no script takes it for the result. */
+    void remark(String line) {
+        io.err().println(line);
+    }
+
     /** Returns the only argument, as a path. */
     Path onlyFile(String command) throws Failure {
         if (words().size() != 1) {
@@ -33,7 +42,7 @@ public record Job(Io io, Parsed<?> line) {
     /** Returns the value of a required flag. */
     String required(String flag) throws Failure {
         if (!flags().isGiven(flag)) {
-            throw new Failure(Failure.ERROR, "required flag(s) \"" + flag + "\" not set")
+            throw Failure.error("required flag(s) \"" + flag + "\" not set")
                     .withHint("Run '" + line.title() + " --help' for usage.");
         }
         return flags().text(flag);

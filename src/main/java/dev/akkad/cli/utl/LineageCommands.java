@@ -58,18 +58,14 @@ final class LineageCommands {
         }
         try (OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory))) {
             Position stored = StoredData.positionOf(offline.storeWithoutValues());
-            job.io()
-                    .out()
-                    .println(stored.lineage().sentence() + " The store holds revision " + stored.revision() + ".");
+            job.println(stored.lineage().sentence() + " The store holds revision " + stored.revision() + ".");
         }
         new RebuildFiles(directory)
                 .supersession()
-                .ifPresent(found -> job.io()
-                        .out()
-                        .println("It is superseded by history " + Long.toHexString(found.history())
-                                + (found.rejoins()
-                                        ? ", which it will rejoin."
-                                        : "; choose with lineage rejoin or lineage keep.")));
+                .ifPresent(found -> job.println("It is superseded by history " + Long.toHexString(found.history())
+                        + (found.rejoins()
+                                ? ", which it will rejoin."
+                                : "; choose with lineage rejoin or lineage keep.")));
     }
 
     private static String describe(Replay replay) throws IOException {
@@ -103,30 +99,22 @@ final class LineageCommands {
         SnapshotFiles.requireDataDir(directory);
         RebuildFiles files = new RebuildFiles(directory);
         if (rejoins && !files.isSuperseded() && files.forgetDismissals()) {
-            job.io()
-                    .out()
-                    .println("The earlier lineage keep is withdrawn. Restart the member,"
-                            + " and repeat this command if its log asks.");
+            job.println("The earlier lineage keep is withdrawn. Restart the member,"
+                    + " and repeat this command if its log asks.");
             return;
         }
         Supersession found = files.supersession()
                 .filter(any -> files.isSuperseded())
-                .orElseThrow(() -> new Failure(
-                        Failure.ERROR,
+                .orElseThrow(() -> Failure.error(
                         "the data in " + directory + " are not superseded, so there is nothing to choose"));
         String history = Long.toHexString(found.history());
         if (rejoins) {
             files.supersede(found.rejoining());
-            job.io()
-                    .out()
-                    .println("The member will rejoin history " + history + ", and keep its data as " + files.aside()
-                            + ".");
+            job.println("The member will rejoin history " + history + ", and keep its data as " + files.aside() + ".");
         } else {
             files.dismiss(found.history());
-            job.io()
-                    .out()
-                    .println("The member will go on with its own data. Stop the members of history " + history + ": "
-                            + String.join(", ", found.peers().keySet()) + ".");
+            job.println("The member will go on with its own data. Stop the members of history " + history + ": "
+                    + String.join(", ", found.peers().keySet()) + ".");
         }
     }
 }

@@ -48,7 +48,7 @@ final class LogDump {
             offline.replay(record -> dump.record(record.payload()));
             dump.end(offline.index());
         } catch (IllegalStateException e) {
-            throw new Failure(Failure.ERROR, String.valueOf(e.getMessage()));
+            throw Failure.error(String.valueOf(e.getMessage()));
         }
     }
 

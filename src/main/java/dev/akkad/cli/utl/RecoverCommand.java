@@ -73,42 +73,36 @@ final class RecoverCommand {
         Recovery recovery = new Recovery(member);
         if (job.flags().isSet("compare")) {
             if (!recovery.hasData()) {
-                throw new Failure(Failure.ERROR, member.dataDir() + " holds no data to compare");
+                throw Failure.error(member.dataDir() + " holds no data to compare");
             }
             Survivor survivor = Survivor.read(job, member.dataDir());
             if (member.witness().file() != null) {
-                job.io().out().println(Survivor.OF_A_PAIR);
+                job.println(Survivor.OF_A_PAIR);
             }
-            job.io()
-                    .out()
-                    .println(BackupCommands.<String>read(job, backup.file().toString(), replay -> {
-                        Points.Point end = BackupRestore.point(job.flags(), replay);
-                        return survivor.comparedWith(
-                                Origin.of(replay.repository().header(end.snapshot()))
-                                        .at(end.revision()));
-                    }));
+            job.println(BackupCommands.<String>read(job, backup.file().toString(), replay -> {
+                Points.Point end = BackupRestore.point(job.flags(), replay);
+                return survivor.comparedWith(
+                        Origin.of(replay.repository().header(end.snapshot())).at(end.revision()));
+            }));
             return;
         }
         requireOwnHost(member, backup);
         try {
             recovery.requireNoOtherMember();
         } catch (IOException e) {
-            throw new Failure(Failure.ERROR, FileText.of(e))
+            throw Failure.error(FileText.of(e))
                     .withHint("akkadutl: a member may have more than the backup;"
                             + " stop it, and run recover --compare there");
         }
         if (recovery.hasData()) {
-            throw new Failure(Failure.ERROR, member.dataDir() + " still holds data")
+            throw Failure.error(member.dataDir() + " still holds data")
                     .withHint("akkadutl: --compare says whether the backup has more;"
                             + " to recover, move that directory away");
         }
         BackupCommands.read(job, backup.file().toString(), replay -> BackupRestore.recover(job, replay, recovery));
-        Ownership.advice(member.dataDir()).ifPresent(job.io().err()::println);
-        job.io()
-                .out()
-                .println("Start the members that do not run yet, the others without data. They join " + member.name()
-                        + ".");
-        job.io().out().println(backupAdvice(member, backup));
+        Ownership.advice(member.dataDir()).ifPresent(job::remark);
+        job.println("Start the members that do not run yet, the others without data. They join " + member.name() + ".");
+        job.println(backupAdvice(member, backup));
     }
 
     /** Only on one machine does a member run inside the operator's directory. */
@@ -117,10 +111,8 @@ final class RecoverCommand {
         if (ClusterDirectory.isAt(directory)
                 && member.dataDir().toAbsolutePath().normalize().startsWith(directory)
                 && !isOwnAddress(member.peer().advertiseUrls().get(0))) {
-            throw new Failure(
-                            Failure.ERROR,
-                            "this would put the decrypted data into " + directory + ", but " + member.name()
-                                    + " runs on another host")
+            throw Failure.error("this would put the decrypted data into " + directory + ", but " + member.name()
+                            + " runs on another host")
                     .withHint("akkadutl: install its folder there, and recover with /etc/akkad/akkad.yml");
         }
     }

@@ -29,7 +29,7 @@ final class RecoveryClaim {
             Optional<String> name = nextName(replay, member, givenUp);
             if (name.isPresent()
                     && !replay.repository().storage().create(name.get(), out -> out.write(member.getBytes(UTF_8)))) {
-                throw new Failure(Failure.ERROR, "another member is being recovered at this moment");
+                throw Failure.error("another member is being recovered at this moment");
             }
         } catch (IOException e) { // A backup that can only be read must still bring the cluster back.
             replay.workspace()
@@ -50,9 +50,7 @@ final class RecoveryClaim {
             return Optional.empty();
         }
         if (claims > 0 && !holder.equals(givenUp)) {
-            throw new Failure(
-                            Failure.ERROR,
-                            "the cluster has been recovered on " + holder + " already, which this member will join")
+            throw Failure.error("the cluster has been recovered on " + holder + " already, which this member will join")
                     .withHint(
                             "akkadutl: only if the data of " + holder + " are gone again, add --instead-of " + holder);
         }

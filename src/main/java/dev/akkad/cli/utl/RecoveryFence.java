@@ -25,7 +25,7 @@ record RecoveryFence(Path file, boolean isOptional) {
         } catch (IOException e) {
             String text = "cannot fence the witness: " + FileText.of(e);
             if (!isOptional) {
-                throw new Failure(Failure.ERROR, text)
+                throw Failure.error(text)
                         .withHint("akkadutl: nothing was recovered; repair the witness, or stop the former members"
                                 + " for good and add --force-without-fence");
             }

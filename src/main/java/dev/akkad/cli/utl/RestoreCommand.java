@@ -63,13 +63,13 @@ public final class RestoreCommand {
             Path source = TypedPaths.of(file);
             SnapshotFiles.requireSeekable(source);
             if (DataDir.isFounded(source)) {
-                throw new Failure(Failure.ERROR, "read " + file + ": is a directory")
+                throw Failure.error("read " + file + ": is a directory")
                         .withHint("Save it as a file first:\n  akkadutl snapshot save " + Shell.quote(file)
                                 + " backup.db");
             }
             revision = new Restore(source, flags.isSet("skip-hash-check"), options).into(directory, member, bars);
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.ERROR, FileText.of(e));
+            throw Failure.error(FileText.of(e));
         }
         report.accept(
                 "restored " + file + " at revision " + revision + " into " + directory + " for " + member.identity());

@@ -141,17 +141,15 @@ final class SetupCommands {
         try (ClusterDirectory directory = ClusterDirectory.open(directory(job), lifetime)) {
             change.apply(directory);
             Outcome outcome = directory.commit();
-            outcome.lines().forEach(job.io().out()::println);
+            outcome.lines().forEach(job::println);
             return outcome;
         }
     }
 
     static void printInstall(Job job, List<String> folders) {
         if (!folders.isEmpty()) {
-            job.io()
-                    .out()
-                    .println("Copy each of these folders to its host, and run akkadutl install there: "
-                            + String.join(", ", folders));
+            job.println("Copy each of these folders to its host, and run akkadutl install there: "
+                    + String.join(", ", folders));
         }
     }
 
@@ -238,7 +236,7 @@ final class SetupCommands {
     }
 
     private static void install(Job job) throws Failure, IOException, InterruptedException {
-        new Installation(directory(job), new Systemd(), job.io().out()::println)
+        new Installation(directory(job), new Systemd(), job::println)
                 .run(job.flags().isSet("with-data"), !job.flags().isSet("no-start"));
     }
 
@@ -253,7 +251,7 @@ final class SetupCommands {
             printBackupHosts(job.io().out(), outcome);
         }
         if (outcome.foldersToInstall().isEmpty()) {
-            job.io().out().println("The members' folders were up to date.");
+            job.println("The members' folders were up to date.");
         }
         printInstall(job, outcome.foldersToInstall());
     }
@@ -261,10 +259,8 @@ final class SetupCommands {
     private static void addMember(Job job) throws Failure, IOException {
         Host host = Host.parse(job.words().get(1));
         Outcome outcome = change(job, lifetime(job), directory -> directory.addMember(host));
-        job.io()
-                .out()
-                .println("Prepared " + directory(job).resolve(host.name())
-                        + ". Copy it to its host, and run one of these there:");
+        job.println("Prepared " + directory(job).resolve(host.name())
+                + ". Copy it to its host, and run one of these there:");
         printStart(job.io().out(), host.name());
         printInstall(
                 job,

@@ -38,15 +38,11 @@ public final class SnapshotFiles {
     public static void status(Job job, String format) throws Failure, IOException {
         Path file = job.onlyFile("snapshot status");
         if (!Files.exists(file)) {
-            throw new Failure(Failure.ERROR, "stat " + file + ": no such file or directory");
+            throw Failure.error("stat " + file + ": no such file or directory");
         }
         job.io()
                 .out()
-                .print(StatusCommand.text(
-                                file,
-                                Job.requireFormat(format),
-                                job.flags(),
-                                job.io().err()::println)
+                .print(StatusCommand.text(file, Job.requireFormat(format), job.flags(), job::remark)
                         .orElseThrow(
                                 () -> new Failure(Failure.BAD_FEATURE, "protobuf not supported as output format")));
     }
@@ -60,8 +56,7 @@ public final class SnapshotFiles {
 
     public static void restore(Job job) throws Failure, IOException {
         job.onlyFile("snapshot restore");
-        RestoreCommand.restore(
-                job.words().get(0), job.flags(), job.io(), job.io().err()::println);
+        RestoreCommand.restore(job.words().get(0), job.flags(), job.io(), job::remark);
     }
 
     static void save(Job job) throws Failure, IOException {
@@ -83,10 +78,8 @@ public final class SnapshotFiles {
             if (salvage != null) {
                 report.summarize();
             }
-            job.io()
-                    .err()
-                    .println("it holds the log up to index " + offline.index()
-                            + "; later writes, if any, are only in the journal");
+            job.remark("it holds the log up to index " + offline.index()
+                    + "; later writes, if any, are only in the journal");
         }
     }
 
@@ -121,7 +114,7 @@ public final class SnapshotFiles {
             snapshot.check();
             print(job, snapshot.machine(true).hashKv(job.flags().number("rev")));
         } catch (AssertionError e) {
-            throw new Failure(Failure.ERROR, file + " holds a history that does not fit together: " + e.getMessage());
+            throw Failure.error(file + " holds a history that does not fit together: " + e.getMessage());
         }
     }
 
@@ -136,24 +129,21 @@ public final class SnapshotFiles {
 
     private static void print(Job job, Outcome outcome) throws Failure {
         if (!(outcome instanceof Outcome.Done done && done.response() instanceof Response.HashKv hash)) {
-            throw new Failure(
-                    Failure.ERROR,
+            throw Failure.error(
                     outcome instanceof Outcome.Refused refused ? refused.error().text() : outcome.toString());
         }
         String value = Integer.toUnsignedString(hash.hash());
         String revision = Long.toString(hash.hashRevision());
         String compacted = Long.toString(hash.compactRevision());
         switch (job.format()) {
-            case "simple" -> job.io().out().println(value + ", " + revision + ", " + compacted);
+            case "simple" -> job.println(value + ", " + revision + ", " + compacted);
             case "json" ->
-                job.io()
-                        .out()
-                        .println("{\"hash\":" + value + ",\"hashRevision\":" + revision + ",\"compactRevision\":"
-                                + compacted + "}");
+                job.println("{\"hash\":" + value + ",\"hashRevision\":" + revision + ",\"compactRevision\":" + compacted
+                        + "}");
             case "fields" -> {
-                job.io().out().println("\"Hash\" : " + value);
-                job.io().out().println("\"Hash revision\" : " + revision);
-                job.io().out().println("\"Compact revision\" : " + compacted);
+                job.println("\"Hash\" : " + value);
+                job.println("\"Hash revision\" : " + revision);
+                job.println("\"Compact revision\" : " + compacted);
             }
             case "table" ->
                 job.io()
@@ -169,33 +159,29 @@ public final class SnapshotFiles {
         Path directory = TypedPaths.of(job.required("data-dir"));
         requireDataDir(directory);
         if (DataDir.isFormat1(directory)) {
-            job.io()
-                    .err()
-                    .println("left " + directory
-                            + " as it is: it is of format 1,"
-                            + " and the migration at the member's next start defragments it");
+            job.remark("left " + directory
+                    + " as it is: it is of format 1,"
+                    + " and the migration at the member's next start defragments it");
             return;
         }
         try (DataDir dir = job.whenUnlocked(() -> DataDir.open(directory));
                 TableStore store = dir.openStore()) {
             long before = store.sizeBytes();
             store.defragmentAll();
-            job.io()
-                    .err()
-                    .println("finished defragmenting directory " + directory + ": " + Sizes.text(before) + " before, "
-                            + Sizes.text(store.sizeBytes()) + " now");
+            job.remark("finished defragmenting directory " + directory + ": " + Sizes.text(before) + " before, "
+                    + Sizes.text(store.sizeBytes()) + " now");
         }
     }
 
     static void requireDataDir(Path directory) throws Failure {
         if (!DataDir.isFounded(directory)) {
-            throw new Failure(Failure.ERROR, directory + " is not an akkad data directory");
+            throw Failure.error(directory + " is not an akkad data directory");
         }
     }
 
     static void version(Job job) {
-        job.io().out().println("etcdutl version: " + EtcdVersion.RELEASE);
-        job.io().out().println("API version: " + EtcdVersion.MINOR);
+        job.println("etcdutl version: " + EtcdVersion.RELEASE);
+        job.println("API version: " + EtcdVersion.MINOR);
     }
 
     /** Only validates: akkad's storage format does not depend on the etcd version. */
@@ -203,14 +189,11 @@ public final class SnapshotFiles {
         Path directory = TypedPaths.of(job.required("data-dir"));
         String target = job.required("target-version");
         if (!target.matches("\\d+\\.\\d+")) {
-            throw new Failure(
-                    Failure.ERROR, "failed to parse target version: " + target + " is not in dotted-tri format");
+            throw Failure.error("failed to parse target version: " + target + " is not in dotted-tri format");
         }
         requireDataDir(directory);
         DataDir.inspect(directory);
-        job.io()
-                .out()
-                .println("nothing to migrate: akkad's storage does not depend on the etcd version;"
-                        + " use a snapshot to move to etcd");
+        job.println("nothing to migrate: akkad's storage does not depend on the etcd version;"
+                + " use a snapshot to move to etcd");
     }
 }

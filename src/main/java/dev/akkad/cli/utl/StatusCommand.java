@@ -37,12 +37,11 @@ public final class StatusCommand {
         String format = call.flags().text("write-out");
         try {
             String text = text(TypedPaths.of(call.words().get(0)), format, call.flags(), call.err()::println)
-                    .orElseThrow(() -> new Failure(
-                            Failure.ERROR,
+                    .orElseThrow(() -> Failure.error(
                             "unsupported output format: " + format + " (expected: fields, json, simple or table)"));
             call.out().print(format.equals("table") ? Table.inAscii(text) : text);
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.ERROR, FileText.of(e));
+            throw Failure.error(FileText.of(e));
         }
     }
 

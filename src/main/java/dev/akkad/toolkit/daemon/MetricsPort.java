@@ -34,7 +34,7 @@ public final class MetricsPort implements AutoCloseable {
             InetSocketAddress address = new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2)));
             server = new SimpleServer("akkad-metrics", address, request -> serve(request, metrics, trouble));
         } catch (IOException | IllegalArgumentException e) {
-            throw new Failure(Failure.ERROR, "cannot listen on " + url + ": " + FileText.of(e));
+            throw Failure.error("cannot listen on " + url + ": " + FileText.of(e));
         }
     }
 

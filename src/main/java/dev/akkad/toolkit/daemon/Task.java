@@ -67,12 +67,12 @@ public final class Task {
     public void failed(Exception e) throws Failure {
         String text = e instanceof RpcException call ? describe(call) : FileText.of(e);
         if (!hasSucceeded && e instanceof RpcException && REFUSAL.matcher(text).find()) {
-            throw new Failure(Failure.ERROR, text)
+            throw Failure.error(text)
                     .withHint("akkadctl: this command needs the root role")
                     .withCause(e);
         }
         if (failures.incrementAndGet() >= attemptsMax) {
-            throw new Failure(Failure.ERROR, name + " failed: " + text);
+            throw Failure.error(name + " failed: " + text);
         }
         if (reasons.admits(text, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()))) {
             workspace.log(name + " failed, retrying: " + text);

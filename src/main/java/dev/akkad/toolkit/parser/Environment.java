@@ -37,11 +37,9 @@ public final class Environment {
                 continue;
             }
             if (values.isGiven(flag.name())) {
-                throw new Failure(
-                        Failure.ERROR,
-                        "conflicting environment variable " + GoText.quote(variable)
-                                + " is shadowed by corresponding command-line flag"
-                                + " (either unset environment variable or disable flag)");
+                throw Failure.error("conflicting environment variable " + GoText.quote(variable)
+                        + " is shadowed by corresponding command-line flag"
+                        + " (either unset environment variable or disable flag)");
             }
             try {
                 Parser.check(flag, value);

@@ -36,6 +36,10 @@ public final class Failure extends Exception {
         return new Failure(exitCode, "");
     }
 
+    public static Failure error(String text) {
+        return new Failure(ERROR, text);
+    }
+
     public static Failure arguments(String text) {
         return new Failure(BAD_ARGUMENTS, text);
     }

@@ -118,7 +118,7 @@ public final class Parser<C> {
     /** The error for a word that is none of the commands of {@code group}. */
     public static Failure unknownCommand(String word, String group, List<String> commands) {
         String meant = Suggestions.of(word, commands);
-        return new Failure(Failure.ERROR, "unknown command " + GoText.quote(word) + " for " + GoText.quote(group))
+        return Failure.error("unknown command " + GoText.quote(word) + " for " + GoText.quote(group))
                 .withHint((meant.isEmpty() ? "" : "Did you mean " + meant + "? ") + "Run '" + group
                         + " --help' for usage.");
     }
@@ -241,6 +241,6 @@ public final class Parser<C> {
     }
 
     private Failure bad(String text, String hint) {
-        return new Failure(Failure.ERROR, text).withHint(hint + "Run '" + title() + " --help' for usage.");
+        return Failure.error(text).withHint(hint + "Run '" + title() + " --help' for usage.");
     }
 }

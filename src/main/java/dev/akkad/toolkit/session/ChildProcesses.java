@@ -35,7 +35,7 @@ public final class ChildProcesses {
         try {
             return builder.redirectInput(ProcessBuilder.Redirect.DISCARD.file()).start();
         } catch (IOException e) {
-            throw new Failure(Failure.ERROR, "exec: " + GoText.quote(command.get(0)) + ": " + e.getMessage());
+            throw Failure.error("exec: " + GoText.quote(command.get(0)) + ": " + e.getMessage());
         }
     }
 

@@ -35,7 +35,7 @@ public record LazyAction(String className, String method) implements Command.Act
             return MethodHandles.lookup()
                     .findStatic(Class.forName(className), method, MethodType.methodType(void.class, Session.class));
         } catch (ReflectiveOperationException e) {
-            throw new Failure(Failure.ERROR, "cannot load " + className + "; this command needs the akkadctl script")
+            throw Failure.error("cannot load " + className + "; this command needs the akkadctl script")
                     .withCause(e);
         }
     }

@@ -179,6 +179,10 @@ public final class Session implements AutoCloseable {
         }
     }
 
+    public void println(Object line) {
+        io.out().println(line);
+    }
+
     public void warn(String text) {
         io.err().println("akkadctl: " + text);
     }
@@ -196,10 +200,8 @@ public final class Session implements AutoCloseable {
     private static void requireAtMost(String what, MessageLite message, long bytesMax) throws Failure {
         int bytes = message.getSerializedSize();
         if (bytes > bytesMax) {
-            throw new Failure(
-                    Failure.ERROR,
-                    "rpc error: code = ResourceExhausted desc = " + what + " message larger than max (" + bytes
-                            + " vs. " + bytesMax + ")");
+            throw Failure.error("rpc error: code = ResourceExhausted desc = " + what + " message larger than max ("
+                    + bytes + " vs. " + bytesMax + ")");
         }
     }
 

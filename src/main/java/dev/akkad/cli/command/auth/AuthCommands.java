@@ -42,7 +42,7 @@ public final class AuthCommands {
             giveRootItsRole(session);
             session.call(AuthCalls.ENABLE, AuthEnableRequest.getDefaultInstance());
         }
-        session.io().out().println("Authentication Enabled");
+        session.println("Authentication Enabled");
     }
 
     private static void giveRootItsRole(Session session) throws Failure, InterruptedException {
@@ -68,7 +68,7 @@ public final class AuthCommands {
     private static void disable(Session session) throws Failure, InterruptedException {
         session.requireWords(0, "auth disable command does not accept any arguments");
         session.call(AuthCalls.DISABLE, AuthDisableRequest.getDefaultInstance());
-        session.io().out().println("Authentication Disabled");
+        session.println("Authentication Disabled");
     }
 
     private static void status(Session session) throws Failure, InterruptedException {

@@ -117,7 +117,7 @@ public final class UserCommands {
             session.printer().userGet(user, found);
             return;
         }
-        session.io().out().println("User: " + user);
+        session.println("User: " + user);
         for (String role : found.getRolesList()) {
             session.io().out().println();
             AuthRoleGetRequest request =

@@ -53,12 +53,10 @@ public final class AutopilotCommands {
         String state = status.getPaused() ? "paused" : status.getEnabled() ? "on" : "off";
         String history = status.getHistory() == 0 ? "" : GoText.hex(status.getHistory());
         boolean isJson = session.flags().text("write-out").equals("json");
-        session.io()
-                .out()
-                .println(
-                        isJson
-                                ? "{\"autopilot\":\"" + state + "\",\"history\":\"" + history + "\"}"
-                                : "autopilot is " + state + "; "
-                                        + (history.isEmpty() ? "the history has no id yet" : "history " + history));
+        session.println(
+                isJson
+                        ? "{\"autopilot\":\"" + state + "\",\"history\":\"" + history + "\"}"
+                        : "autopilot is " + state + "; "
+                                + (history.isEmpty() ? "the history has no id yet" : "history " + history));
     }
 }

@@ -73,7 +73,7 @@ public final class EndpointCommands {
                     .map(Address::parse)
                     .toList();
         } catch (Failure e) {
-            throw new Failure(Failure.ERROR, "failed to fetch endpoints from etcd cluster member list: " + e.text())
+            throw Failure.error("failed to fetch endpoints from etcd cluster member list: " + e.text())
                     .withHint(e.hint());
         }
     }
@@ -85,7 +85,7 @@ public final class EndpointCommands {
         }
         session.printer().health(members);
         if (members.stream().anyMatch(member -> !member.error().isEmpty())) {
-            throw new Failure(Failure.ERROR, "unhealthy cluster");
+            throw Failure.error("unhealthy cluster");
         }
     }
 
@@ -169,7 +169,7 @@ public final class EndpointCommands {
         }
         session.printer().hashKv(members);
         if (!lastError.isEmpty()) {
-            throw new Failure(Failure.ERROR, lastError);
+            throw Failure.error(lastError);
         }
     }
 

@@ -98,9 +98,7 @@ public final class MaintenanceCommands {
             try {
                 session.at(address)
                         .call(MaintenanceCalls.DEFRAGMENT, DefragmentRequest.getDefaultInstance(), session.deadline());
-                session.io()
-                        .out()
-                        .println("Finished defragmenting etcd member[" + address.text() + "]. took " + since(begin));
+                session.println("Finished defragmenting etcd member[" + address.text() + "]. took " + since(begin));
             } catch (RpcException e) {
                 String what = "Failed to defragment etcd member[" + address.text() + "]. took " + since(begin) + ".";
                 EndpointCommands.failed(session, what, e);

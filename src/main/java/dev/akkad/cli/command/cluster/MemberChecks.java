@@ -63,11 +63,10 @@ final class MemberChecks {
     void requireStopped(Member member) throws Failure, InterruptedException {
         try {
             if (status(member).isPresent()) {
-                throw new Failure(Failure.ERROR, member.getName() + " still runs; stop it first");
+                throw Failure.error(member.getName() + " still runs; stop it first");
             }
         } catch (RpcException e) {
-            throw new Failure(
-                    Failure.ERROR,
+            throw Failure.error(
                     member.getName() + " may still run: its client URL accepts calls (" + e.getMessage() + ")");
         }
     }
@@ -86,8 +85,7 @@ final class MemberChecks {
         }
         if (2 * missing.size() >= voters.size()
                 && !(voters.size() == 2 && sound.size() == 1 && hasTakenOver(sound.get(0)))) {
-            throw new Failure(
-                    Failure.ERROR,
+            throw Failure.error(
                     "the other members are no majority; unreachable or corrupt: " + String.join(", ", missing));
         }
         return sound;
@@ -137,7 +135,7 @@ final class MemberChecks {
             return false;
         }
         if (hashes.stream().map(HashKVResponse::getHash).distinct().count() > 1) {
-            throw new Failure(Failure.ERROR, "the other members' hashes differ, so a new one could copy corrupt data")
+            throw Failure.error("the other members' hashes differ, so a new one could copy corrupt data")
                     .withHint("akkadctl: see docs/repair/corruption.md");
         }
         return true;

@@ -115,17 +115,17 @@ public final class MemberCommands {
         int mark = url.indexOf("://");
         String scheme = mark < 0 ? "" : url.substring(0, mark);
         if (!List.of("http", "https", "unix", "unixs").contains(scheme)) {
-            throw new Failure(Failure.ERROR, "URL scheme must be http, https, unix, or unixs: " + url);
+            throw Failure.error("URL scheme must be http, https, unix, or unixs: " + url);
         }
         String place = url.substring(mark + 3);
         int slash = place.indexOf('/');
         String host = slash < 0 ? place : place.substring(0, slash);
         boolean isFile = scheme.startsWith("unix");
         if (!isFile && !host.matches(".*:\\d+")) {
-            throw new Failure(Failure.ERROR, "URL address does not have the form \"host:port\": " + url);
+            throw Failure.error("URL address does not have the form \"host:port\": " + url);
         }
         if (!isFile && slash >= 0) {
-            throw new Failure(Failure.ERROR, "URL must not contain a path: " + url);
+            throw Failure.error("URL must not contain a path: " + url);
         }
     }
 

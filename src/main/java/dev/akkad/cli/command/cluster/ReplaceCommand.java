@@ -62,7 +62,7 @@ final class ReplaceCommand {
                 if (!Replacer.mayPass(e) || !e.tried().isEmpty()) {
                     throw Session.failure(Failure.ERROR, e);
                 } else if (left <= 0) {
-                    throw new Failure(Failure.ERROR, "no majority of the members answers: " + e.getMessage());
+                    throw Failure.error("no majority of the members answers: " + e.getMessage());
                 }
                 session.client().failOver(Deadline.NEVER);
             }
@@ -78,7 +78,7 @@ final class ReplaceCommand {
                 .orElseThrow(() -> Failure.arguments("no member is named " + GoText.quote(word))
                         .withHint("akkadctl: to resume a replacement, give its --state-file"));
         if (old.getName().isEmpty()) {
-            throw new Failure(Failure.ERROR, "member " + word + " has never started; start or remove it");
+            throw Failure.error("member " + word + " has never started; start or remove it");
         }
         return new ReplaceState(
                 cluster.getHeader().getClusterId(), id, !old.getIsLearner(), old.getPeerURLsList(), old.getName());
@@ -94,13 +94,12 @@ final class ReplaceCommand {
         if (!isSameMember
                 || isNameTaken
                 || saved.clusterId() != cluster.getHeader().getClusterId()) {
-            throw new Failure(Failure.ERROR, file + " belongs to another replacement; delete it, or set --state-file");
+            throw Failure.error(file + " belongs to another replacement; delete it, or set --state-file");
         }
         if (successor.isPresent()
                 && !successor.get().getIsLearner()
                 && !new MemberChecks(session).answers(successor.get())) {
-            throw new Failure(
-                    Failure.ERROR,
+            throw Failure.error(
                     "%s was replaced, and is down again; to replace it anew, delete %s".formatted(saved.name(), file));
         }
         return saved;

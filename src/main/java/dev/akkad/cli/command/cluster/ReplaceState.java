@@ -44,7 +44,7 @@ record ReplaceState(long clusterId, long oldId, boolean isVoter, List<String> pe
     }
 
     private static Failure malformed(Path file) {
-        return new Failure(Failure.ERROR, file + " is not a state file of member replace");
+        return Failure.error(file + " is not a state file of member replace");
     }
 
     void write(Path file) throws Failure {

@@ -139,17 +139,15 @@ final class Replacer {
                 rest.stream().filter(member -> !member.getIsLearner()).toList();
         int answering = checks.requireMajority(voters, Set.of()).size();
         if (voters.size() > 1 && answering <= (voters.size() + 1) / 2) {
-            throw new Failure(Failure.ERROR, "too few voters answer for a member to be added; nothing was changed");
+            throw Failure.error("too few voters answer for a member to be added; nothing was changed");
         }
         int learners = rest.size() - voters.size();
         OptionalInt learnersMax = learners == 0 ? OptionalInt.of(1) : checks.learnersMax(voters);
         if (learnersMax.isEmpty()) {
             session.warn("cannot read --max-learners from this server; it must be above " + learners);
         } else if (learners >= learnersMax.getAsInt()) {
-            throw new Failure(
-                            Failure.ERROR,
-                            "--max-learners=%d leaves no room for the new member; nothing was changed"
-                                    .formatted(learnersMax.getAsInt()))
+            throw Failure.error("--max-learners=%d leaves no room for the new member; nothing was changed"
+                            .formatted(learnersMax.getAsInt()))
                     .withHint("akkadctl: promote or remove a learner, or raise --max-learners on every voter");
         }
     }
@@ -261,6 +259,6 @@ final class Replacer {
     }
 
     private static Failure resumable(String text) {
-        return new Failure(Failure.ERROR, text).withHint("akkadctl: run the same command again to resume");
+        return Failure.error(text).withHint("akkadctl: run the same command again to resume");
     }
 }

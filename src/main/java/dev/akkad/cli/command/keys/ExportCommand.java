@@ -80,7 +80,7 @@ public final class ExportCommand {
             out.flush();
             channel.force(true);
             progress.end();
-            session.io().out().println("exported " + (keys - before) + " keys at revision " + read + " to " + file);
+            session.println("exported " + (keys - before) + " keys at revision " + read + " to " + file);
         } catch (Failure e) {
             if (!exists && !hasHeader) {
                 Files.deleteIfExists(file); // empty, and in the way of the next attempt

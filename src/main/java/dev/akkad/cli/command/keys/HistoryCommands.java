@@ -80,7 +80,7 @@ public final class HistoryCommands {
                 Long deleted = deletions.floor(revision);
                 if (deleted == null) {
                     if (values == 0) {
-                        throw new Failure(Failure.ERROR, "no key " + session.word(0) + " at the current revision")
+                        throw Failure.error("no key " + session.word(0) + " at the current revision")
                                 .withHint("akkadctl: if its deletion is compacted, --from BACKUP still shows it");
                     }
                     return;

@@ -99,9 +99,7 @@ public final class ImportCommand {
             Files.delete(checkpointFile);
         }
         String keys = imported + " keys from " + file;
-        session.io()
-                .out()
-                .println(isDryRun ? "would import " + keys + ", overwriting " + overwritten : "imported " + keys);
+        session.println(isDryRun ? "would import " + keys + ", overwriting " + overwritten : "imported " + keys);
         if (leftOut > 0) {
             session.warn(leftOut + " leased keys " + (isDryRun ? "would be" : "were")
                     + " skipped (--with-leased-keys imports them without leases)");
@@ -230,7 +228,7 @@ public final class ImportCommand {
                         .equals(stored.getValue());
                 String key = Visible.text(session.io(), Arguments.text(stored.getKey()));
                 progress.end();
-                session.io().out().println("would overwrite " + key + (isSame ? " (same value)" : ""));
+                session.println("would overwrite " + key + (isSame ? " (same value)" : ""));
                 overwritten++;
             }
         }

@@ -287,7 +287,7 @@ public final class KeyCommands {
         try {
             revision = GoParse.decimal(session.word(0));
         } catch (IllegalArgumentException e) {
-            throw new Failure(Failure.ERROR, String.valueOf(e.getMessage()));
+            throw Failure.error(String.valueOf(e.getMessage()));
         }
         session.call(
                 KvCalls.COMPACT,
@@ -295,6 +295,6 @@ public final class KeyCommands {
                         .setRevision(revision)
                         .setPhysical(session.flags().isSet("physical"))
                         .build());
-        session.io().out().println("compacted revision " + revision);
+        session.println("compacted revision " + revision);
     }
 }

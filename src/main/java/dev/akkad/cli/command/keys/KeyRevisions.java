@@ -49,7 +49,7 @@ public record KeyRevisions(long from, NavigableSet<Long> revisions) {
                         return read(session, create, response.getCompactRevision(), deadline);
                     }
                     if (response.getCanceled()) {
-                        throw new Failure(Failure.ERROR, "watch was canceled (" + response.getCancelReason() + ")");
+                        throw Failure.error("watch was canceled (" + response.getCancelReason() + ")");
                     }
                     if (response.getEventsCount() == 0) {
                         return new KeyRevisions(from, found);
@@ -59,7 +59,7 @@ public record KeyRevisions(long from, NavigableSet<Long> revisions) {
                 }
             }
         }
-        throw new Failure(Failure.ERROR, "context deadline exceeded")
+        throw Failure.error("context deadline exceeded")
                 .withHint("akkadctl: the search for deletions needs a longer --command-timeout");
     }
 }

@@ -117,7 +117,7 @@ public final class MirrorCommand {
                 if (next instanceof WatchResponse response) {
                     if (response.getCanceled()) {
                         boolean isCompacted = response.getCompactRevision() != 0;
-                        throw new Failure(Failure.ERROR, isCompacted ? COMPACTED : response.getCancelReason());
+                        throw Failure.error(isCompacted ? COMPACTED : response.getCancelReason());
                     }
                     apply(response.getEventsList());
                 }
@@ -177,7 +177,7 @@ public final class MirrorCommand {
         long now = System.nanoTime();
         if (now - reportedNanos >= TimeUnit.SECONDS.toNanos(REPORT_SECONDS)) {
             reportedNanos = now;
-            session.io().out().println(total);
+            session.println(total);
             session.io().out().flush();
         }
     }

@@ -72,7 +72,7 @@ public final class TxnCommand {
 
     private static void prompt(Session session, boolean isInteractive, String text) {
         if (isInteractive) {
-            session.io().out().println(text);
+            session.println(text);
             session.io().out().flush();
         }
     }

@@ -129,7 +129,7 @@ final class Contender implements AutoCloseable {
                     .build());
             Object unused = CompletableFuture.anyOf(deleted, held.gone()).get();
         } catch (ExecutionException e) {
-            throw new Failure(Failure.ERROR, Session.reason(e));
+            throw Failure.error(Session.reason(e));
         }
     }
 

@@ -124,7 +124,7 @@ public final class LeaseCommands {
             throw Session.failure(Failure.BAD_CONNECTION, e);
         }
         if (!isOnce && session.flags().text("write-out").equals("simple")) {
-            session.io().out().println("lease " + GoText.hex16(id) + " expired or revoked.");
+            session.println("lease " + GoText.hex16(id) + " expired or revoked.");
         }
     }
 }

@@ -58,7 +58,7 @@ public final class LockCommands {
         try (Interrupts interrupts = new Interrupts();
                 Contender contender = new Contender(session, session.flags().number("ttl"))) {
             if (!contender.waitUntilFirst(ByteString.EMPTY)) {
-                throw new Failure(Failure.ERROR, "mutex: session is expired");
+                throw Failure.error("mutex: session is expired");
             }
             if (command.isEmpty()) {
                 hold(session, contender, "session expired");
@@ -68,7 +68,7 @@ public final class LockCommands {
                 run(session, contender, command);
             }
         } catch (InterruptedException e) {
-            throw new Failure(Failure.ERROR, CANCELLED);
+            throw Failure.error(CANCELLED);
         }
     }
 
@@ -76,7 +76,7 @@ public final class LockCommands {
     private static void hold(Session session, Contender contender, String loss) throws Failure, InterruptedException {
         RangeResponse held = contender.read();
         if (held.getKvsCount() == 0) {
-            throw new Failure(Failure.ERROR, "lock lost on init");
+            throw Failure.error("lock lost on init");
         }
         show(session, held);
         try {
@@ -84,7 +84,7 @@ public final class LockCommands {
         } catch (InterruptedException e) {
             return;
         }
-        throw new Failure(Failure.ERROR, loss);
+        throw Failure.error(loss);
     }
 
     private static void run(Session session, Contender contender, List<String> command)
@@ -144,11 +144,11 @@ public final class LockCommands {
                 Contender contender = new Contender(session, ELECTION_TTL_SECONDS)) {
             String loss = "elect: session expired";
             if (!contender.waitUntilFirst(session.bytes(1))) {
-                throw new Failure(Failure.ERROR, loss);
+                throw Failure.error(loss);
             }
             hold(session, contender, loss);
         } catch (InterruptedException e) {
-            throw new Failure(Failure.ERROR, CANCELLED);
+            throw Failure.error(CANCELLED);
         }
     }
 
@@ -182,7 +182,7 @@ public final class LockCommands {
             long shown = modified(leader);
             while (true) {
                 if (!(changes.take() instanceof WatchResponse response) || response.getCanceled()) {
-                    throw new Failure(Failure.ERROR, "elect: observer lost");
+                    throw Failure.error("elect: observer lost");
                 }
                 leader = session.callIdempotent(KvCalls.RANGE, first);
                 if (modified(leader) != shown) {

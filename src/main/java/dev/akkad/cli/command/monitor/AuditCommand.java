@@ -105,7 +105,7 @@ public final class AuditCommand {
             if (isJson && trail.isUncertain(change)) {
                 session.warn("revision " + change.getRevision() + " is uncertain" + trail.doubt(change));
             }
-            session.io().out().println(isJson ? change.getLine() : text(change) + trail.doubt(change));
+            session.println(isJson ? change.getLine() : text(change) + trail.doubt(change));
         }
         long revision = state.lastRevision();
         Optional<AuditChange> last = trail.last()
@@ -117,24 +117,20 @@ public final class AuditCommand {
                 && last.isPresent()
                 && last.get().getLease().isEmpty()
                 && !trail.isUncertain(last.get())) {
-            session.io()
-                    .out()
-                    .println("to restore it: "
-                            + undoCommand(
-                                    key,
-                                    last.get().getRevision(),
-                                    revision > state.history().from()));
+            session.println("to restore it: "
+                    + undoCommand(
+                            key,
+                            last.get().getRevision(),
+                            revision > state.history().from()));
         }
         session.flush();
         if (!missing.isEmpty()) {
             problems.forEach(session::warn);
-            throw new Failure(Failure.ERROR, "no audit log from " + Visible.line(String.join(", ", missing)));
+            throw Failure.error("no audit log from " + Visible.line(String.join(", ", missing)));
         }
         if (last.isEmpty()) {
-            throw new Failure(
-                    Failure.ERROR,
-                    "no audit log names the " + (state.isAbsent() ? "deletion" : "last change") + " of this key"
-                            + (revision > 0 ? ", at revision " + revision : ""));
+            throw Failure.error("no audit log names the " + (state.isAbsent() ? "deletion" : "last change")
+                    + " of this key" + (revision > 0 ? ", at revision " + revision : ""));
         }
     }
 

@@ -95,7 +95,7 @@ public final class CheckCommands {
         progress.end();
         cleanUp(session);
         boolean isGood = report(session.io().out(), result, size.perSecond());
-        session.io().out().println(isGood ? "PASS" : "FAIL");
+        session.println(isGood ? "PASS" : "FAIL");
         if (!isGood) {
             throw Failure.silent(Failure.ERROR);
         }
@@ -138,10 +138,8 @@ public final class CheckCommands {
         Size size = size(session);
         requireEmpty(session);
         double before = memory(session);
-        session.io()
-                .out()
-                .println("Start data scale check for work load [" + size.keys() + " key-value pairs, " + 2 * DATA_BYTES
-                        + " bytes per key-value, " + size.clients() + " concurrent clients].");
+        session.println("Start data scale check for work load [" + size.keys() + " key-value pairs, " + 2 * DATA_BYTES
+                + " bytes per key-value, " + size.clients() + " concurrent clients].");
         Progress progress = new Progress(session.io(), "check datascale");
         PutLoad.Result result;
         try (PutLoad load = PutLoad.connect(session, size.clients())) {
@@ -152,22 +150,18 @@ public final class CheckCommands {
         double used = (memory(session) - before) / (1 << 20);
         cleanUp(session);
         if (!result.errors().isEmpty()) {
-            session.io().out().println("FAIL: too many errors");
-            result.errors()
-                    .forEach((text, count) -> session.io().out().println("FAIL: ERROR(" + text + ") -> " + count));
+            session.println("FAIL: too many errors");
+            result.errors().forEach((text, count) -> session.println("FAIL: ERROR(" + text + ") -> " + count));
             throw Failure.silent(Failure.ERROR);
         }
-        session.io()
-                .out()
-                .println("PASS: Approximate system memory used : " + String.format(Locale.ROOT, "%.2f", used) + " MB.");
+        session.println("PASS: Approximate system memory used : " + String.format(Locale.ROOT, "%.2f", used) + " MB.");
     }
 
     private static double memory(Session session) throws Failure, IOException {
         Address first = session.client().settings().addresses().get(0);
         double bytes = MetricsPage.of(first, session.client().settings()).value("process_resident_memory_bytes");
         if (bytes <= 0) {
-            throw new Failure(
-                    Failure.ERROR, "FAIL: Could not read process_resident_memory_bytes before the put operations.");
+            throw Failure.error("FAIL: Could not read process_resident_memory_bytes before the put operations.");
         }
         return bytes;
     }

@@ -76,7 +76,7 @@ public final class StatusCommand {
             }
         }
         if (answers.isEmpty()) {
-            throw new Failure(Failure.ERROR, "no verdict: " + String.join("; ", failures));
+            throw Failure.error("no verdict: " + String.join("; ", failures));
         }
     }
 
@@ -124,7 +124,7 @@ public final class StatusCommand {
                         : best.getValue());
         String text =
                 isJson ? GoJson.of(verdict) : new StatusText(command -> words(command, best.getKey())).of(verdict);
-        text.lines().forEach(line -> session.io().out().println(isJson ? line : Visible.text(session.io(), line)));
+        text.lines().forEach(line -> session.println(isJson ? line : Visible.text(session.io(), line)));
         session.flush();
         String severity = verdict.getFindings(0).getSeverity();
         if (!severity.equals("good")) {

@@ -113,7 +113,7 @@ public final class TopCommand {
                 isComplete = view.show();
             }
             if (!isComplete) {
-                throw new Failure(Failure.ERROR, "not every member has reported its clients");
+                throw Failure.error("not every member has reported its clients");
             }
         }
     }
