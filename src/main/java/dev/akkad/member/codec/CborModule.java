@@ -97,13 +97,9 @@ final class CborModule extends SimpleModule {
         }
         addSerializer(Bytes.class, new ValueCodecs.BytesWriter());
         addDeserializer(Bytes.class, new ValueCodecs.BytesReader());
-        addSerializer(Entry.class, new ValueCodecs.EntryWriter());
         addDeserializer(Entry.class, new ValueCodecs.EntryReader());
         addSerializer(Principal.class, new ValueCodecs.PrincipalWriter());
         addDeserializer(Principal.class, new ValueCodecs.PrincipalReader());
-        addSerializer(Candidacy.class, new ValueCodecs.CandidacyWriter());
-        addSerializer(WitnessState.class, new ValueCodecs.WitnessWriter());
-        addSerializer(Entry.Kind.class, new ValueCodecs.KindWriter());
         addDeserializer(Entry.Kind.class, new ValueCodecs.KindReader());
     }
 

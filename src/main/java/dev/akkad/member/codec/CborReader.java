@@ -98,6 +98,23 @@ final class CborReader {
         return peek() != BREAK;
     }
 
+    /** A later field; 0 if it is omitted. */
+    long laterNumber() {
+        return hasField() ? number() : 0;
+    }
+
+    int laterSmallNumber() {
+        return hasField() ? smallNumber() : 0;
+    }
+
+    boolean laterBool() {
+        return hasField() && bool();
+    }
+
+    String laterText() {
+        return hasField() ? text() : "";
+    }
+
     void open() {
         expect(OPEN);
     }

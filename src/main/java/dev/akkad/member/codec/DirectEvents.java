@@ -56,8 +56,7 @@ final class DirectEvents {
             case "boot" -> new RaftEvent.Bootstrapped(readMembership(in));
             case "term" -> new RaftEvent.TermStarted(in.number());
             case "vote" -> new RaftEvent.VoteCast(in.number(), in.number());
-            case "config" ->
-                new RaftEvent.Committed(in.number(), in.hasField() && in.bool(), in.hasField() && in.bool());
+            case "config" -> new RaftEvent.Committed(in.number(), in.laterBool(), in.laterBool());
             case "compact" ->
                 new RaftEvent.LogCompacted(in.number(), in.number(), readHardState(in), readMembership(in));
             case "snapshot" ->

@@ -105,8 +105,8 @@ final class DirectPeerMessages {
                 in.smallNumber(),
                 in.bytes(),
                 in.hasField() ? in.list(DirectPeerMessages::giveUpOnToken) : List.of(),
-                in.hasField() ? in.number() : 0,
-                in.hasField() ? in.smallNumber() : 0);
+                in.laterNumber(),
+                in.laterSmallNumber());
     }
 
     private static AuthChange.TokenIssued giveUpOnToken(CborReader in) {
@@ -115,19 +115,19 @@ final class DirectPeerMessages {
 
     static PeerMessage read(CborReader in) {
         PeerMessage message = switch (in.kind()) {
-            case "raft" -> new RaftBatch(in.list(DirectRaftMessages::read), in.hasField() ? in.number() : 0);
+            case "raft" -> new RaftBatch(in.list(DirectRaftMessages::read), in.laterNumber());
             case "roundTrip" ->
                 new RoundTrip(
                         in.number(),
                         in.bool(),
-                        in.hasField() ? in.smallNumber() : 0,
-                        in.hasField() ? in.number() : 0,
-                        in.hasField() ? in.number() : 0,
-                        in.hasField() ? in.smallNumber() : 0,
-                        in.hasField() && in.bool(),
-                        in.hasField() && in.bool(),
+                        in.laterSmallNumber(),
+                        in.laterNumber(),
+                        in.laterNumber(),
+                        in.laterSmallNumber(),
+                        in.laterBool(),
+                        in.laterBool(),
                         readCandidacy(in),
-                        in.hasField() ? in.number() : 0);
+                        in.laterNumber());
             case "keepAlive" -> new KeepAliveRequest(in.number(), in.number(), readCaller(in));
             case "keptAlive" -> new KeepAliveResponse(in.number(), in.number());
             case "timeToLive" -> new TimeToLiveRequest(in.number(), in.number(), in.bool(), readCaller(in));
@@ -135,12 +135,7 @@ final class DirectPeerMessages {
                 new TimeToLiveResponse(in.number(), in.bool(), in.number(), in.number(), in.list(CborReader::bytes));
             case "chunk" -> readWithoutTokens(in);
             case "chunkAck" ->
-                new SnapshotAck(
-                        in.number(),
-                        in.number(),
-                        in.bool(),
-                        in.hasField() ? in.number() : 0,
-                        in.hasField() ? in.smallNumber() : 0);
+                new SnapshotAck(in.number(), in.number(), in.bool(), in.laterNumber(), in.laterSmallNumber());
             case "picture" -> empty(in, new ReportRequest());
             case "pictured" -> new ReportResponse(DirectReports.read(in));
             case "pair" -> new PeerMessage.OfPair(in.bytes());

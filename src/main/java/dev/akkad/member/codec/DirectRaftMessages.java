@@ -2,10 +2,7 @@ package dev.akkad.member.codec;
 
 import dev.akkad.raft.Message;
 
-/**
- * Raft's messages without Jackson. A new field is written last and read as {@code in.hasField() ? in.number() : 0}, or
- * {@code in.hasField() && in.bool()}.
- */
+/** Raft's messages without Jackson. A new field goes last, and is read by a method like {@code laterNumber}. */
 final class DirectRaftMessages {
     private DirectRaftMessages() {}
 
@@ -62,14 +59,14 @@ final class DirectRaftMessages {
             case "appended" ->
                 new Message.AppendResponse(term, from, to, in.bool(), in.number(), in.number(), in.number());
             case "beat" -> new Message.Heartbeat(term, from, to, in.number(), in.number());
-            case "beaten" -> new Message.HeartbeatResponse(term, from, to, in.number(), in.hasField() && in.bool());
+            case "beaten" -> new Message.HeartbeatResponse(term, from, to, in.number(), in.laterBool());
             case "forward" ->
                 new Message.ForwardedProposal(
                         term, from, to, in.list(RaftValues::readKind), in.list(CborReader::slice));
             case "readIndex" -> new Message.ReadIndexRequest(term, from, to, in.number());
             case "readIndexed" -> new Message.ReadIndexResponse(term, from, to, in.number(), in.number());
             case "preVote" -> new Message.PreVoteRequest(term, from, to, in.number(), in.number());
-            case "preVoted" -> new Message.PreVoteResponse(term, from, to, in.bool(), in.hasField() && in.bool());
+            case "preVoted" -> new Message.PreVoteResponse(term, from, to, in.bool(), in.laterBool());
             case "vote" -> new Message.VoteRequest(term, from, to, in.number(), in.number(), in.bool());
             case "voted" -> new Message.VoteResponse(term, from, to, in.bool());
             case "install" ->

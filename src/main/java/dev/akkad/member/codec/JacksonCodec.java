@@ -51,7 +51,7 @@ final class JacksonCodec {
         return value;
     }
 
-    private static ObjectMapper mapper() {
+    static ObjectMapper mapper() {
         ClassLoader loader = JacksonCodec.class.getClassLoader();
         CBORFactory factory = CBORFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()

@@ -1,6 +1,5 @@
 package dev.akkad.member.codec;
 
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.LaterField;
 import dev.akkad.machine.AuthChange;
@@ -14,11 +13,7 @@ import java.util.List;
 /** Messages between members: batches of Raft messages, calls forwarded to the leader, snapshots, probes and hashes. */
 public sealed interface PeerMessage {
     /** Raft messages of one turn, in order. @param history the id of the sender's; 0 = it knows none */
-    record RaftBatch(
-            List<Message> messages,
-
-            @LaterField @JsonSerialize(using = ValueCodecs.UnlessZeroWriter.class)
-            long history) implements PeerMessage {}
+    record RaftBatch(List<Message> messages, @LaterField long history) implements PeerMessage {}
 
     /**
      * A follower forwards a keep-alive; {@code correlation} comes back.
@@ -208,8 +203,7 @@ public sealed interface PeerMessage {
             @LaterField boolean replica,
             @LaterField Candidacy candidacy,
 
-            @LaterField @JsonSerialize(using = ValueCodecs.UnlessZeroWriter.class)
-            long history)
+            @LaterField long history)
             implements PeerMessage {
         /** The {@code sentNanos} of one that only announces, and measures no round trip. */
         public static final long UNTIMED = 0;

@@ -10,12 +10,12 @@ import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.raft.Entry;
-import dev.akkad.raft.WitnessState;
 import java.io.IOException;
 
 /**
  * Jackson's codecs for bytes and entries. An entry is {@code [index, term, kind, data]}, with a number for the
- * kind and a byte string for the data, which is copied only once on each side.
+ * kind and a byte string for the data, which is copied only once. What no rare message holds is only read
+ * here, because the direct codecs write it.
  */
 final class ValueCodecs {
     private ValueCodecs() {}
@@ -43,24 +43,6 @@ final class ValueCodecs {
         @Override
         public Bytes deserialize(JsonParser in, DeserializationContext context) throws IOException {
             return bytes(in, context);
-        }
-    }
-
-    static final class EntryWriter extends StdSerializer<Entry> {
-        private static final long serialVersionUID = 1L;
-
-        EntryWriter() {
-            super(Entry.class);
-        }
-
-        @Override
-        public void serialize(Entry entry, JsonGenerator out, SerializerProvider provider) throws IOException {
-            out.writeStartArray(entry, 4);
-            out.writeNumber(entry.index());
-            out.writeNumber(entry.term());
-            out.writeNumber(RaftValues.code(entry.kind()));
-            out.writeBinary(entry.data().unsafeArray());
-            out.writeEndArray();
         }
     }
 
@@ -122,76 +104,6 @@ final class ValueCodecs {
             Principal principal = new Principal(bytes(in, context).utf8(), number(in, context));
             expect(in.nextToken(), JsonToken.END_ARRAY, context);
             return principal;
-        }
-    }
-
-    /** For a last field, which is left out while it is 0. */
-    static final class UnlessZeroWriter extends StdSerializer<Long> {
-        private static final long serialVersionUID = 1L;
-
-        UnlessZeroWriter() {
-            super(Long.class);
-        }
-
-        @Override
-        public void serialize(Long value, JsonGenerator out, SerializerProvider provider) throws IOException {
-            if (value != 0) {
-                out.writeNumber(value);
-            }
-        }
-    }
-
-    /** {@link Candidacy#NONE} is left out, unless a field follows it. */
-    static final class CandidacyWriter extends StdSerializer<Candidacy> {
-        private static final long serialVersionUID = 1L;
-
-        CandidacyWriter() {
-            super(Candidacy.class);
-        }
-
-        @Override
-        public void serialize(Candidacy c, JsonGenerator out, SerializerProvider provider) throws IOException {
-            if (!c.equals(Candidacy.NONE)
-                    || out.currentValue() instanceof PeerMessage.RoundTrip trip && trip.history() != 0) {
-                long[] fields = {c.priority(), c.appliedIndex(), c.transfers(), c.transferAgeMillis(), c.waitMillis()};
-                out.writeArray(fields, 0, fields.length);
-            }
-        }
-    }
-
-    /** For a last field, which is left out in a cluster without a witness. */
-    static final class WitnessWriter extends StdSerializer<WitnessState> {
-        private static final long serialVersionUID = 1L;
-
-        WitnessWriter() {
-            super(WitnessState.class);
-        }
-
-        @Override
-        public void serialize(WitnessState witness, JsonGenerator out, SerializerProvider provider) throws IOException {
-            if (witness.exists()) {
-                out.writeStartArray(witness, RaftValues.WITNESS_FIELDS);
-                out.writeNumber(witness.id());
-                out.writeNumber(witness.lastChange().ordinal());
-                out.writeNumber(witness.changeIndex());
-                out.writeNumber(witness.pairingIndex());
-                out.writeNumber(witness.absent());
-                out.writeBinary(witness.note().unsafeArray());
-                out.writeEndArray();
-            }
-        }
-    }
-
-    static final class KindWriter extends StdSerializer<Entry.Kind> {
-        private static final long serialVersionUID = 1L;
-
-        KindWriter() {
-            super(Entry.Kind.class);
-        }
-
-        @Override
-        public void serialize(Entry.Kind kind, JsonGenerator out, SerializerProvider provider) throws IOException {
-            out.writeNumber(RaftValues.code(kind));
         }
     }
 

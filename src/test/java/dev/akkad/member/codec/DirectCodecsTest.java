@@ -29,7 +29,7 @@ class DirectCodecsTest {
     void messagesHaveJacksonsBytes() throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
             for (PeerMessage message : messages(seed)) {
-                Bytes expected = JacksonCodec.encode(PeerMessage.class, message);
+                Bytes expected = JacksonWriter.encode(PeerMessage.class, message);
 
                 assertThat(PeerCodec.encode(message)).as("seed %d", seed).isEqualTo(expected);
                 boolean isQuick = isReadDirectly(message) && !(message instanceof PeerMessage.SnapshotChunk);
@@ -64,7 +64,7 @@ class DirectCodecsTest {
 
             assertThat(PeerCodec.encodeChunk(chunk).joined())
                     .as("seed %d", seed)
-                    .isEqualTo(JacksonCodec.encode(PeerMessage.class, chunk));
+                    .isEqualTo(JacksonWriter.encode(PeerMessage.class, chunk));
         }
     }
 
@@ -98,7 +98,7 @@ class DirectCodecsTest {
     void eventsHaveJacksonsBytes() throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
             List<RaftEvent> events = events(seed);
-            Bytes expected = JacksonCodec.encode(EventCodec.Envelope.class, new EventCodec.Envelope(1, events));
+            Bytes expected = JacksonWriter.encode(EventCodec.Envelope.class, new EventCodec.Envelope(1, events));
 
             assertThat(EventCodec.encode(events)).as("seed %d", seed).isEqualTo(expected);
             assertThat(EventCodec.decodeByJackson(expected)).as("seed %d", seed).isEqualTo(events);
@@ -168,7 +168,7 @@ class DirectCodecsTest {
             int omittedBytes = 0;
             for (int i = components.length - 1; i >= 0 && parameters[i].isAnnotationPresent(LaterField.class); i--) {
                 Object value = components[i].getAccessor().invoke(record);
-                omittedBytes += JacksonCodec.encode(Object.class, value).length();
+                omittedBytes += JacksonWriter.encode(Object.class, value).length();
                 Bytes shorter = withTail(record, omittedBytes, "");
 
                 assertThat(directly(shorter)).as(hex(shorter)).isEqualTo(byJackson(shorter));
