@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * DIR/member.damaged/  the marked files, once the member is removed; never deleted
  * }</pre>
  */
-public final class RebuildFiles {
+public class RebuildFiles {
     public static final String NOTE = ".rejoin";
     public static final String EPOCH = ".epoch";
     public static final String DISMISSED = ".dismissed";
@@ -37,16 +37,19 @@ public final class RebuildFiles {
     private final Path marker;
     private final Path note;
     private final Path superseded;
+    private final Path aside;
 
     public RebuildFiles(Path directory) {
         this.layout = new DataDirLayout(directory);
         this.marker = layout.member().resolve("damaged");
         this.superseded = layout.member().resolve("superseded");
         this.note = directory.resolve(NOTE);
+        this.aside = layout.root().resolve(ASIDE);
     }
 
-    public Path aside() {
-        return layout.root().resolve(ASIDE);
+    /** Where {@link #setAside} keeps files, for messages. */
+    public String aside() {
+        return aside.toString();
     }
 
     public boolean isMarked() {
@@ -93,7 +96,7 @@ public final class RebuildFiles {
     }
 
     public boolean hasFilesAside() {
-        return Files.exists(aside());
+        return Files.exists(aside);
     }
 
     /** A journal under {@code --wal-dir} stays there, linked from the files that are set aside. */
@@ -103,7 +106,7 @@ public final class RebuildFiles {
         if (supersession.isPresent()) {
             supersession.get().write(note); // the flags name nobody to ask
         }
-        Directories.rename(layout.member(), aside());
+        Directories.rename(layout.member(), aside);
     }
 
     /** The member that the files belong to; 0 = none, or not readable. */
