@@ -1,7 +1,5 @@
 package dev.akkad.kubernetes;
 
-import java.util.Locale;
-
 /**
  * A request to begin the cluster anew with one member, which all others then join empty. Messages call it an order.
  *
@@ -28,11 +26,7 @@ record Bootstrap(
     enum Source {
         EMPTY,
         BACKUP,
-        SURVIVOR;
-
-        String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        SURVIVOR
     }
 
     static Bootstrap automatic(long incarnation, String founder, Source source) {

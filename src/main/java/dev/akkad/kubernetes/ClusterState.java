@@ -1,6 +1,7 @@
 package dev.akkad.kubernetes;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.base.EnumNames;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.lineage.Position;
 import java.time.Duration;
@@ -319,7 +320,7 @@ final class ClusterState {
         data.put(BOOTSTRAP + "discards-newer", Boolean.toString(bootstrap.discardsNewer()));
         data.put(BOOTSTRAP + INCARNATION, Long.toString(bootstrap.incarnation()));
         data.put(BOOTSTRAP + FOUNDER, bootstrap.founder());
-        data.put(BOOTSTRAP + "source", bootstrap.source().word());
+        data.put(BOOTSTRAP + "source", EnumNames.of(bootstrap.source()));
         data.put(BOOTSTRAP + "automatic", Boolean.toString(bootstrap.isAutomatic()));
         data.put(BOOTSTRAP + "generation", Long.toString(bootstrap.generation()));
         data.put(BOOTSTRAP + REVISION, Long.toString(bootstrap.revision()));

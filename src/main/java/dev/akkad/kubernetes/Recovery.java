@@ -193,7 +193,7 @@ public final class Recovery {
     /** The members' own word, in case this pod cannot reach them. */
     private static void requireNoneReady(List<Pod> pods) throws Failure {
         for (Pod pod : pods) {
-            if (pod.isReady() && !pod.isDeleted()) {
+            if (pod.isAvailable()) {
                 throw Failure.error(pod.name() + " is ready, so the cluster seems to have a majority")
                         .withHint("akkadctl: a member stays ready for half a minute after it has lost the majority");
             }

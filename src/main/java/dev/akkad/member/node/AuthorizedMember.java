@@ -20,6 +20,7 @@ import dev.akkad.member.Startup;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
+import dev.akkad.member.auth.Identities;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.protocol.SnapshotStreamHandle;
 import dev.akkad.mvcc.KeyRange;
@@ -63,14 +64,15 @@ final class AuthorizedMember implements Member {
 
     @Override
     public void authorize(Privilege privilege, Reply<Outcome> reply) {
-        guarded(
-                (machine, principal) -> machine.refusal(principal, privilege),
-                reply,
-                principal -> reply.complete(new Outcome.Done(new Response.Done(node.revision()))));
+        guarded(privilege, reply, principal -> reply.complete(new Outcome.Done(new Response.Done(node.revision()))));
     }
 
     private void asRoot(Reply<Outcome> reply, Runnable then) {
-        guarded((machine, principal) -> machine.refusal(principal, Privilege.ROOT), reply, principal -> then.run());
+        guarded(Privilege.ROOT, reply, principal -> then.run());
+    }
+
+    private void guarded(Privilege privilege, Reply<Outcome> reply, Consumer<Principal> then) {
+        guarded((machine, principal) -> machine.refusal(principal, privilege), reply, then);
     }
 
     /** Identifies the caller, then runs {@code then} unless {@code rule} returns an error. */
@@ -116,14 +118,10 @@ final class AuthorizedMember implements Member {
 
     @Override
     public void timeToLive(long leaseId, boolean keys, Reply<Outcome> reply) {
-        node.identified(caller, reply, (machine, principal) -> {
-            EtcdError refusal = machine.refusal(principal, Privilege.AUTHENTICATED);
-            if (refusal != null) {
-                reply.complete(new Outcome.Refused(refusal));
-            } else {
-                node.timeToLive(principal, leaseId, keys, authorizingResponse(principal, reply));
-            }
-        });
+        guarded(
+                Privilege.AUTHENTICATED,
+                reply,
+                principal -> node.timeToLive(principal, leaseId, keys, authorizingResponse(principal, reply)));
     }
 
     @Override
@@ -172,7 +170,7 @@ final class AuthorizedMember implements Member {
     @Override
     public void changeMembers(MemberChange.Kind kind, long memberId, List<String> peerUrls, Reply<Outcome> reply) {
         guarded(
-                (machine, principal) -> machine.refusal(principal, Privilege.ROOT),
+                Privilege.ROOT,
                 reply,
                 principal -> node.membership().change(principal, kind, memberId, peerUrls, reply));
     }
@@ -239,19 +237,16 @@ final class AuthorizedMember implements Member {
     public boolean permits(Request request) {
         Machine machine = node.machine();
         return machine == null
-                || machine.refusal(
-                                node.context()
-                                        .identities()
-                                        .of(caller, machine.accounts())
-                                        .principal(),
-                                request)
-                        != EtcdError.PERMISSION_DENIED;
+                || machine.refusal(identity(machine).principal(), request) != EtcdError.PERMISSION_DENIED;
     }
 
     @Override
     public boolean permitsWatch(KeyRange range) {
         Machine machine = node.machine();
-        return machine == null
-                || node.context().identities().of(caller, machine.accounts()).watchRefusal(machine, range) == null;
+        return machine == null || identity(machine).watchRefusal(machine, range) == null;
+    }
+
+    private Identities.Identity identity(Machine machine) {
+        return node.context().identities().of(caller, machine.accounts());
     }
 }

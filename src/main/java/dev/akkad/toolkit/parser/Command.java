@@ -84,6 +84,11 @@ public record Command<C>(
                 null);
     }
 
+    /** The names along a path of commands, such as {@code lease grant}. */
+    static String title(List<? extends Command<?>> path) {
+        return String.join(" ", path.stream().map(Command::name).toList());
+    }
+
     private boolean hasAlias(String word) {
         return !alias.equals(name) && !word.isEmpty() && alias.startsWith(word);
     }

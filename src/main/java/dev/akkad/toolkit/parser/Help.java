@@ -12,12 +12,9 @@ public final class Help {
     /** Help for the last command of {@code path}, including the flags of its groups and the global flags. */
     public static <C> String of(List<Command<C>> path, List<Flag> globals) {
         Command<C> command = path.get(path.size() - 1);
-        StringBuilder title = new StringBuilder();
-        path.forEach(part -> title.append(title.isEmpty() ? "" : " ").append(part.name()));
+        String title = Command.title(path);
         StringBuilder text = new StringBuilder();
-        String name = path.size() == 1
-                ? command.name()
-                : title.substring(path.get(0).name().length() + 1);
+        String name = path.size() == 1 ? command.name() : Command.title(path.subList(1, path.size()));
         section(text, "NAME", List.of(name + " - " + command.about()));
         section(text, "USAGE", List.of((title + " " + command.synopsis()).strip() + " [flags]"));
         if (!command.children().isEmpty()) {

@@ -34,15 +34,11 @@ public final class ManPage {
 
     private static <C> void command(StringBuilder page, List<Command<C>> path) {
         Command<C> command = path.get(path.size() - 1);
-        StringBuilder title = new StringBuilder();
-        List<Flag> flags = new ArrayList<>();
-        for (Command<C> part : path.subList(1, path.size())) {
-            title.append(title.isEmpty() ? "" : " ").append(part.name());
-            flags.addAll(part.flags());
-        }
-        page.append(".SS ").append(plain(title + " " + command.synopsis()).strip());
+        List<Command<C>> parts = path.subList(1, path.size());
+        page.append(".SS ")
+                .append(plain(Command.title(parts) + " " + command.synopsis()).strip());
         page.append('\n').append(line(command.about().replaceAll("\\.$", "") + "."));
-        flags(page, flags);
+        parts.forEach(part -> flags(page, part.flags()));
         if (!command.examples().isEmpty()) {
             page.append(".PP\n.nf\n.RS\n");
             for (int i = 0; i + 1 < command.examples().size(); i += 2) {

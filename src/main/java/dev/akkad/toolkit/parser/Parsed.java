@@ -21,8 +21,6 @@ public record Parsed<C>(List<Command<C>> path, Values values, List<String> words
 
     /** The command's full name, such as {@code akkadctl lease grant}. */
     public String title() {
-        StringBuilder title = new StringBuilder();
-        path.forEach(command -> title.append(title.isEmpty() ? "" : " ").append(command.name()));
-        return title.toString();
+        return Command.title(path);
     }
 }

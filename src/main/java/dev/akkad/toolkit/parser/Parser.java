@@ -106,13 +106,11 @@ public final class Parser<C> {
         return path.get(path.size() - 1);
     }
 
-    private String title() {
-        return String.join(" ", path.stream().map(Command::name).toList());
-    }
-
     private Failure unknownCommand(String word) {
         return unknownCommand(
-                word, title(), command().children().stream().map(Command::name).toList());
+                word,
+                Command.title(path),
+                command().children().stream().map(Command::name).toList());
     }
 
     /** The error for a word that is none of the commands of {@code group}. */
@@ -241,6 +239,6 @@ public final class Parser<C> {
     }
 
     private Failure bad(String text, String hint) {
-        return Failure.error(text).withHint(hint + "Run '" + title() + " --help' for usage.");
+        return Failure.error(text).withHint(hint + "Run '" + Command.title(path) + " --help' for usage.");
     }
 }

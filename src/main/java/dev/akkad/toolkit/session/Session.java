@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -107,8 +106,7 @@ public final class Session implements AutoCloseable {
 
     /** For flags that a file has set. The shell's variables may lead to another cluster. */
     public void ignoreVariablesOf(Set<String> flags) {
-        flags.forEach(flag -> environment.remove(
-                GlobalFlags.VARIABLES + flag.replace('-', '_').toUpperCase(Locale.ROOT)));
+        flags.forEach(flag -> environment.remove(Environment.variable(GlobalFlags.VARIABLES, flag)));
     }
 
     private void readEnvironment() throws Failure {
