@@ -1,5 +1,6 @@
 package dev.akkad.engine;
 
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.base.Bytes;
 import dev.akkad.embed.AkkadException;
 import dev.akkad.machine.request.AuthRequest;
@@ -9,7 +10,6 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Reply;
 import dev.akkad.mvcc.KeyRange;
 import java.util.LinkedHashMap;
@@ -87,15 +87,15 @@ final class Administrator {
 
     /** Undoes what clients have added to the membership or updated in it. A removed member's id cannot return. */
     void restoreMembers(Map<Long, List<String>> peerUrlsOfFounders) {
-        List<MemberInfo> members = readiness.root().members();
-        for (MemberInfo member : members) { // first, because an added member may hold a founder's URL
+        List<MemberRecord> members = readiness.root().members();
+        for (MemberRecord member : members) { // first, because an added member may hold a founder's URL
             if (!peerUrlsOfFounders.containsKey(member.id())) {
                 change(MemberChange.Kind.REMOVE, member.id(), List.of());
                 // As in etcd, the same URL added within the same second would get the removed id, and be refused.
                 readiness.awaitNextSecond();
             }
         }
-        for (MemberInfo member : members) {
+        for (MemberRecord member : members) {
             List<String> peerUrls = peerUrlsOfFounders.get(member.id());
             if (peerUrls != null && !peerUrls.equals(member.peerUrls())) {
                 change(MemberChange.Kind.UPDATE, member.id(), peerUrls);

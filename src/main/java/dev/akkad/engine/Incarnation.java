@@ -8,8 +8,8 @@ import dev.akkad.api.call.Oversight;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.port.PortThreads;
 import dev.akkad.embed.AkkadException;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.node.LastWrites;
 import dev.akkad.member.node.MemberNode;
@@ -49,7 +49,7 @@ final class Incarnation {
         public void leaderChanged(long leader, boolean selfLeads) {}
 
         @Override
-        public void membersChanged(List<MemberInfo> members) {}
+        public void membersChanged(List<MemberRecord> members) {}
     };
 
     private final EngineThreads threads;

@@ -1,9 +1,9 @@
 package dev.akkad.engine;
 
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.embed.AkkadException;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Startup;
 import dev.akkad.member.auth.Credentials;
 import java.time.Duration;
@@ -115,7 +115,7 @@ final class Readiness {
     }
 
     private boolean isOutnumbered(Incarnation judge) {
-        List<MemberInfo> voters =
+        List<MemberRecord> voters =
                 judge.node().members().stream().filter(info -> !info.learner()).toList();
         long added = voters.stream()
                 .filter(info -> members.stream().noneMatch(own -> own.id() == info.id()))

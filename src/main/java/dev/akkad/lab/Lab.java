@@ -1,8 +1,8 @@
 package dev.akkad.lab;
 
 import dev.akkad.base.DaemonThreads;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.FaultApi;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.member.node.PortDecorator;
 import dev.akkad.member.remote.PeerTransport;
@@ -167,7 +167,7 @@ public final class Lab implements PortDecorator, Closeable {
     }
 
     /** The cluster's members; empty before {@link #attach}. */
-    List<MemberInfo> members() {
+    List<MemberRecord> members() {
         return inspection().map(started -> started.member().members()).orElse(List.of());
     }
 

@@ -1,7 +1,7 @@
 package dev.akkad.lab;
 
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.FaultApi;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.supervision.ActorKind;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -164,15 +164,15 @@ final class LabApi implements FaultApi {
 
     /** Resolves a name, a hexadecimal id, or {@code all} (every other member). */
     private List<Long> peers(String name) {
-        List<MemberInfo> others = lab.members().stream()
+        List<MemberRecord> others = lab.members().stream()
                 .filter(member -> member.id() != lab.memberId())
-                .sorted(Comparator.comparing(MemberInfo::name))
+                .sorted(Comparator.comparing(MemberRecord::name))
                 .toList();
         List<Long> found = others.stream()
                 .filter(member -> name.equals(ALL_PEERS)
                         || name.equals(member.name())
                         || name.equals(Long.toHexString(member.id())))
-                .map(MemberInfo::id)
+                .map(MemberRecord::id)
                 .toList();
         if (found.isEmpty()) {
             String known = others.stream().map(member -> member.name() + ", ").collect(Collectors.joining());

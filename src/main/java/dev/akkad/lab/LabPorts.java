@@ -1,7 +1,7 @@
 package dev.akkad.lab;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.member.MemberInfo;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.state.MemberPorts;
 import dev.akkad.store.records.CheckpointStore;
 import dev.akkad.store.state.TableStore;
@@ -142,7 +142,7 @@ final class LabPorts {
             }
 
             @Override
-            public void membersChanged(List<MemberInfo> members) {
+            public void membersChanged(List<MemberRecord> members) {
                 real.cluster().membersChanged(members);
             }
         };

@@ -3,7 +3,7 @@ package dev.akkad.lab;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.akkad.member.MemberInfo;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.supervision.ActorKind;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +58,7 @@ final class LabState {
     static String name(Lab lab, long peer) {
         return lab.members().stream()
                 .filter(member -> member.id() == peer && !member.name().isEmpty())
-                .map(MemberInfo::name)
+                .map(MemberRecord::name)
                 .findFirst()
                 .orElse(Long.toHexString(peer));
     }

@@ -1,5 +1,6 @@
 package dev.akkad.member;
 
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.base.Bytes;
 import dev.akkad.heap.HeapPool;
 import dev.akkad.heap.ReadPins;
@@ -149,7 +150,7 @@ public interface Member {
     }
 
     /** The membership as applied here, sorted by id. */
-    List<MemberInfo> members();
+    List<MemberRecord> members();
 
     /**
      * For a member from {@link #as}: whether its caller has the permissions for a request on keys, by the users and

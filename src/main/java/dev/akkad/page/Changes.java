@@ -1,7 +1,7 @@
 package dev.akkad.page;
 
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.Finding;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Turns the differences between two samples into events. */
 final class Changes {
     /** @param findings empty while the member starts */
-    record State(ClusterView view, List<MemberInfo> members, List<Finding> findings) {}
+    record State(ClusterView view, List<MemberRecord> members, List<Finding> findings) {}
 
     private final State before;
     private final State after;
@@ -40,10 +40,10 @@ final class Changes {
     }
 
     private void membership() {
-        missing(before.members(), after.members(), MemberInfo::id).forEach(old -> member(old, "was removed"));
-        missing(after.members(), before.members(), MemberInfo::id)
+        missing(before.members(), after.members(), MemberRecord::id).forEach(old -> member(old, "was removed"));
+        missing(after.members(), before.members(), MemberRecord::id)
                 .forEach(added -> member(added, "was added as a " + (added.learner() ? "learner" : "voter")));
-        pairs(before.members(), after.members(), MemberInfo::id, (old, now) -> {
+        pairs(before.members(), after.members(), MemberRecord::id, (old, now) -> {
             if (old.learner() != now.learner()) {
                 member(now, "became a " + (now.learner() ? "learner" : "voter"));
             }
@@ -53,7 +53,7 @@ final class Changes {
         });
     }
 
-    private void member(MemberInfo member, String change) {
+    private void member(MemberRecord member, String change) {
         String id = Long.toHexString(member.id());
         events.accept(
                 Kind.MEMBER,

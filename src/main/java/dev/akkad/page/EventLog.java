@@ -1,6 +1,6 @@
 package dev.akkad.page;
 
-import dev.akkad.member.MemberInfo;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.ActorMeters;
 import dev.akkad.member.meter.AutopilotLog;
@@ -78,7 +78,7 @@ final class EventLog {
                 member.member().members().stream()
                                 .filter(info ->
                                         info.id() == leader && !info.name().isEmpty())
-                                .map(MemberInfo::name)
+                                .map(MemberRecord::name)
                                 .findFirst()
                                 .orElse(Long.toHexString(leader))
                         + " is the leader in term " + term);

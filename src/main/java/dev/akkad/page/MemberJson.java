@@ -2,7 +2,7 @@ package dev.akkad.page;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.akkad.member.MemberInfo;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.MemberView;
@@ -13,9 +13,9 @@ import java.util.List;
 final class MemberJson {
     private MemberJson() {}
 
-    static void writeUrls(List<MemberInfo> members, ObjectNode line) {
+    static void writeUrls(List<MemberRecord> members, ObjectNode line) {
         ObjectNode byId = line.putObject("urls");
-        for (MemberInfo member : members) {
+        for (MemberRecord member : members) {
             ObjectNode urls = byId.putObject(Long.toHexString(member.id()));
             member.clientUrls().forEach(urls.putArray("client")::add);
             member.peerUrls().forEach(urls.putArray("peer")::add);

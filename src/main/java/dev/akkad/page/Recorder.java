@@ -2,7 +2,7 @@ package dev.akkad.page;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.akkad.member.MemberInfo;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.node.Inspection;
 import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.Finding;
@@ -84,7 +84,7 @@ final class Recorder {
     }
 
     private void noteChanges(ClusterView view, List<Finding> found) {
-        List<MemberInfo> members = member.member().members();
+        List<MemberRecord> members = member.member().members();
         // The members, alarms and compaction that a start loads did not happen now.
         Changes.State before = hasSample() ? state : new Changes.State(view, members, List.of());
         state = new Changes.State(view, members, found);

@@ -3,7 +3,7 @@ package dev.akkad.server;
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.api.metrics.Metrics;
 import dev.akkad.api.metrics.ServerVersion;
-import dev.akkad.member.MemberInfo;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.server.config.ClientSettings;
@@ -104,13 +104,13 @@ public final class MemberWiring {
         return ids.clusterId() == identity.clusterId() && ids.memberIdByName().containsValue(identity.memberId());
     }
 
-    private static List<MemberInfo> founding(ServerSettings settings) {
-        List<MemberInfo> members = new ArrayList<>();
+    private static List<MemberRecord> founding(ServerSettings settings) {
+        List<MemberRecord> members = new ArrayList<>();
         ClusterIds ids = settings.peer().ids();
         settings.peer().initialCluster().peerUrlsByName().forEach((name, urls) -> {
             Long id = ids.memberIdByName().get(name);
             if (id != null) {
-                members.add(new MemberInfo(id, name, EtcdUrl.texts(urls), List.of(), false));
+                members.add(new MemberRecord(id, name, EtcdUrl.texts(urls), List.of(), false));
             }
         });
         return members;

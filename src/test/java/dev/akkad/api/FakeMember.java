@@ -6,6 +6,7 @@ import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
@@ -14,7 +15,6 @@ import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
@@ -301,8 +301,8 @@ public final class FakeMember implements Member, AutoCloseable {
     }
 
     @Override
-    public List<MemberInfo> members() {
-        return List.of(new MemberInfo(
+    public List<MemberRecord> members() {
+        return List.of(new MemberRecord(
                 MEMBER_ID, "m1", List.of("http://127.0.0.1:2380"), List.of("http://127.0.0.1:2379"), false));
     }
 

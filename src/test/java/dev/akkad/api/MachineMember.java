@@ -10,6 +10,7 @@ import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.kv.ReadBudget;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
@@ -17,7 +18,6 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
@@ -298,7 +298,7 @@ public final class MachineMember implements Member, AutoCloseable {
     }
 
     @Override
-    public List<MemberInfo> members() {
+    public List<MemberRecord> members() {
         return List.of();
     }
 

@@ -7,6 +7,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.MemoryStore;
 import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.node.MemberContext;
@@ -56,8 +57,8 @@ public final class DrawnMember {
     }
 
     private MemberSettings settings() {
-        List<MemberInfo> founders = LongStream.rangeClosed(1, oneOf(random, 1, 1, 3))
-                .mapToObj(id -> new MemberInfo(id, "m" + id, urls(id), List.of(), false))
+        List<MemberRecord> founders = LongStream.rangeClosed(1, oneOf(random, 1, 1, 3))
+                .mapToObj(id -> new MemberRecord(id, "m" + id, urls(id), List.of(), false))
                 .toList();
         AutopilotSettings autopilot = new AutopilotSettings(
                 true,

@@ -64,7 +64,7 @@ public final class MemberContexts {
 
     static MemberSettings settings(
             long memberId,
-            List<MemberInfo> founders,
+            List<MemberRecord> founders,
             AutoCompaction autoCompaction,
             MemberSettings.Reconfiguration reconfiguration,
             MemberSettings.Maintenance upkeep) {
@@ -118,7 +118,7 @@ public final class MemberContexts {
     }
 
     /** For a member that founds a cluster with {@code founders}, which include it. */
-    public static MemberContext founding(long memberId, List<MemberInfo> founders, List<PeerMessage> sent) {
+    public static MemberContext founding(long memberId, List<MemberRecord> founders, List<PeerMessage> sent) {
         MemberSettings settings = settings(
                 memberId,
                 founders,

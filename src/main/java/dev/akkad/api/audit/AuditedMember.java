@@ -1,5 +1,6 @@
 package dev.akkad.api.audit;
 
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.base.Bytes;
 import dev.akkad.heap.Holding;
 import dev.akkad.machine.Machine;
@@ -11,7 +12,6 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
@@ -243,7 +243,7 @@ public final class AuditedMember implements Member {
     }
 
     @Override
-    public List<MemberInfo> members() {
+    public List<MemberRecord> members() {
         return member.members();
     }
 }

@@ -8,7 +8,6 @@ import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Reply;
 import dev.akkad.wire.pb.etcdserverpb.Member;
 import dev.akkad.wire.pb.etcdserverpb.MemberAddRequest;
@@ -103,26 +102,21 @@ public final class ClusterCalls {
 
     private static void list(GrpcCall call) {
         MemberListResponse.Builder response = MemberListResponse.newBuilder().setHeader(header(call));
-        for (MemberInfo member : call.loop().member().members()) {
-            response.addMembers(
-                    proto(member.id(), member.name(), member.peerUrls(), member.clientUrls(), member.learner()));
-        }
-        call.complete(response.build());
+        call.complete(
+                response.addAllMembers(protos(call.loop().member().members())).build());
     }
 
     private static List<Member> protos(List<MemberRecord> members) {
-        return members.stream()
-                .map(m -> proto(m.id(), m.name(), m.peerUrls(), m.clientUrls(), m.learner()))
-                .toList();
+        return members.stream().map(ClusterCalls::proto).toList();
     }
 
-    private static Member proto(long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
+    private static Member proto(MemberRecord member) {
         return Member.newBuilder()
-                .setID(id)
-                .setName(name)
-                .addAllPeerURLs(peerUrls)
-                .addAllClientURLs(clientUrls)
-                .setIsLearner(learner)
+                .setID(member.id())
+                .setName(member.name())
+                .addAllPeerURLs(member.peerUrls())
+                .addAllClientURLs(member.clientUrls())
+                .setIsLearner(member.learner())
                 .build();
     }
 }

@@ -3,8 +3,8 @@ package dev.akkad.member.consensus;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.belonging.FounderRules;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.protocol.RaftCommand;
@@ -50,7 +50,7 @@ final class FoundingCheck {
         this.next = next;
         MemberSettings settings = recovery.env().settings();
         settings.founding().stream()
-                .map(MemberInfo::id)
+                .map(MemberRecord::id)
                 .filter(id -> id != settings.memberId())
                 .forEach(silent::add);
         founders = settings.founding().size();

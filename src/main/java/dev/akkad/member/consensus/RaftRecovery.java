@@ -6,8 +6,8 @@ import akka.actor.typed.ChildFailed;
 import akka.actor.typed.Terminated;
 import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.journal.JournalReply;
 import dev.akkad.member.journal.RaftJournal;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -91,7 +91,7 @@ record RaftRecovery(
         boolean isEmpty = log.lastIndex() == 0 && log.membership().voters().isEmpty();
         if (isEmpty && !settings.founding().isEmpty()) {
             RaftEvent founded = new RaftEvent.Bootstrapped(Membership.ofVoters(
-                    settings.founding().stream().map(MemberInfo::id).toList()));
+                    settings.founding().stream().map(MemberRecord::id).toList()));
             log.apply(founded);
             persist.accept(List.of(founded));
             return true;

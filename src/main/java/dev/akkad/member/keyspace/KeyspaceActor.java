@@ -40,7 +40,6 @@ import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MemberPorts;
-import dev.akkad.member.state.MemberRecords;
 import dev.akkad.member.state.MutableMachineState;
 import dev.akkad.member.state.RaftState;
 import dev.akkad.member.state.StartupGate;
@@ -201,7 +200,7 @@ public final class KeyspaceActor extends AbstractBehavior<KeyspaceCommand> {
         }
         boolean isNew = machine.appliedIndex() == 0 && machine.members().isEmpty();
         if (isNew && !settings.founding().isEmpty()) {
-            machine.bootstrapMembers(MemberRecords.of(settings.founding()));
+            machine.bootstrapMembers(settings.founding());
             machine.applied();
         }
         if (settings.autopilot().enabled() && machine.meta().origin() == 0) {

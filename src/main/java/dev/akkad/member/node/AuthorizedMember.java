@@ -1,5 +1,6 @@
 package dev.akkad.member.node;
 
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
@@ -11,7 +12,6 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
@@ -219,7 +219,7 @@ final class AuthorizedMember implements Member {
     }
 
     @Override
-    public List<MemberInfo> members() {
+    public List<MemberRecord> members() {
         return node.members();
     }
 

@@ -3,12 +3,12 @@ package dev.akkad.member.node;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.browse.KeyBrowser;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.AutopilotStatus;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.settings.MemberSettings;
@@ -82,7 +82,7 @@ public final class Inspection implements Diagnosis {
                 settings().reconfiguration().learnersMax(),
                 node.members().stream()
                         .filter(info -> member.peerState().protocols.predates(info.id(), Protocol.HISTORY_ID))
-                        .map(MemberInfo::name)
+                        .map(MemberRecord::name)
                         .toList());
     }
 

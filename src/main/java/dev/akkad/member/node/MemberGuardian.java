@@ -12,8 +12,8 @@ import akka.actor.typed.javadsl.Receive;
 import dev.akkad.base.Dispatch;
 import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.autopilot.Autopilot;
 import dev.akkad.member.autopilot.PreferredLeader;
@@ -58,7 +58,6 @@ import dev.akkad.member.snapshot.SnapshotReceiver;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MemberPorts;
-import dev.akkad.member.state.MemberRecords;
 import dev.akkad.member.state.MutableMachineState;
 import dev.akkad.member.state.MutableRaftState;
 import dev.akkad.member.state.PeerState;
@@ -410,7 +409,7 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
     private Behavior<GuardianCommand> onMembersChanged() {
         var machine = machineState.machine();
         if (machine != null) {
-            resolvePeers(MemberRecords.infos(machine.members()));
+            resolvePeers(machine.members());
             if (raftState.isChangeConfirmed()) { // until then, the others may need the removed member's vote
                 machine.removedMembers()
                         .forEach(removed -> peerState.transport().resolve(removed, List.of()));
@@ -422,8 +421,8 @@ public final class MemberGuardian extends AbstractBehavior<GuardianCommand> {
         return this;
     }
 
-    private void resolvePeers(List<MemberInfo> members) {
-        for (MemberInfo peer : members) {
+    private void resolvePeers(List<MemberRecord> members) {
+        for (MemberRecord peer : members) {
             if (peer.id() != env.settings().memberId() && !peer.peerUrls().isEmpty()) {
                 peerState.transport().resolve(peer.id(), peer.peerUrls());
             }

@@ -1,5 +1,6 @@
 package dev.akkad.member.node;
 
+import dev.akkad.machine.request.MemberRecord;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -19,7 +20,6 @@ import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.BriefStatus;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
@@ -40,7 +40,6 @@ import dev.akkad.member.read.Readers;
 import dev.akkad.member.state.InFlight;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
-import dev.akkad.member.state.MemberRecords;
 import dev.akkad.member.state.PendingRead;
 import dev.akkad.member.state.PendingRequests;
 import dev.akkad.member.state.RaftState;
@@ -544,9 +543,9 @@ public final class MemberNode implements Member {
     }
 
     @Override
-    public List<MemberInfo> members() {
+    public List<MemberRecord> members() {
         Machine machine = machineState.machine();
-        return machine == null ? List.of() : MemberRecords.infos(machine.members());
+        return machine == null ? List.of() : machine.members();
     }
 
     private long register(PendingRequests.Kind kind, Reply<Outcome> reply) {

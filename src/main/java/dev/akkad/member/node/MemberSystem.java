@@ -7,7 +7,6 @@ import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.meter.ActorMeters;
@@ -158,7 +157,7 @@ public final class MemberSystem {
         }
 
         @Override
-        public void membersChanged(List<MemberInfo> members) {
+        public void membersChanged(List<MemberRecord> members) {
             remoting.membersChanged(members);
         }
     }

@@ -1,7 +1,7 @@
 package dev.akkad.member.node;
 
 import dev.akkad.machine.Machine;
-import dev.akkad.member.MemberInfo;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.settings.MemberSettings;
@@ -37,7 +37,7 @@ final class Observer {
     ClusterView look() {
         MemberSettings settings = member.env().settings();
         MemberStatus status = node.status();
-        MemberInfo self = new MemberInfo(
+        MemberRecord self = new MemberRecord(
                 settings.memberId(), settings.name(), List.of(), settings.clientUrls(), status.learner());
         return new ClusterView(
                 wall,
@@ -79,11 +79,11 @@ final class Observer {
         return wall - (monotonic - monotonicMillis);
     }
 
-    private MemberView peer(MemberInfo info) {
+    private MemberView peer(MemberRecord info) {
         return memberView(info, member.peerState().connections.lastHeardMillis(info.id()), node.exchange.of(info.id()));
     }
 
-    private MemberView memberView(MemberInfo info, OptionalLong heard, PeerReports.@Nullable Received received) {
+    private MemberView memberView(MemberRecord info, OptionalLong heard, PeerReports.@Nullable Received received) {
         String id = Long.toHexString(info.id());
         boolean isHeard = heard.isPresent()
                 && node.reports.progress.listenedUntil(monotonic) - heard.getAsLong() <= MemberReport.HEARD_MILLIS;

@@ -7,7 +7,6 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Protocol;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.port.PeerPort;
 import dev.akkad.member.remote.ArteryShutdown;
 import dev.akkad.member.remote.ClusterInfo;
@@ -87,7 +86,7 @@ public final class Remoting {
     // Guarded by this.
     private RemoteSettings settings;
     private JoinerCommand leader = new JoinerCommand.LeaderChanged(0, false);
-    private List<MemberInfo> members = List.of();
+    private List<MemberRecord> members = List.of();
     private boolean isReplacing;
     private CompletableFuture<Void> replacements = CompletableFuture.completedFuture(null);
 
@@ -234,7 +233,7 @@ public final class Remoting {
         }
     }
 
-    synchronized void membersChanged(List<MemberInfo> changed) {
+    synchronized void membersChanged(List<MemberRecord> changed) {
         Set<Long> before = nodes().keySet();
         members = changed;
         Machine machine = member.machineState().machine();
@@ -272,7 +271,7 @@ public final class Remoting {
         RemoteSettings own = ownAddress.registered(settings);
         SortedMap<Long, String> urls = new TreeMap<>();
         if (own.arteryReaches(own.url())) {
-            for (MemberInfo info : members) {
+            for (MemberRecord info : members) {
                 info.peerUrls().stream()
                         .findFirst()
                         .filter(own::arteryReaches)
@@ -377,7 +376,7 @@ public final class Remoting {
     private synchronized boolean mayCarryRaft() {
         return members.isEmpty()
                 || members.stream()
-                        .map(MemberInfo::id)
+                        .map(MemberRecord::id)
                         .anyMatch(id -> id != self.memberId()
                                 && !member.peerState().protocols.speaks(id, Protocol.SECOND));
     }

@@ -1,7 +1,6 @@
 package dev.akkad.member.remote;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.MemberInfo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,7 +111,7 @@ public final class OwnAddress {
      * The address to switch to, if the membership changed it. An unusable one is ignored: it stays in the log, and must
      * not stop the member at every start.
      */
-    public Optional<PeerAddress> changedAddress(List<MemberInfo> members, long appliedIndex) {
+    public Optional<PeerAddress> changedAddress(List<MemberRecord> members, long appliedIndex) {
         long heardBefore = heardIndex;
         heardIndex = Math.max(heardIndex, appliedIndex);
         String before = peerUrl;

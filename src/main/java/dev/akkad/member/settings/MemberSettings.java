@@ -5,7 +5,7 @@ import static dev.akkad.base.Checks.require;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.heap.HeapPlan;
 import dev.akkad.machine.Machine;
-import dev.akkad.member.MemberInfo;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.time.Durations;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public record MemberSettings(
         Path dataDir,
         long clusterId,
         long memberId,
-        List<MemberInfo> founding,
+        List<MemberRecord> founding,
         List<String> clientUrls,
         Timing timing,
         Limits limits,
@@ -41,13 +41,8 @@ public record MemberSettings(
 
     /** Founders are dialled before the store is open, and the flags may still have http where it has https. */
     public MemberSettings withFoundersAt(Map<Long, List<String>> peerUrls) {
-        List<MemberInfo> moved = founding.stream()
-                .map(info -> new MemberInfo(
-                        info.id(),
-                        info.name(),
-                        peerUrls.getOrDefault(info.id(), info.peerUrls()),
-                        info.clientUrls(),
-                        info.learner()))
+        List<MemberRecord> moved = founding.stream()
+                .map(founder -> founder.withPeerUrls(peerUrls.getOrDefault(founder.id(), founder.peerUrls())))
                 .toList();
         return new MemberSettings(
                 name,

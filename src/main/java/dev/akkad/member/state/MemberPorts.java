@@ -1,7 +1,7 @@
 package dev.akkad.member.state;
 
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.store.records.CheckpointStore;
 import dev.akkad.store.state.TableStore;
@@ -93,6 +93,6 @@ public record MemberPorts(
     public interface ClusterView {
         void leaderChanged(long leader, boolean selfLeads);
 
-        void membersChanged(List<MemberInfo> members);
+        void membersChanged(List<MemberRecord> members);
     }
 }

@@ -1,8 +1,8 @@
 package dev.akkad.sim.autopilot;
 
 import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.autopilot.Admissions;
 import dev.akkad.member.meter.AutopilotLog;
 import dev.akkad.raft.ConfigChange;
@@ -184,7 +184,7 @@ public final class AutopilotRun {
                 || members.stream().noneMatch(SimMember::isCopy)) {
             return;
         }
-        for (MemberInfo old : leader.node().members()) {
+        for (MemberRecord old : leader.node().members()) {
             if (members.stream().noneMatch(member -> member.isUp() && member.id() == old.id())) {
                 world.tally().count("members replaced by the operator");
                 Question remove =

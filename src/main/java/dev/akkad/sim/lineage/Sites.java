@@ -5,18 +5,17 @@ import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.storage.LineageRecords;
 import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.codec.EventCodec;
 import dev.akkad.member.join.Pilot;
 import dev.akkad.member.settings.AutopilotSettings;
 import dev.akkad.member.settings.JoinSecret;
 import dev.akkad.member.settings.MemberIds;
-import dev.akkad.member.state.MemberRecords;
 import dev.akkad.mvcc.KeyRange;
 import dev.akkad.raft.HardState;
 import dev.akkad.raft.Membership;
@@ -54,7 +53,7 @@ final class Sites {
     final Stage stage;
     final SplittableRandom random;
     final List<Site> all = new ArrayList<>();
-    final List<MemberInfo> founders;
+    final List<MemberRecord> founders;
 
     /** The history that the operator wants. */
     TrueHistory rightful = new TrueHistory(Set.of(), null);
@@ -68,12 +67,13 @@ final class Sites {
         this.stage = stage;
         this.random = stage.world.options().stream("sites");
         this.hasAutopilot = random.nextBoolean();
-        List<MemberInfo> members = LongStream.range(FIRST_ID, FIRST_ID + 3)
-                .mapToObj(id -> new MemberInfo(id, "m" + id, List.of("http://m" + id + ":2380"), List.of(), false))
+        List<MemberRecord> members = LongStream.range(FIRST_ID, FIRST_ID + 3)
+                .mapToObj(id -> new MemberRecord(id, "m" + id, List.of("http://m" + id + ":2380"), List.of(), false))
                 .toList();
         this.founders = isGrown ? members.subList(0, 1) : members;
-        long clusterId = MemberIds.cluster(founders.stream().map(MemberInfo::id).toList());
-        for (MemberInfo member : members) {
+        long clusterId =
+                MemberIds.cluster(founders.stream().map(MemberRecord::id).toList());
+        for (MemberRecord member : members) {
             Map<String, List<String>> named = new TreeMap<>();
             (founders.contains(member) ? founders : members).forEach(each -> named.put(each.name(), each.peerUrls()));
             AutopilotSettings settings = new AutopilotSettings(
@@ -208,7 +208,7 @@ final class Sites {
     /** Without autopilot. A lone founder gets no help. */
     private void addByHand(Site leader) {
         for (Site site : isGrown() ? except(first()) : all) {
-            MemberInfo listed = leader.node().members().stream()
+            MemberRecord listed = leader.node().members().stream()
                     .filter(member -> member.peerUrls().equals(site.peerUrls()))
                     .findFirst()
                     .orElse(null);
@@ -234,7 +234,7 @@ final class Sites {
             DataDirectory directory = site.volume().disk.open();
             CheckpointStore store = directory.openStore();
             Machine machine = Machine.open(store, MachineSettings.DEFAULT);
-            machine.bootstrapMembers(MemberRecords.of(founders));
+            machine.bootstrapMembers(founders);
             machine.apply(
                     RestoreArea.INDEX,
                     RestoreArea.TERM,
@@ -255,7 +255,7 @@ final class Sites {
                     RestoreArea.INDEX,
                     RestoreArea.TERM,
                     new HardState(RestoreArea.TERM, 0),
-                    Membership.ofVoters(founders.stream().map(MemberInfo::id).toList()));
+                    Membership.ofVoters(founders.stream().map(MemberRecord::id).toList()));
             directory
                     .journal()
                     .append(List.of(new JournalLog.Record(1, 0, EventCodec.encode(List.of(first)))), RestoreArea.INDEX);

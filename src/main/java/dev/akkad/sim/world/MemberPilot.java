@@ -1,7 +1,7 @@
 package dev.akkad.sim.world;
 
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.join.JoinHandler;
 import dev.akkad.member.join.Pilot;
 import dev.akkad.member.settings.JoinSecret;
@@ -29,7 +29,7 @@ public final class MemberPilot extends PilotHost {
     }
 
     private static Pilot.Flags flagsOf(World world, SimMember member) {
-        MemberInfo founder = world.founding().get(Math.toIntExact(member.id() - 1));
+        MemberRecord founder = world.founding().get(Math.toIntExact(member.id() - 1));
         return flags(world, founder.name(), founder.peerUrls(), Optional.of(SECRET));
     }
 

@@ -1,6 +1,6 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.member.MemberInfo;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.state.MemberPorts;
 import java.util.List;
 
@@ -10,5 +10,5 @@ public final class NoGossip implements MemberPorts.ClusterView {
     public void leaderChanged(long leader, boolean selfLeads) {}
 
     @Override
-    public void membersChanged(List<MemberInfo> members) {}
+    public void membersChanged(List<MemberRecord> members) {}
 }

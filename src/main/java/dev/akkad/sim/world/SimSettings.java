@@ -1,6 +1,6 @@
 package dev.akkad.sim.world;
 
-import dev.akkad.member.MemberInfo;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.settings.AutopilotSettings;
 import dev.akkad.member.settings.MemberSettings;
@@ -23,7 +23,7 @@ public final class SimSettings {
         boolean founder = member.isFounder();
         Options options = world.options();
 
-        List<MemberInfo> founding = founder ? world.founding() : List.of();
+        List<MemberRecord> founding = founder ? world.founding() : List.of();
         boolean isForcedAlone = options.of(Setting.FORCED_ALONE) != 0 && founding.size() == 1 && member.starts() == 1;
         boolean isStrict = options.of(Setting.STRICT) != 0;
         MemberSettings.Reconfiguration reconfiguration = world.hasAutopilot()
@@ -38,7 +38,7 @@ public final class SimSettings {
     }
 
     public static MemberSettings of(
-            World world, Identity member, List<MemberInfo> founding, MemberSettings.Reconfiguration reconfiguration) {
+            World world, Identity member, List<MemberRecord> founding, MemberSettings.Reconfiguration reconfiguration) {
         Options options = world.options();
         Duration compareEvery = Duration.ofMillis(options.of(Setting.COMPARE_MILLIS));
         return new MemberSettings(

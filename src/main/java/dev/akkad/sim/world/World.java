@@ -2,7 +2,7 @@ package dev.akkad.sim.world;
 
 import dev.akkad.check.History;
 import dev.akkad.check.Op;
-import dev.akkad.member.MemberInfo;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.mvcc.KeyValue;
 import dev.akkad.sim.invariants.Bounds;
@@ -138,10 +138,10 @@ public final class World implements AutoCloseable {
     }
 
     /** The initial cluster, as each founding member is configured with it. */
-    List<MemberInfo> founding() {
-        List<MemberInfo> founding = new ArrayList<>();
+    List<MemberRecord> founding() {
+        List<MemberRecord> founding = new ArrayList<>();
         for (int id = 1; id <= options.count(Setting.MEMBERS); id++) {
-            founding.add(new MemberInfo(id, "m" + id, List.of("http://m" + id + ":2380"), List.of(), false));
+            founding.add(new MemberRecord(id, "m" + id, List.of("http://m" + id + ":2380"), List.of(), false));
         }
         return founding;
     }

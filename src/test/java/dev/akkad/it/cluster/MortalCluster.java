@@ -1,5 +1,6 @@
 package dev.akkad.it.cluster;
 
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.base.Bytes;
@@ -8,7 +9,6 @@ import dev.akkad.check.Result;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.Member;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Reply;
 import dev.akkad.member.auth.AuthSettings;
 import dev.akkad.member.node.MemberSystem;
@@ -100,8 +100,8 @@ public final class MortalCluster implements Members, AutoCloseable {
     }
 
     private MemberSettings settings(int index) {
-        List<MemberInfo> founding = IntStream.range(0, SIZE)
-                .mapToObj(i -> new MemberInfo(id(i), name(i), List.of(peerUrl(i, "127.0.0.1")), List.of(), false))
+        List<MemberRecord> founding = IntStream.range(0, SIZE)
+                .mapToObj(i -> new MemberRecord(id(i), name(i), List.of(peerUrl(i, "127.0.0.1")), List.of(), false))
                 .toList();
         return new MemberSettings(
                 name(index),

@@ -6,9 +6,9 @@ import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.LoggedLines;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.MemberContexts;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.protocol.GuardianCommand;
@@ -34,8 +34,8 @@ final class FoundingCheckTest {
     private boolean founded;
 
     private BehaviorTestKit<RaftCommand> check(int founders) {
-        List<MemberInfo> infos = LongStream.rangeClosed(1, founders)
-                .mapToObj(id -> new MemberInfo(id, "m" + id, List.of("http://m" + id), List.of(), false))
+        List<MemberRecord> infos = LongStream.rangeClosed(1, founders)
+                .mapToObj(id -> new MemberRecord(id, "m" + id, List.of("http://m" + id), List.of(), false))
                 .toList();
         member = MemberContexts.founding(SELF, infos, sent);
         RaftRecovery recovery = new RaftRecovery(

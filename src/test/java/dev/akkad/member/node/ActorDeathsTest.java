@@ -2,6 +2,7 @@ package dev.akkad.member.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Quiet;
@@ -13,7 +14,6 @@ import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
@@ -83,7 +83,7 @@ final class ActorDeathsTest {
                 directory,
                 CLUSTER,
                 MEMBER,
-                List.of(new MemberInfo(MEMBER, "m1", List.of(url), List.of(), false)),
+                List.of(new MemberRecord(MEMBER, "m1", List.of(url), List.of(), false)),
                 List.of("http://127.0.0.1:1"),
                 new MemberSettings.Timing(Duration.ofMillis(20), 5, 50, Duration.ofMinutes(10), Duration.ofMillis(100)),
                 new MemberSettings.Limits(0, 1 << 20, 128, 10_000, 5_000, 16 << 20),

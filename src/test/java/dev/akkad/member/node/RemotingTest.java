@@ -2,6 +2,7 @@ package dev.akkad.member.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.akkad.machine.request.MemberRecord;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -18,7 +19,6 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.MemberInfo;
 import dev.akkad.member.Reply;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
@@ -287,7 +287,7 @@ final class RemotingTest {
                 CLUSTER,
                 id,
                 IntStream.rangeClosed(1, SIZE)
-                        .mapToObj(i -> new MemberInfo(i, "m" + i, List.of(url(i)), List.of(), false))
+                        .mapToObj(i -> new MemberRecord(i, "m" + i, List.of(url(i)), List.of(), false))
                         .toList(),
                 List.of("http://127.0.0.1:1"),
                 new MemberSettings.Timing(Duration.ofMillis(20), 5, 250, Duration.ofMinutes(10), LIMIT),

@@ -3,7 +3,6 @@ package dev.akkad.member.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.MemberInfo;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,10 +10,10 @@ import org.junit.jupiter.api.Test;
 class OwnAddressTest {
     private final OwnAddress own = new OwnAddress(1, "");
 
-    private static List<MemberInfo> members(String... peerUrls) {
+    private static List<MemberRecord> members(String... peerUrls) {
         return List.of(
-                new MemberInfo(2, "m2", List.of("http://m2:1"), List.of(), false),
-                new MemberInfo(1, "m1", List.of(peerUrls), List.of(), false));
+                new MemberRecord(2, "m2", List.of("http://m2:1"), List.of(), false),
+                new MemberRecord(1, "m1", List.of(peerUrls), List.of(), false));
     }
 
     @Test
