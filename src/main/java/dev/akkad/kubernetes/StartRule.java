@@ -13,9 +13,10 @@ import java.util.stream.Stream;
  * Decides what a pod does with its volume before its member starts. It changes nothing; {@link Preparation} acts.
  *
  * <p>A volume that is older than the backup, or than what the cluster last served, is never overwritten. Its member
- * starts if it can catch up from the others. Otherwise the pod waits until it can, or until an operator has chosen the
- * data with {@code akkadctl kubernetes recover}. Data of an earlier history cannot catch up: once a majority serves,
- * they are set aside, and the member joins empty.
+ * starts if it can catch up from the others: a majority serves, or another voter runs and only a minority is behind.
+ * Otherwise the pod waits until it can, or until an operator has chosen the data with {@code akkadctl kubernetes
+ * recover}. Data of an earlier history cannot catch up: once a majority serves, they are set aside, and the member
+ * joins empty.
  *
  * @param state what the controller has recorded in its ConfigMap
  * @param reports by pod

@@ -18,10 +18,10 @@ import java.util.Set;
  *       new. If the cluster has run, {@link JoinRules} give the member a new id.
  *   <li>Its flags name only itself, as those of a grown cluster's first member may. This <b>lone founder</b> has nobody
  *       to ask, so it founds an empty cluster, and admits no peer of the old one ({@link PeerRules}). <b>It serves that
- *       cluster, and takes writes, until the old leader reaches it.</b> That leader {@link #summons} it. It then stops,
- *       and rejoins under a new id even without {@code --autopilot}, or waits for an operator who chooses between the
- *       two ({@link #answer}). A cluster of two has no leader left to summon it, so a member with a witness refuses to
- *       found alone.
+ *       cluster, and takes writes, until the old leader reaches it.</b> That leader {@link #summons} it. It then stops
+ *       ({@link #answer}). Within five minutes of its founding, it sets its files aside with those writes, and rejoins
+ *       under a new id even without {@code --autopilot}. Later it waits until an operator chooses between the two
+ *       clusters. A cluster of two has no leader left to summon it, so a member with a witness refuses to found alone.
  * </ul>
  */
 public final class FounderRules {
