@@ -2,6 +2,7 @@ package dev.akkad.backup;
 
 import dev.akkad.lineage.Lineage;
 import dev.akkad.lineage.Position;
+import dev.akkad.lineage.Relation;
 import dev.akkad.wire.ByteStrings;
 import dev.akkad.wire.pb.backuppb.Header;
 
@@ -26,8 +27,17 @@ public record Origin(long clusterId, Lineage lineage) {
         return lineage.id();
     }
 
+    public boolean hasHistory() {
+        return lineage.hasId();
+    }
+
     public Position at(long revision) {
         return new Position(clusterId, lineage, revision);
+    }
+
+    /** Of the two histories, however far each has come. */
+    public Relation relationTo(Origin other) {
+        return at(0).relationTo(other.at(0));
     }
 
     /** False also if that is unknown. */
@@ -41,11 +51,11 @@ public record Origin(long clusterId, Lineage lineage) {
 
     /** For {@code --take-over-from}. */
     public String id() {
-        return Long.toHexString(history() == 0 ? clusterId : history());
+        return Long.toHexString(hasHistory() ? history() : clusterId);
     }
 
     @Override
     public String toString() {
-        return Long.toHexString(clusterId) + (history() == 0 ? "" : " with history " + Long.toHexString(history()));
+        return Long.toHexString(clusterId) + (hasHistory() ? " with history " + Long.toHexString(history()) : "");
     }
 }

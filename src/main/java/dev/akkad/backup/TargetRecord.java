@@ -100,7 +100,7 @@ public record TargetRecord(long version, Target content, Optional<String> damage
     /** What is known of the same owner stays, since a proxy or an older member tells less. */
     public TargetRecord withOwner(Origin cluster, long generation) {
         boolean tellsLess = cluster.lineage().kind() == Lineage.Kind.UNKNOWN && generation == content.getGeneration();
-        Origin owner = owner().filter(known -> tellsLess && known.history() != 0 && !known.differsFrom(cluster))
+        Origin owner = owner().filter(known -> tellsLess && known.hasHistory() && !known.differsFrom(cluster))
                 .orElse(cluster);
         return with(content.toBuilder()
                 .setClusterId(owner.clusterId())

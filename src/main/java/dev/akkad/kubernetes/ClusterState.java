@@ -170,7 +170,7 @@ final class ClusterState {
         data.put(
                 LINEAGE,
                 Base64.getEncoder().encodeToString(position.lineage().encode().unsafeArray()));
-        if (history != 0 && history != history()) {
+        if (position.lineage().hasId() && history != history()) {
             forget(REVISION, REMOVED); // a restore gives its members the ids of the founders
             data.put(HISTORY, Long.toHexString(history));
         } else {

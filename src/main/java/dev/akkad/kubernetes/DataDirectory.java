@@ -29,7 +29,7 @@ record DataDirectory(
     }
 
     boolean hasHistory() {
-        return history() != 0;
+        return position.lineage().hasId();
     }
 
     boolean isRead() {

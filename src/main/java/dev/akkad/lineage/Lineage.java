@@ -81,6 +81,11 @@ public record Lineage(
                 nextId, Kind.FORCED, snapshot, lastRevision, 0, lastIndex, atMillis, 0, asAncestor(ANCESTORS_MAX));
     }
 
+    /** The same before its entry is applied, when the last revision is not known yet. */
+    public Lineage forcedInLog(long nextId, long lastIndex, long atMillis) {
+        return forced(nextId, 0, lastIndex, atMillis);
+    }
+
     /** A standby branches from its source only now. Its log goes on, and so does its id. */
     public Lineage promoted(Lineage source, long lastRevision, long added) {
         return new Lineage(
@@ -139,6 +144,11 @@ public record Lineage(
         return id != 0;
     }
 
+    /** Not before it has its id, and never if it is older than this record. */
+    public boolean hasTime() {
+        return timeMillis != 0;
+    }
+
     /** Whether it is known what its log began with, be it a snapshot or nothing. */
     public boolean knowsSnapshot() {
         return snapshot != 0;
@@ -155,9 +165,9 @@ public record Lineage(
 
     /** For an operator. */
     public String sentence() {
-        String subject = id == 0 ? "The history has no id, and" : "History " + Long.toHexString(id);
+        String subject = hasId() ? "History " + Long.toHexString(id) : "The history has no id, and";
         String source = parent == null ? "" : parent.asSource();
-        String time = timeMillis == 0 ? "" : " at " + utc(timeMillis);
+        String time = hasTime() ? " at " + utc(timeMillis) : "";
         return subject
                 + switch (kind) {
                     case UNKNOWN -> " has no record of its origin.";
@@ -180,7 +190,7 @@ public record Lineage(
     }
 
     private String asSource() {
-        if (id != 0) {
+        if (hasId()) {
             return " of history " + Long.toHexString(id);
         }
         return clusterId == 0 ? "" : " of cluster " + Long.toHexString(clusterId);

@@ -54,7 +54,7 @@ final class Anchor {
         if (found.differsFrom(origin)) {
             throw new ReplacedException("it was " + origin + ", and is " + found);
         }
-        if (found.history() != 0) {
+        if (found.hasHistory()) {
             origin = found;
         }
     }

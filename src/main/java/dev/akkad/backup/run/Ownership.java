@@ -99,7 +99,7 @@ record Ownership(Catalog catalog, TargetRecord record, Origin cluster) {
         if (owner == null) {
             return Granted.NO_OWNER;
         }
-        Relation relation = relationTo(owner);
+        Relation relation = cluster.relationTo(owner);
         if (relation == Relation.SAME) {
             return Granted.SAME_HISTORY;
         }
@@ -109,7 +109,7 @@ record Ownership(Catalog catalog, TargetRecord record, Origin cluster) {
         boolean wasOwner = former.stream().anyMatch(cluster::hasIdsOf);
         // A former owner may return, unless its successor was founded empty, which only an operator can have admitted.
         boolean mayReturn = wasOwner && !isFoundedEmpty(owner);
-        boolean descends = former.stream().anyMatch(other -> relationTo(other) == Relation.DESCENDED);
+        boolean descends = former.stream().anyMatch(other -> cluster.relationTo(other) == Relation.DESCENDED);
         boolean isKin = relation != Relation.UNRELATED || mayReturn || descends;
         if (!isKin && (isFoundedEmpty(cluster) || keys == Keys.OTHER)) {
             return Refused.STRANGER;
@@ -152,7 +152,7 @@ record Ownership(Catalog catalog, TargetRecord record, Origin cluster) {
     private Duration silenceOfOwner(Heartbeat beat) {
         Lineage own = cluster.lineage();
         // A promoted standby keeps the time of its founding, which says nothing about when it branched.
-        boolean knowsWhenItBranched = own.kind() != Lineage.Kind.PROMOTED && own.timeMillis() != 0;
+        boolean knowsWhenItBranched = own.kind() != Lineage.Kind.PROMOTED && own.hasTime();
         boolean isClone = knowsWhenItBranched && beat.time().toEpochMilli() > own.timeMillis();
         return isClone ? beat.expected() : beat.next();
     }
@@ -187,10 +187,6 @@ record Ownership(Catalog catalog, TargetRecord record, Origin cluster) {
 
     private boolean isRecordCurrent() {
         return record.content().getGeneration() >= catalog.newestGeneration();
-    }
-
-    private Relation relationTo(Origin other) {
-        return cluster.at(0).relationTo(other.at(0));
     }
 
     private static boolean isFoundedEmpty(Origin origin) {

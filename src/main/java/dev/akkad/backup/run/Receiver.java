@@ -109,7 +109,7 @@ final class Receiver {
 
     /** A cluster that has none after its first minute is etcd, whose metrics would count each question as an error. */
     private boolean asksForHistory() {
-        return anchor.origin().history() != 0 || !founding.isOver();
+        return anchor.origin().hasHistory() || !founding.isOver();
     }
 
     private void receive(List<ChangeFeed.Revision> revisions)

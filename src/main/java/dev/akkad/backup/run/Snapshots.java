@@ -193,7 +193,7 @@ final class Snapshots {
             Source.Position position = source.position();
             Anchor anchor = recording.anchor();
             anchor.requireOrigin(new Origin(
-                    position.clusterId(), anchor.origin().history() == 0 ? Lineage.UNKNOWN : source.lineage()));
+                    position.clusterId(), anchor.origin().hasHistory() ? source.lineage() : Lineage.UNKNOWN));
             anchor.require(source);
             source.snapshot(piece -> receive(piece, file, header));
             return position;

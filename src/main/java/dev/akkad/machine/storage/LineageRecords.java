@@ -56,7 +56,7 @@ public final class LineageRecords {
 
     /** The first proposal stands, because leaders may propose without knowing of each other's. */
     private void name(Lineage proposed) {
-        if (lineage.id() == 0) {
+        if (!lineage.hasId()) {
             set(
                     lineage.kind() == Lineage.Kind.UNKNOWN
                             ? proposed
@@ -78,7 +78,7 @@ public final class LineageRecords {
     }
 
     private void set(Lineage next) {
-        if (next.id() != 0) {
+        if (next.hasId()) {
             store.put(Bucket.META, ID, MetaRecords.encode(next.id()));
         }
         store.put(Bucket.META, RECORD, next.encode());

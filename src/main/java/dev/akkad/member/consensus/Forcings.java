@@ -24,8 +24,8 @@ final class Forcings {
     private Forcings() {}
 
     static List<RaftEvent> events(MemberEnvironment env, RaftLog log) {
-        Lineage forced = Lineage.UNKNOWN.forced(
-                env.newHistoryId(), 0, log.lastIndex(), env.clock().wallMillis());
+        Lineage forced = Lineage.UNKNOWN.forcedInLog(
+                env.newHistoryId(), log.lastIndex(), env.clock().wallMillis());
         Request request = new Request.SetHistory(Request.SetHistory.Step.FORCE, forced);
         return ForceNewCluster.events(
                 log, env.settings().memberId(), EntryCodec.encode(env.nextId(), Principal.SELF, request));

@@ -52,7 +52,7 @@ public final class PeerHistories {
     /** The journal holds this forcing, which the state machine may not have applied yet. */
     public void forced(Lineage forcing) {
         if (lineage().ancestry().stream().noneMatch(known -> known.id() == forcing.id())) {
-            stored = lineage().forced(forcing.id(), 0, forcing.index(), forcing.timeMillis());
+            stored = lineage().forcedInLog(forcing.id(), forcing.index(), forcing.timeMillis());
         }
     }
 

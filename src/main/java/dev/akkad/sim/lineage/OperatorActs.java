@@ -315,7 +315,7 @@ public final class OperatorActs {
         Site.Kept stale = Objects.requireNonNull(shelf.remove(site));
         stale.history().exits.addAll(List.of(ExitReason.REFUSED, ExitReason.REMOVED, ExitReason.REPLACED));
         // A history that is older than the record counts as older than any other.
-        stale.history().mayBeSuperseded = site.volume().disk.lineage().timeMillis() == 0;
+        stale.history().mayBeSuperseded = !site.volume().disk.lineage().hasTime();
         Site.Kept real = site.mount(stale);
         site.start();
         sites.pass(MEETING_SECONDS, MEETING_SECONDS);
