@@ -6,16 +6,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * A clock whose wall time can jump either way. Monotonic time is untouched, as on a real machine, so no lease or
  * time-out may be affected.
+ *
+ * @param aheadMillis the offset from the real wall time
  */
-final class LabClock implements Clock {
-    private final Clock real;
-    private final AtomicLong aheadMillis;
-
-    /** @param aheadMillis the offset from the real wall time */
-    LabClock(Clock real, AtomicLong aheadMillis) {
-        this.real = real;
-        this.aheadMillis = aheadMillis;
-    }
+record LabClock(Clock real, AtomicLong aheadMillis) implements Clock {
 
     @Override
     public long monotonicMillis() {

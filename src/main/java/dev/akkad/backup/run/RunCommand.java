@@ -35,10 +35,8 @@ public final class RunCommand {
         session.requireWords(1, "backup run expects one argument <directory or s3://bucket/prefix>");
         if (BackupFile.isNamed(session.word(0))) {
             BackupFile file = BackupFile.read(TypedPaths.of(session.word(0)));
-            if (file.target().startsWith("/")
-                    && !Files.isDirectory(Path.of(
-                            file.target()))) { // Members would take a new directory for an unused backup, and found an
-                // empty cluster.
+            // Members would take a new directory for an unused backup, and found an empty cluster.
+            if (file.target().startsWith("/") && !Files.isDirectory(Path.of(file.target()))) {
                 throw Failure.error("there is no directory " + file.target() + "; is its volume mounted?");
             }
             file.offerTo(session.flags(), name -> true);

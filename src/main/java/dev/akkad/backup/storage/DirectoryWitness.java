@@ -19,8 +19,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** A witness in a shared directory. It may be mounted or unmounted at any time, so every request checks it anew. */
-final class DirectoryWitness implements WitnessObjects {
+/**
+ * A witness in a shared directory. It may be mounted or unmounted at any time, so every request checks it anew.
+ *
+ * @param others directories into which no symbolic link may lead the witness
+ */
+record DirectoryWitness(Path root, List<Path> others) implements WitnessObjects {
     private static final String MARKER = "0-marker";
     private static final String UPLOAD = ".akkad-upload-";
 
@@ -28,15 +32,6 @@ final class DirectoryWitness implements WitnessObjects {
     private static final String FOLDERS = "[0-9a-f]".repeat(16);
 
     private static final String MODE = "unix:mode";
-
-    private final Path root;
-    private final List<Path> others;
-
-    /** @param others directories into which no symbolic link may lead the witness */
-    DirectoryWitness(Path root, List<Path> others) {
-        this.root = root;
-        this.others = others;
-    }
 
     /** The folder gets the witness's own mode, whatever the umask, because the members may be different users. */
     @Override

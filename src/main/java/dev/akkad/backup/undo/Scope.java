@@ -16,23 +16,11 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
 /** Which keys an undo may touch. */
-final class Scope {
+record Scope(ByteString prefix, boolean isExact, String namespace, Pattern match) {
     private static final String REGISTRY = "/registry/";
     private static final ByteString SLASH = ByteString.copyFromUtf8("/");
     private static final int NAMESPACES_NAMED = 10;
     private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]*[a-z0-9])?");
-
-    private final ByteString prefix;
-    private final boolean isExact;
-    private final String namespace;
-    private final Pattern match;
-
-    Scope(ByteString prefix, boolean isExact, String namespace, Pattern match) {
-        this.prefix = prefix;
-        this.isExact = isExact;
-        this.namespace = namespace;
-        this.match = match;
-    }
 
     static Scope of(Session session) throws Failure {
         Values flags = session.flags();
@@ -53,10 +41,6 @@ final class Scope {
         } catch (PatternSyntaxException e) {
             throw Failure.arguments("--match is not a regular expression: " + e.getDescription());
         }
-    }
-
-    ByteString prefix() {
-        return prefix;
     }
 
     boolean contains(ByteString key) {

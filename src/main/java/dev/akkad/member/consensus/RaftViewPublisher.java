@@ -51,7 +51,6 @@ final class RaftViewPublisher {
             guardian.tell(GuardianCommand.WitnessRecorded.INSTANCE);
         }
         if (hasHadWitness) {
-
             boolean awaitsConfirmation = witness.absent() == 0 && !raftState.isChangeConfirmed();
             raftState.publishPair(
                     witness, raft.awaitsStartCheck(), awaitsConfirmation ? raftState.rejoining() : witness.absent());

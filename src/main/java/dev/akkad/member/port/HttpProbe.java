@@ -20,17 +20,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** The client of {@link PeerPages}. */
-final class HttpProbe implements Probe {
+record HttpProbe(PortContext port, LongSupplier ownUptimeNanos) implements Probe {
 
     private static final Executor ON_LOOP = Runnable::run;
-
-    private final PortContext port;
-    private final LongSupplier ownUptimeNanos;
-
-    HttpProbe(PortContext port, LongSupplier ownUptimeNanos) {
-        this.port = port;
-        this.ownUptimeNanos = ownUptimeNanos;
-    }
 
     @Override
     public Optional<Responder> responder(List<String> peerUrls) {
