@@ -1,15 +1,15 @@
 package dev.akkad.engine;
 
-import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.base.Bytes;
 import dev.akkad.embed.AkkadException;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.Member;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.member.Reply;
 import dev.akkad.mvcc.KeyRange;
 import java.util.LinkedHashMap;
@@ -73,11 +73,11 @@ final class Administrator {
         names(new AuthRequest.UserList()).forEach(user -> remove(new AuthRequest.UserDelete(user)));
         names(new AuthRequest.RoleList()).forEach(role -> remove(new AuthRequest.RoleDelete(role)));
         long revision = answer(new Request.DeleteRange(ALL_KEYS, false)).revision();
-        revokeAll(((Response.LeaseLeases) answer(Member::leases)).ids());
+        revokeAll(((Response.LeaseLeases) answer(MemberAccess::leases)).ids());
         if (wasFull) { // otherwise the history would fill the quota again
             remove(new Request.Compact(revision, true));
             readiness.awaitCaughtUp();
-            for (Member each : readiness.roots()) { // each judges the quota by its own store
+            for (MemberAccess each : readiness.roots()) { // each judges the quota by its own store
                 answer((leader, reply) -> each.defragment(reply));
             }
             disarm();
@@ -87,7 +87,7 @@ final class Administrator {
 
     /** Undoes what clients have added to the membership or updated in it. A removed member's id cannot return. */
     void restoreMembers(Map<Long, List<String>> peerUrlsOfFounders) {
-        List<MemberRecord> members = readiness.root().members();
+        List<MemberRecord> members = readiness.leadingNode().members();
         for (MemberRecord member : members) { // first, because an added member may hold a founder's URL
             if (!peerUrlsOfFounders.containsKey(member.id())) {
                 change(MemberChange.Kind.REMOVE, member.id(), List.of());
@@ -112,7 +112,7 @@ final class Administrator {
 
     /** @return whether there was a NOSPACE alarm */
     private boolean disarm() {
-        List<Response.AlarmMember> alarms = readiness.root().status().alarms();
+        List<Response.AlarmMember> alarms = readiness.leadingNode().status().alarms();
         alarms.forEach(
                 alarm -> remove(new Request.Alarm(Request.Alarm.Action.DEACTIVATE, alarm.memberId(), alarm.type())));
         return alarms.stream().anyMatch(alarm -> alarm.type() == Request.AlarmType.NOSPACE);
@@ -124,7 +124,7 @@ final class Administrator {
 
     private void revokeAll(List<Long> leases) {
         for (int from = 0; from < leases.size(); from += REVOCATIONS_AT_ONCE) {
-            Member root = readiness.root();
+            MemberAccess root = readiness.root();
             Map<Request, CompletableFuture<Outcome>> asked = new LinkedHashMap<>();
             for (long id : leases.subList(from, Math.min(leases.size(), from + REVOCATIONS_AT_ONCE))) {
                 CompletableFuture<Outcome> answer = new CompletableFuture<>();
@@ -154,7 +154,7 @@ final class Administrator {
         return answer((root, reply) -> root.submit(request, reply));
     }
 
-    private Response answer(BiConsumer<Member, Reply<Outcome>> call) {
+    private Response answer(BiConsumer<MemberAccess, Reply<Outcome>> call) {
         Outcome outcome = ask(call);
         if (outcome instanceof Outcome.Refused refused) {
             throw log.failure("the leader refused: " + refused.error().text());
@@ -162,7 +162,7 @@ final class Administrator {
         return ((Outcome.Done) outcome).response();
     }
 
-    private Outcome ask(BiConsumer<Member, Reply<Outcome>> call) {
+    private Outcome ask(BiConsumer<MemberAccess, Reply<Outcome>> call) {
         for (int tries = 1; ; tries++) {
             CompletableFuture<Outcome> answer = new CompletableFuture<>();
             call.accept(readiness.root(), answer::complete);

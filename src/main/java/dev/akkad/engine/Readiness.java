@@ -1,9 +1,10 @@
 package dev.akkad.engine;
 
-import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.embed.AkkadException;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.Member;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.member.Startup;
 import dev.akkad.member.auth.Credentials;
 import java.time.Duration;
@@ -145,13 +146,17 @@ final class Readiness {
         return Objects.requireNonNull(found.get());
     }
 
+    Member leadingNode() {
+        return leader(LIMIT).running().node();
+    }
+
     /** The leader, with every right. */
-    Member root() {
-        return leader(LIMIT).running().node().as(Credentials.SELF);
+    MemberAccess root() {
+        return leadingNode().as(Credentials.SELF);
     }
 
     /** The leader and those who hear it, with every right. */
-    List<Member> roots() {
+    List<MemberAccess> roots() {
         return sideOf(leader(LIMIT).member()).stream()
                 .map(each -> each.running().node().as(Credentials.SELF))
                 .toList();

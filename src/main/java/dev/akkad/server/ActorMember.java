@@ -240,7 +240,8 @@ public final class ActorMember implements RunningMember {
 
     private void serve(ApiSettings api, Metrics metrics, List<Front> fronts) {
         certificates.monitor(threads.firstLoop(), member.node().meters().ports());
-        var unused = member.whenReady()
+        var unused = member.node()
+                .whenReady()
                 .thenRunAsync(() -> metrics.listenToCollector(member.node()), threads.firstLoop()::offload);
         ClientPort.Parts parts = new ClientPort.Parts(metrics, AnswerLoss.NONE, clients.oversight(), fronts);
         CompletionStage<ClientPort> opening = ClientPort.start(threads, api, member.node(), parts);
@@ -322,7 +323,7 @@ public final class ActorMember implements RunningMember {
     @Override
     public CompletionStage<Void> ready() {
         return CompletableFuture.allOf(
-                port, member.whenReady(), member.node().clientHold().settled());
+                port, member.node().whenReady(), member.node().clientHold().settled());
     }
 
     @Override

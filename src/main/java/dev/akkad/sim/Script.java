@@ -7,7 +7,7 @@ import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.member.ExitReason;
-import dev.akkad.member.Member;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.codec.CodecException;
 import dev.akkad.member.codec.EventCodec;
@@ -170,7 +170,7 @@ enum Script {
         stage.expect("RaftMember has failed", stage.world.tally().of(Coverage.STRUCK + "raft") == 1);
         Duration halfATick = Duration.ofMillis(stage.world.options().of(Setting.TICK_MILLIS) / 2);
         for (int i = 0; i < 5; i++) {
-            List<Outcome> answer = stage.send(member, Member::linearize);
+            List<Outcome> answer = stage.send(member, MemberAccess::linearize);
             stage.await("a read is answered without waiting for a tick", halfATick, () -> !answer.isEmpty());
         }
     }
@@ -340,7 +340,7 @@ enum Script {
         stage.world.network().mend();
         stage.await("the follower adopts a snapshot", () -> member.hasAdoptedSince(mended));
         member.keepBusy(SECOND.toNanos());
-        List<Outcome> answer = stage.send(member, Member::linearize);
+        List<Outcome> answer = stage.send(member, MemberAccess::linearize);
         stage.await("the read is answered once the store is open", SECOND.multipliedBy(3), () -> !answer.isEmpty());
         stage.response(answer);
     }
@@ -360,7 +360,7 @@ enum Script {
         stage.world.network().mend();
         stage.isolate(followers.get(0));
         stage.await("the former leader is elected again", leader::leads);
-        List<Outcome> answer = stage.send(leader, Member::linearize);
+        List<Outcome> answer = stage.send(leader, MemberAccess::linearize);
         stage.await("a read is answered without another write", election, () -> !answer.isEmpty());
         stage.response(answer);
     }
@@ -372,7 +372,7 @@ enum Script {
         stage.ask(member, Stage.put("k", 1, 1));
         long attached = stage.world.revisions().last();
         Objects.requireNonNull(leader.process()).strikes().after(1, "reader-points", false, true);
-        stage.send(leader, Member::linearize);
+        stage.send(leader, MemberAccess::linearize);
         for (int i = 0; i < 6; i++) {
             stage.send(member, (node, reply) -> node.keepAlive(1, reply));
             stage.pass(SECOND);

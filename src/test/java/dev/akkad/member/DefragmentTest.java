@@ -2,10 +2,10 @@ package dev.akkad.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Quiet;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.auth.AuthSettings;
@@ -111,7 +111,7 @@ final class DefragmentTest {
         Slow slow = new Slow();
         MemberSystem system = start(slow);
         try {
-            within(system.whenReady());
+            within(system.node().whenReady());
             CompletableFuture<Outcome> answer = new CompletableFuture<>();
 
             system.node().defragment(answer::complete);

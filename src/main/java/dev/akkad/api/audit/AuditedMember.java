@@ -1,6 +1,5 @@
 package dev.akkad.api.audit;
 
-import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.base.Bytes;
 import dev.akkad.heap.Holding;
 import dev.akkad.machine.Machine;
@@ -9,18 +8,13 @@ import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.AnswerMemory;
-import dev.akkad.member.Diagnosis;
-import dev.akkad.member.Member;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
-import dev.akkad.member.Startup;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
-import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.mvcc.KeyRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * The member as one call uses it, with a line for each request. Requests are audited, not calls: a lock makes several,
  * and the last may come after the call has ended.
  */
-public final class AuditedMember implements Member {
-    private final Member member;
+public final class AuditedMember implements MemberAccess {
+    private final MemberAccess member;
     private final AuditLog log;
     private final AuditLog.Caller caller;
     /** A change that the member stops following when its client leaves. Used on the call's event loop. */
     private @Nullable AuditedReply maintenance;
 
-    public AuditedMember(Member member, AuditLog log, AuditLog.Caller caller) {
+    public AuditedMember(MemberAccess member, AuditLog log, AuditLog.Caller caller) {
         this.member = member;
         this.log = log;
         this.caller = caller;
@@ -198,52 +192,12 @@ public final class AuditedMember implements Member {
     }
 
     @Override
-    public Member as(Credentials other) {
+    public MemberAccess as(Credentials other) {
         return new AuditedMember(member.as(other), log, caller);
-    }
-
-    @Override
-    public String user(Credentials other) {
-        return member.user(other);
-    }
-
-    @Override
-    public boolean isAuthEnabled() {
-        return member.isAuthEnabled();
     }
 
     @Override
     public void linearize(Reply<Outcome> reply) {
         member.linearize(reply);
-    }
-
-    @Override
-    public AnswerMemory answers() {
-        return member.answers();
-    }
-
-    @Override
-    public Diagnosis diagnosis() {
-        return member.diagnosis();
-    }
-
-    @Override
-    public MemberMeters meters() {
-        return member.meters();
-    }
-
-    @Override
-    public Startup startup() {
-        return member.startup();
-    }
-
-    @Override
-    public MemberStatus status() {
-        return member.status();
-    }
-
-    @Override
-    public List<MemberRecord> members() {
-        return member.members();
     }
 }

@@ -15,7 +15,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.AnswerMemory;
-import dev.akkad.member.Member;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.member.Reply;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
@@ -45,7 +45,7 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     private @Nullable GrpcStream stream;
     private byte @Nullable [] message;
     private @Nullable Runnable onEnd;
-    private @Nullable Member authorized;
+    private @Nullable MemberAccess authorized;
     private @Nullable AuditedMember audited;
     private @Nullable LimitedCall limited;
     private long deadlineMillis = Long.MAX_VALUE;
@@ -89,10 +89,10 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
     }
 
     /** The member with this client's permissions, and audited if there is an audit log. */
-    public Member member() {
-        Member member = loop.member();
+    public MemberAccess member() {
+        MemberAccess member = loop.member();
         // A unary call is not checked again if authentication is enabled before the response.
-        if (!method.isUnary() || member.isAuthEnabled()) {
+        if (!method.isUnary() || loop.member().isAuthEnabled()) {
             if (authorized == null) {
                 authorized = member.as(record.credentials());
             }

@@ -2,7 +2,7 @@ package dev.akkad.api.service;
 
 import dev.akkad.api.call.Loop;
 import dev.akkad.machine.request.EtcdError;
-import dev.akkad.member.Member;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.mvcc.KeyRange;
@@ -37,7 +37,7 @@ final class LoopWatch implements WatchListener {
     }
 
     /** @param member with the client's permissions */
-    static LoopWatch open(Loop loop, Member member, WatchStream.Create create, Watcher watcher) {
+    static LoopWatch open(Loop loop, MemberAccess member, WatchStream.Create create, Watcher watcher) {
         LoopWatch watch = new LoopWatch(loop, watcher);
         WatchStream session = member.openWatch(watch);
         watch.session = session;

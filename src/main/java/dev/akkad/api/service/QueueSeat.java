@@ -9,7 +9,7 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.Member;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.member.WatchListener.WatchEvent;
 import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.mvcc.Event;
@@ -47,7 +47,7 @@ final class QueueSeat implements LoopWatch.Watcher {
     private static final int LEAVE_TRIES_MAX = 5;
 
     private final Loop loop;
-    private final Supplier<Member> member;
+    private final Supplier<MemberAccess> member;
     private final Candidacy candidacy;
     private final Listener listener;
     private final Runnable onWaiting;
@@ -83,7 +83,8 @@ final class QueueSeat implements LoopWatch.Watcher {
         void onRefused(GrpcError error);
     }
 
-    private QueueSeat(Loop loop, Supplier<Member> member, Candidacy candidacy, Listener listener, Runnable onWaiting) {
+    private QueueSeat(
+            Loop loop, Supplier<MemberAccess> member, Candidacy candidacy, Listener listener, Runnable onWaiting) {
         this.loop = loop;
         this.member = member;
         this.candidacy = candidacy;

@@ -127,7 +127,7 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
     /** The asker knows this member's URLs from its flags, or from another member. */
     private boolean isAddressee(JoinRequest request) {
         List<String> own = new ArrayList<>(settings.autopilot().urlsOf(settings.name()));
-        context.member().members().stream()
+        context.node().members().stream()
                 .filter(member -> member.id() == context.self())
                 .forEach(member -> own.addAll(member.peerUrls()));
         return request.isFor(own);

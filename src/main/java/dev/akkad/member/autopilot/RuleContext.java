@@ -2,19 +2,22 @@ package dev.akkad.member.autopilot;
 
 import dev.akkad.machine.Machine;
 import dev.akkad.member.Member;
+import dev.akkad.member.MemberAccess;
+import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.state.RaftState;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the rules see and act through. Thread-safe.
- *
- * @param member with the cluster's own permissions
- */
+/** What the rules see and act through. Thread-safe. */
 public record RuleContext(
-        MemberEnvironment env, RaftState raftState, MachineState machineState, PeerState peerState, Member member) {
+        MemberEnvironment env, RaftState raftState, MachineState machineState, PeerState peerState, Member node) {
+    /** With the cluster's own permissions. */
+    MemberAccess member() {
+        return node.as(Credentials.SELF);
+    }
+
     long self() {
         return env.settings().memberId();
     }
@@ -26,7 +29,7 @@ public record RuleContext(
     /** Null until the member's state is whole. */
     @Nullable
     Machine machine() {
-        return member.startup().isWhole() ? machineState.machine() : null;
+        return node.startup().isWhole() ? machineState.machine() : null;
     }
 
     void step(String rule, String text) {

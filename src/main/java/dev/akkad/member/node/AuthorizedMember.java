@@ -1,6 +1,5 @@
 package dev.akkad.member.node;
 
-import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
@@ -9,19 +8,14 @@ import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.member.AnswerMemory;
-import dev.akkad.member.Diagnosis;
-import dev.akkad.member.Member;
-import dev.akkad.member.MemberStatus;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
-import dev.akkad.member.Startup;
 import dev.akkad.member.WatchListener;
 import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
-import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.protocol.SnapshotStreamHandle;
 import dev.akkad.mvcc.KeyRange;
 import java.util.List;
@@ -33,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The member as one caller may use it. Adds an authorization check to each call that does not go through the log or a
  * reader; those that do are checked there.
  */
-final class AuthorizedMember implements Member {
+final class AuthorizedMember implements MemberAccess {
     private final MemberNode node;
     private final Credentials caller;
 
@@ -43,18 +37,8 @@ final class AuthorizedMember implements Member {
     }
 
     @Override
-    public Member as(Credentials other) {
+    public MemberAccess as(Credentials other) {
         return node.as(other);
-    }
-
-    @Override
-    public String user(Credentials other) {
-        return node.user(other);
-    }
-
-    @Override
-    public boolean isAuthEnabled() {
-        return node.isAuthEnabled();
     }
 
     @Override
@@ -201,36 +185,6 @@ final class AuthorizedMember implements Member {
     @Override
     public WatchStream openWatch(WatchListener listener) {
         return node.openWatch(caller, listener);
-    }
-
-    @Override
-    public AnswerMemory answers() {
-        return node.answers();
-    }
-
-    @Override
-    public Startup startup() {
-        return node.startup();
-    }
-
-    @Override
-    public MemberStatus status() {
-        return node.status();
-    }
-
-    @Override
-    public List<MemberRecord> members() {
-        return node.members();
-    }
-
-    @Override
-    public Diagnosis diagnosis() {
-        return node.diagnosis();
-    }
-
-    @Override
-    public MemberMeters meters() {
-        return node.meters();
     }
 
     @Override

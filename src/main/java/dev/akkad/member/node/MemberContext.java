@@ -3,7 +3,6 @@ package dev.akkad.member.node;
 import dev.akkad.heap.HeapPool;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberRecord;
-import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.autopilot.PreferredLeader;
 import dev.akkad.member.autopilot.RuleContext;
@@ -118,7 +117,7 @@ public record MemberContext(
     }
 
     RuleContext forAutopilot(MemberNode node) {
-        return new RuleContext(env, raftState, machineState, peerState, node.as(Credentials.SELF));
+        return new RuleContext(env, raftState, machineState, peerState, node);
     }
 
     public Reader.Shared forReaders() {

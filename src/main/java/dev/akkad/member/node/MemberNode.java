@@ -1,6 +1,5 @@
 package dev.akkad.member.node;
 
-import dev.akkad.machine.request.MemberRecord;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -11,6 +10,7 @@ import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Privilege;
@@ -20,6 +20,7 @@ import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.BriefStatus;
 import dev.akkad.member.Diagnosis;
 import dev.akkad.member.Member;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
@@ -185,7 +186,7 @@ public final class MemberNode implements Member {
     }
 
     @Override
-    public Member as(Credentials caller) {
+    public MemberAccess as(Credentials caller) {
         return new AuthorizedMember(this, caller);
     }
 

@@ -354,9 +354,4 @@ public final class MemberSystem {
             LOG.warn("cannot close the data directory", e);
         }
     }
-
-    /** See {@link MemberNode#whenReady}. */
-    public CompletableFuture<Void> whenReady() {
-        return node.whenReady();
-    }
 }

@@ -11,7 +11,7 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.machine.request.StandbyState.Mode;
-import dev.akkad.member.Member;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.sim.judge.Judge;
 import dev.akkad.sim.options.Setting;
 import dev.akkad.sim.script.Stage;
@@ -260,7 +260,7 @@ public final class CutOvers {
                     member,
                     source.hashKv(0),
                     new Outcome.Done(call(() -> member, (node, reply) -> node.hashKv(0, reply))));
-            Response.LeaseLeases leases = (Response.LeaseLeases) call(() -> member, Member::leases);
+            Response.LeaseLeases leases = (Response.LeaseLeases) call(() -> member, MemberAccess::leases);
             expectEqual(
                     member,
                     source.leases().stream().map(Lease::id).toList(),

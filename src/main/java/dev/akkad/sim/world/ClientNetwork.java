@@ -1,7 +1,7 @@
 package dev.akkad.sim.world;
 
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.member.Member;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.member.Reply;
 import dev.akkad.sim.loop.Host;
 import dev.akkad.sim.options.Setting;
@@ -48,7 +48,7 @@ public final class ClientNetwork {
     }
 
     /** The process's client interface, authenticated if the run has users. */
-    Member asClient(SimMember.Process process) {
+    MemberAccess asClient(SimMember.Process process) {
         return world.options().of(Setting.USERS) == 0
                 ? process.node()
                 : process.node().as(Administrator.CALLER);

@@ -1,12 +1,12 @@
 package dev.akkad.it.cluster;
 
-import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.Eventually;
 import dev.akkad.Ports;
 import dev.akkad.base.Bytes;
 import dev.akkad.check.Action;
 import dev.akkad.check.Result;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.Member;
 import dev.akkad.member.Reply;
@@ -79,7 +79,8 @@ public final class MortalCluster implements Members, AutoCloseable {
         this.logBytesMax = logBytesMax;
         try {
             IntStream.range(0, SIZE).forEach(index -> members.put(index, new Incarnation(index)));
-            members.values().forEach(member -> await("a start", member.system.whenReady()));
+            members.values()
+                    .forEach(member -> await("a start", member.system.node().whenReady()));
         } catch (Throwable e) {
             close();
             throw e;
@@ -154,7 +155,7 @@ public final class MortalCluster implements Members, AutoCloseable {
     public void restart(int index) {
         members.get(index).stop();
         members.put(index, new Incarnation(index));
-        await("a restart", members.get(index).system.whenReady());
+        await("a restart", members.get(index).system.node().whenReady());
     }
 
     /** Restarts a member with flags that name another port, and does not wait. {@code opening} runs in each opening. */

@@ -15,6 +15,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.member.Member;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.member.Reply;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
@@ -113,13 +114,13 @@ final class Chores implements AutoCloseable {
                 .min()
                 .orElseThrow();
         ask(index, "keep-alive", Chores::keepAlive);
-        ask(index, "barrier", Member::linearize);
+        ask(index, "barrier", MemberAccess::linearize);
         ask(index, "list", submit(LIST));
         ask(index, "hash", (member, reply) -> member.hashKv(0, reply));
         ask(index, "compact", submit(new Request.Compact(Math.max(1, watched), true)));
         ask(index, "export", (member, reply) -> new Download(reply).from(member));
         if (begun++ % DEFRAGMENT_EVERY == 0 || cluster.deaths.ordered().contains("reclaimer")) {
-            ask(index, "defragment", Member::defragment);
+            ask(index, "defragment", MemberAccess::defragment);
         }
         LocalWatch.open(cluster.member(index), "passing", "y", "z", watched + 1).close();
         List<String> urls = List.of("http://127.0.0.1:" + learner.getLocalPort());
@@ -161,7 +162,7 @@ final class Chores implements AutoCloseable {
             Eventually.pass(Duration.ofMillis(20));
         } while (outcome instanceof Outcome.Done && cluster.laggard.isHeldBack() && isToDie(victims));
         cluster.laggard.release();
-        MortalCluster.await("the follower catches up", cluster.ask(follower, "barrier", Member::linearize));
+        MortalCluster.await("the follower catches up", cluster.ask(follower, "barrier", MemberAccess::linearize));
     }
 
     private boolean isToDie(List<String> actors) {

@@ -2,7 +2,6 @@ package dev.akkad.member.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.Group;
 import dev.akkad.Ports;
 import dev.akkad.Quiet;
@@ -11,6 +10,7 @@ import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.Deaths;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
@@ -101,7 +101,7 @@ final class ActorDeathsTest {
                 Decorators.ofActors(killer),
                 hosted -> {},
                 (ending, reason) -> ended.accept(ending + ": " + reason));
-        within(system.whenReady());
+        within(system.node().whenReady());
         return system;
     }
 

@@ -15,7 +15,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
-import dev.akkad.member.Member;
+import dev.akkad.member.MemberAccess;
 import dev.akkad.member.MemberContexts;
 import dev.akkad.member.Reply;
 import dev.akkad.member.Startup;
@@ -63,7 +63,7 @@ final class OpeningTest {
     @Test
     void noCallerIsAdmittedUntilTheAuthStateIsKnown() {
         assertThat(node.isAuthEnabled()).isTrue();
-        Member nobody = node.as(Credentials.NOBODY);
+        MemberAccess nobody = node.as(Credentials.NOBODY);
         nobody.hash(answers::add);
         nobody.timeToLive(1, true, answers::add);
         nobody.defragment(answers::add);
@@ -77,7 +77,7 @@ final class OpeningTest {
 
     @Test
     void aWatchCountsAsPermittedUntilTheAuthStateSaysOtherwise() {
-        Member expired = node.as(Credentials.of("forgotten.1", "root"));
+        MemberAccess expired = node.as(Credentials.of("forgotten.1", "root"));
         assertThat(expired.permitsWatch(KEY)).isTrue();
 
         open(true);

@@ -2,7 +2,6 @@ package dev.akkad.member.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.akkad.machine.request.MemberRecord;
 import akka.actor.ExtendedActorSystem;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -17,6 +16,7 @@ import dev.akkad.Slow;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.member.Reply;
@@ -82,7 +82,7 @@ final class RemotingTest {
         for (int id = 1; id <= SIZE; id++) {
             members.add(new Observed(id, directory.resolve("m" + id)));
         }
-        members.forEach(member -> within(member.system.whenReady()));
+        members.forEach(member -> within(member.system.node().whenReady()));
         members.forEach(Observed::watch);
         Eventually.holds("the Akka Cluster forms", LIMIT, this::areAllUp);
         var status = members.get(0).system.node().status();
