@@ -34,7 +34,7 @@
     <vertx.version>5.0.12</vertx.version>
     <netty.version>4.2.22.Final</netty.version>
     <tcnative.version>2.0.87.Final</tcnative.version>
-    <grpc.version>1.76.0</grpc.version>
+    <grpc.version>1.76.3</grpc.version>
     <jetcd.version>0.8.6</jetcd.version>
     <protobuf.version>4.36.2</protobuf.version>
     <protoc.version>4.36.2</protoc.version>
@@ -55,9 +55,9 @@
     <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
 
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
 
     <!-- 2.42.0 is the last Error Prone that runs on JDK 17. -->
