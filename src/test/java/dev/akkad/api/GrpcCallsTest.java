@@ -177,7 +177,7 @@ final class GrpcCallsTest {
 
         StatusResponse status = status();
 
-        assertThat(status.getVersion()).isEqualTo("3.7.4");
+        assertThat(status.getVersion()).isEqualTo("3.7.5");
         assertThat(status.getStorageVersion()).isEqualTo("3.7.0");
         assertThat(status.getDbSize()).isEqualTo(20_480);
         assertThat(status.getDbSizeQuota()).isEqualTo(2_147_483_648L);

@@ -55,7 +55,7 @@ final class HttpPagesTest {
 
         assertThat(page.status()).isEqualTo(200);
         assertThat(page.contentType()).isEqualTo("application/json");
-        assertThat(page.text()).isEqualTo("{\"etcdserver\":\"3.7.4\",\"etcdcluster\":\"3.7.0\",\"storage\":\"3.7.0\"}");
+        assertThat(page.text()).isEqualTo("{\"etcdserver\":\"3.7.5\",\"etcdcluster\":\"3.7.0\",\"storage\":\"3.7.0\"}");
     }
 
     @Test
@@ -353,7 +353,7 @@ final class HttpPagesTest {
                         "etcd_server_proposals_failed_total 0",
                         "etcd_server_health_success 0",
                         "etcd_mvcc_db_total_size_in_bytes 20480",
-                        "etcd_server_version{server_version=\"3.7.4\"} 1",
+                        "etcd_server_version{server_version=\"3.7.5\"} 1",
                         "etcd_cluster_version{cluster_version=\"3.7\"} 1",
                         "etcd_server_id{server_id=\"8e9e05c52164694d\"} 1",
                         "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.002\"} 0",

@@ -113,7 +113,7 @@ final class DowngradeCallsTest {
                 .containsOnlyOnce("etcd_cluster_version{")
                 .contains("etcd_cluster_version{cluster_version=\"3.6\"} 1");
         assertThat(fixture.get("/version").text())
-                .isEqualTo("{\"etcdserver\":\"3.7.4\",\"etcdcluster\":\"3.6.0\",\"storage\":\"3.6.0\"}");
+                .isEqualTo("{\"etcdserver\":\"3.7.5\",\"etcdcluster\":\"3.6.0\",\"storage\":\"3.6.0\"}");
     }
 
     private StatusResponse status() {

@@ -207,7 +207,7 @@ final class GatewayIT {
                 .contains("[+]linearizable_read ok\n")
                 .endsWith("ok\n");
         assertThat(json(curl().run("/version").body()).get("etcdserver").textValue())
-                .isEqualTo("3.7.4");
+                .isEqualTo("3.7.5");
         JsonNode vars = json(curl().run("/debug/vars").body());
         assertThat(vars.at("/raft.status/raftState").textValue()).isEqualTo("StateLeader");
         assertThat(vars.at("/memstats/HeapAlloc").asLong()).isPositive();

@@ -21,7 +21,7 @@ public enum Program {
 
         @Override
         public String version() {
-            return "3.7.4";
+            return "3.7.5";
         }
 
         @Override

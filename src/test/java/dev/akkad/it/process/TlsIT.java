@@ -138,7 +138,7 @@ final class TlsIT {
                     .isEqualTo("over unixs");
             for (String version : List.of("--http1.1", "--http2")) {
                 Curl.Answer page = new Curl(https).run("/version", "--cacert", authorityFile, version);
-                assertThat(page.body()).contains("3.7.4");
+                assertThat(page.body()).contains("3.7.5");
                 assertThat(new Curl(https)
                                 .run("/v3/kv/range", "--cacert", authorityFile, version, "-d", "{\"key\":\"aw==\"}")
                                 .body())
@@ -147,11 +147,11 @@ final class TlsIT {
             assertThat(new Curl("http://localhost")
                             .run("/version", "--unix-socket", unix.substring(7))
                             .body())
-                    .contains("3.7.4");
+                    .contains("3.7.5");
             assertThat(new Curl("https://localhost")
                             .run("/version", "--cacert", authorityFile, "--unix-socket", unixs.substring(8))
                             .body())
-                    .contains("3.7.4");
+                    .contains("3.7.5");
             assertThat(new Curl(metrics)
                             .run("/metrics", "--cacert", authorityFile)
                             .body())
@@ -231,7 +231,7 @@ final class TlsIT {
                     .isEqualTo("OK");
             // curl would not dial again.
             String[] files = String.join("=", with(edwards)).split("=", -1);
-            assertThat(new Curl(url).run("/version", files).body()).contains("3.7.4");
+            assertThat(new Curl(url).run("/version", files).body()).contains("3.7.5");
             assertThat(member.log()).doesNotContain(change);
 
             assertThat(etcdctl(Judges.etcdctl(), url, with(edwards, "put", "k", "v"))
@@ -353,7 +353,7 @@ final class TlsIT {
         try (ClusterMember member = TestCluster.single(
                 Program.AKKAD, "--listen-client-urls=" + auto, "--advertise-client-urls=" + auto, "--auto-tls")) {
             assertThat(member.endpoint()).isNotEmpty();
-            assertThat(new Curl(auto).run("/version", "-k").body()).contains("3.7.4");
+            assertThat(new Curl(auto).run("/version", "-k").body()).contains("3.7.5");
             assertThat(connect(auto).stdout()).contains("O=akkad");
         }
     }

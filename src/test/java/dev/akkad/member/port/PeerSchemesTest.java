@@ -144,7 +144,7 @@ final class PeerSchemesTest {
     @Test
     void thePagesAreEtcds() {
         assertThat(curl(http + "/version"))
-                .isEqualTo("{\"etcdserver\":\"3.7.4\",\"etcdcluster\":\"3.7.0\",\"storage\":\"3.7.0\"}");
+                .isEqualTo("{\"etcdserver\":\"3.7.5\",\"etcdcluster\":\"3.7.0\",\"storage\":\"3.7.0\"}");
         assertThat(curl("-i", http + "/members"))
                 .contains("X-Etcd-Cluster-Id: 7ea1")
                 .endsWith("""
