@@ -46,13 +46,21 @@ public record BackupPlan(String target, Map<String, String> storage) {
         return shared.below(RUNNER.formatted(layout.endpoints()));
     }
 
+    /** For a member that runs no backup. It reads {@code stale-after} to know when a first report is overdue. */
+    static SettingsText forMember(SettingsText shared) {
+        return forReader(shared, "stale-after");
+    }
+
+    static SettingsText forAdmin(SettingsText shared) {
+        return forReader(shared, CREDENTIALS);
+    }
+
     /** Where the backup is, and to whom it is encrypted, so that no file can write it in the clear. */
-    static SettingsText forReader(SettingsText shared, boolean hasCredentials) {
+    private static SettingsText forReader(SettingsText shared, String furtherKey) {
         SettingsText text = new SettingsText(HEAD);
         for (String key : shared.keys()) {
-            boolean isWanted =
-                    key.equals(CREDENTIALS) ? hasCredentials : key.matches("target|s3-.*|encrypt-to|recipients-file");
-            if (isWanted) {
+            boolean isForAll = !key.equals(CREDENTIALS) && key.matches("target|s3-.*|encrypt-to|recipients-file");
+            if (isForAll || key.equals(furtherKey)) {
                 text = text.with(key, shared.value(key));
             }
         }

@@ -173,7 +173,7 @@ final class Folders {
                     BackupPlan.NAME,
                     layout.backupFolders().contains(folder)
                             ? BackupPlan.forRunner(backup.read(), layout)
-                            : BackupPlan.forReader(backup.read(), /* hasCredentials= */ false));
+                            : BackupPlan.forMember(backup.read()));
         }
         return contents;
     }
@@ -182,7 +182,7 @@ final class Folders {
         Contents contents = new Contents();
         contents.add(CLIENTS_AUTHORITY, authorities.trusted(Credential.CLIENT));
         if (folder.equals(ADMIN) && draft.exists(BackupPlan.NAME)) {
-            add(contents, BackupPlan.NAME, BackupPlan.forReader(backup.read(), /* hasCredentials= */ true));
+            add(contents, BackupPlan.NAME, BackupPlan.forAdmin(backup.read()));
         }
         return contents;
     }

@@ -190,6 +190,17 @@ final class ClusterDirectoryTest {
     }
 
     @Test
+    void everyMemberKnowsWhenTheBackupIsOverdue() throws Exception {
+        prod.run(THREE + " --backup /mnt/backup");
+        prod.append("backup.yml", "stale-after: 2m");
+
+        prod.run("update");
+
+        assertThat(prod.get("n3/backup.yml", "stale-after")).isEqualTo("2m");
+        assertThat(prod.path("admin/backup.yml")).content().doesNotContain("stale-after");
+    }
+
+    @Test
     void everyFileOfTheBackupNamesItsRecipient() throws Exception {
         prod.run(THREE + " --backup /mnt/backup");
         Prod released = Prod.released(Files.createDirectory(directory.resolve("old")));
