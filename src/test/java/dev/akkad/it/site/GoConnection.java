@@ -158,7 +158,7 @@ final class GoConnection implements Connection {
 
     /** Opens up to so many connections with watches, and keeps them until it is closed. Returns their number. */
     long leak(String prefix, int connections) {
-        return call("leak", prefix, connections, LONG_TIMEOUT).number();
+        return call("leak", prefix, connections, Violations.LIMIT).number();
     }
 
     @Override
