@@ -27,9 +27,14 @@ public final class WorldLoaders {
         }
     }
 
+    /** The next world loads all classes anew. */
+    public synchronized void discardKept() {
+        kept = null;
+    }
+
     /** From now on, each world loads all classes anew. */
     public synchronized void stopKeeping() {
         isKeeping = false;
-        kept = null;
+        discardKept();
     }
 }

@@ -73,7 +73,7 @@ final class WorldSweep implements WorldEngine.Sweep {
             lastSkip = failure;
             return Optional.of(assumption);
         }
-        if (failure != null && outcome.hadKeptLibraries()) {
+        if (failure != null && isDueToKeptLibraries(options, outcome)) {
             return runOnNewLibraries(seed);
         }
         boolean hasLeft = failure != null && failure.kind().equals(Failure.BORDER);
@@ -81,7 +81,7 @@ final class WorldSweep implements WorldEngine.Sweep {
         if (!plan.isOneSeed() && !hasLeft && (failure != null || isThorough)) {
             replay = failure == null ? run(options, Trace.NONE, false) : runTraced(options, trace);
         }
-        if (!isSame(outcome, replay) && (outcome.hadKeptLibraries() || replay.hadKeptLibraries())) {
+        if (!isSame(outcome, replay) && isDueToKeptLibraries(options, replay)) {
             return runOnNewLibraries(seed);
         }
         add(outcome);
@@ -118,13 +118,23 @@ final class WorldSweep implements WorldEngine.Sweep {
         throw new AssertionError(plan.name() + ", seed " + seed + "\n  " + String.join("\n  ", text), failure.cause());
     }
 
-    /** Reflection can tell kept libraries from new ones, so a test fails only on new ones, as its seed alone would. */
+    /**
+     * Reflection can tell kept libraries from new ones. The outcome must differ on new ones and return on kept ones, or
+     * a program that does not replay would get a second chance.
+     */
+    private boolean isDueToKeptLibraries(Options options, WorldRun.Outcome outcome) throws InterruptedException {
+        if (!outcome.hadKeptLibraries()) {
+            return false;
+        }
+        loaders.discardKept();
+        return !isSame(outcome, run(options, Trace.NONE, false)) && isSame(outcome, run(options, Trace.NONE, false));
+    }
+
     private Optional<RuntimeException> runOnNewLibraries(long seed) throws InterruptedException {
         loaders.stopKeeping();
-        Optional<RuntimeException> skip = run(seed);
-        notices.add("seed " + seed + " failed or did not replay on jetcd's kept classes, but passed on new ones."
-                + " Unless the test reads their static fields by reflection, it is not deterministic.");
-        return skip;
+        notices.add("from seed " + seed + " on, jetcd was loaded for each world, because the test behaves differently"
+                + " on its kept classes");
+        return run(seed);
     }
 
     private static boolean isSame(WorldRun.Outcome first, WorldRun.Outcome second) {

@@ -300,10 +300,12 @@ final class JdkTrials {
     @EtcdWorlds(value = 1, set = CALM)
     void theWorldsLoaderIsBelowTheTestsAndHasItsOwnServices(World world) {
         ClassLoader own = getClass().getClassLoader();
-        assertThat(own.getParent()).isSameAs(World.class.getClassLoader());
+        ClassLoader ofLibraries = LoadBalancerProvider.class.getClassLoader();
+        assertThat(own.getParent()).isSameAs(ofLibraries);
+        assertThat(ofLibraries.getParent()).isSameAs(World.class.getClassLoader());
         assertThat(ServiceLoader.load(LoadBalancerProvider.class))
                 .isNotEmpty()
-                .allMatch(provider -> own.equals(provider.getClass().getClassLoader()));
+                .allMatch(provider -> ofLibraries.equals(provider.getClass().getClassLoader()));
     }
 
     @EtcdWorlds(value = 1, set = CALM)

@@ -250,7 +250,7 @@ final class WorldsIT {
                 output.lines().filter(line -> line.startsWith("LOADER ")).toList();
 
         assertThat(output).doesNotContain("FAILED");
-        assertThat(output).containsOnlyOnce("but passed on new ones");
+        assertThat(output).containsOnlyOnce("jetcd was loaded for each world");
         assertThat(byFirstGroup(SUMMARY, output)).hasSize(2);
         assertThat(loaders).as("three worlds and a replay").hasSize(4).containsOnly(loaders.get(0));
     }
