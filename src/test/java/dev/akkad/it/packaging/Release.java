@@ -7,6 +7,7 @@ import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -122,6 +123,8 @@ public enum Release {
                     "JAVA_HOME", System.getProperty("java.home"));
             Shell.run(LIMIT, environment, List.of("sh", "-e", "-c", BUILD)).ok();
             Files.move(part.resolve("done"), home);
+        } catch (FileAlreadyExistsException e) {
+            // A test in another JVM has built the same release meanwhile.
         } finally {
             FileTree.delete(part);
         }
