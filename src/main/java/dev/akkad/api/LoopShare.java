@@ -83,7 +83,7 @@ final class LoopShare {
     private void checkMember() {
         loop.leaderGuard().check();
         boolean wasShedding = isShedding;
-        isShedding = loop.member().shedsClients();
+        isShedding = loop.member().holdClientsIfClaimLost();
         if (isShedding && !wasShedding) {
             Shutdown event = new Shutdown(CLOSE_MILLIS_MAX);
             List.copyOf(clients).stream()

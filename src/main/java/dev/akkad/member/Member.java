@@ -39,13 +39,16 @@ public interface Member extends MemberAccess {
     /** The progress of its start. Until its state is whole, calls wait and {@link #status} is not for clients. */
     Startup startup();
 
-    /** Whether clients should prefer other members: it has yet to catch up after its start, or it sheds them. */
+    /** Whether clients should prefer other members: it has yet to catch up after its start, or a lost claim. */
     default boolean holdsClients() {
         return false;
     }
 
-    /** Whether the clients that it has should leave too, because the other member of its pair serves without it. */
-    default boolean shedsClients() {
+    /**
+     * Holds clients again if the other member of its pair serves without it. Returns whether it does, so that the
+     * clients that it has should leave too.
+     */
+    default boolean holdClientsIfClaimLost() {
         return false;
     }
 

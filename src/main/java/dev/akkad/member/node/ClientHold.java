@@ -11,7 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides for how long a member that has started keeps gRPC clients away: until it has caught up with the leader.
+ * Decides for how long a member that has started, or has lost its pair's claim, keeps gRPC clients away: until it has
+ * caught up with the leader.
  *
  * <p>A follower cannot tell that from its commit index, which never exceeds its own log. So it makes linearizable
  * reads, each of which takes as long as the member is behind. Thread-safe.
@@ -40,11 +41,12 @@ public final class ClientHold {
     private final Consumer<Reply<Outcome>> read;
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
     private volatile boolean isHolding;
-    private volatile boolean waitsForLeader;
-    private boolean hasBegun;
+    private BiConsumer<Long, Runnable> timer = (millis, task) -> {};
+    private boolean waitsForLeader;
+    private boolean isCatchingUp;
     private boolean isReading;
     private long leaderlessSinceMillis;
-    private long lastReadMillis = Long.MAX_VALUE;
+    private long lastReadMillis;
 
     /** @param read makes a linearizable read */
     ClientHold(long electionMillis, LongSupplier clock, Supplier<Condition> condition, Consumer<Reply<Outcome>> read) {
@@ -61,22 +63,32 @@ public final class ClientHold {
      * @param timer runs a task after so many milliseconds
      */
     public synchronized void begin(boolean waitForLeader, BiConsumer<Long, Runnable> timer) {
-        hasBegun = true;
+        this.timer = timer;
         waitsForLeader = waitForLeader;
-        leaderlessSinceMillis = clock.getAsLong();
+        hold();
+    }
+
+    /** Call while the other member of a pair serves without this one. Returns whether clients are held. */
+    synchronized boolean holdAgain() {
+        if (waitsForLeader && !isCatchingUp && condition.get() != Condition.DISK_FULL) {
+            hold();
+        }
+        return waitsForLeader && isHolding;
+    }
+
+    private void hold() {
+        isCatchingUp = true;
         isHolding = true;
-        timer.accept(POLL_MILLIS, () -> poll(timer));
+        leaderlessSinceMillis = clock.getAsLong();
+        lastReadMillis = Long.MAX_VALUE;
+        timer.accept(POLL_MILLIS, this::poll);
     }
 
     public boolean isHolding() {
         return isHolding;
     }
 
-    boolean waitsForLeader() {
-        return waitsForLeader;
-    }
-
-    /** Completes when the member has caught up, or a full disk prevents that. */
+    /** Completes when the member has caught up after its start, or a full disk prevents that. */
     public CompletableFuture<Void> settled() {
         return settled;
     }
@@ -88,16 +100,16 @@ public final class ClientHold {
         }
     }
 
-    private void poll(BiConsumer<Long, Runnable> timer) {
+    private synchronized void poll() {
         check();
-        if (!settled.isDone()) {
-            timer.accept(POLL_MILLIS, () -> poll(timer));
+        if (isCatchingUp) {
+            timer.accept(POLL_MILLIS, this::poll);
         }
     }
 
     /** Call when the condition may have changed, so that a start need not wait for the next poll. */
     synchronized void check() {
-        if (!hasBegun || settled.isDone()) {
+        if (!isCatchingUp) {
             return;
         }
         long now = clock.getAsLong();
@@ -129,6 +141,7 @@ public final class ClientHold {
     }
 
     private void end() {
+        isCatchingUp = false;
         isHolding = false;
         settled.complete(null);
     }

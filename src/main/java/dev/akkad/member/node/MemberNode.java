@@ -535,12 +535,12 @@ public final class MemberNode implements Member {
 
     @Override
     public boolean holdsClients() {
-        return hold.isHolding() || shedsClients();
+        return hold.isHolding();
     }
 
     @Override
-    public boolean shedsClients() {
-        return hold.waitsForLeader() && pair().filter(PairStatus::hasLostClaim).isPresent();
+    public boolean holdClientsIfClaimLost() {
+        return pair().filter(PairStatus::hasLostClaim).isPresent() && hold.holdAgain();
     }
 
     @Override

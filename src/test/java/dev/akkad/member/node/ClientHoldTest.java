@@ -80,5 +80,33 @@ final class ClientHoldTest {
 
         assertThat(holdsAfter(60_000, Condition.LEADERLESS)).isTrue();
         assertThat(holdsAfter(1, Condition.DISK_FULL)).isFalse();
+        assertThat(hold.holdAgain()).isFalse();
+    }
+
+    @Test
+    void afterALostClaimItHoldsUntilItHasCaughtUpAgain() {
+        begin(true);
+        assertThat(holdsAfterRead(1, DONE)).isFalse();
+        assertThat(holdsAfter(1, Condition.LEADERLESS)).isFalse();
+
+        assertThat(hold.holdAgain()).isTrue();
+        assertThat(hold.holdAgain()).isTrue();
+
+        assertThat(polls).hasSize(1);
+        assertThat(holdsAfter(60_000, Condition.LEADERLESS)).isTrue();
+        assertThat(holdsAfterRead(5_000, DONE))
+                .as("it knows the leader, but is behind")
+                .isTrue();
+        assertThat(holdsAfterRead(1, DONE)).isFalse();
+    }
+
+    @Test
+    void withoutTheFlagALostClaimShedsNobody() {
+        begin(false);
+        assertThat(hold.holdAgain()).isFalse();
+        assertThat(holdsAfterRead(1, DONE)).isFalse();
+
+        assertThat(hold.holdAgain()).isFalse();
+        assertThat(hold.isHolding()).isFalse();
     }
 }
