@@ -65,8 +65,11 @@ final class Levels {
                 .collect(Collectors.toMap(row -> row.group(2), row -> Long.valueOf(row.group(1)), Long::sum)));
     }
 
+    void log() {
+        Violations.log("%s: %s; growing classes: %s".formatted(service.name(), samples, growingClasses()));
+    }
+
     void check() {
-        Violations.log(service.name() + ": " + samples);
         samples.forEach((resource, values) -> {
             assertThat(values)
                     .as("the samples, for which a run needs about 20 minutes")
@@ -75,6 +78,12 @@ final class Levels {
                     .as("the growth of %s of %s: %s", resource, service.name(), values)
                     .isLessThanOrEqualTo(resource.growthMax);
         });
+        assertThat(growingClasses())
+                .as("the classes whose live objects in %s grow steadily", service.name())
+                .isEmpty();
+    }
+
+    private Map<String, List<Long>> growingClasses() {
         Map<String, List<Long>> growing = new TreeMap<>();
         for (String type : histograms.get(histograms.size() - 1).keySet()) {
             List<Long> counts =
@@ -83,8 +92,6 @@ final class Levels {
                 growing.put(type, counts);
             }
         }
-        assertThat(growing)
-                .as("the classes whose live objects in %s grow steadily", service.name())
-                .isEmpty();
+        return growing;
     }
 }

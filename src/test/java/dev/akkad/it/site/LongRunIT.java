@@ -91,12 +91,13 @@ final class LongRunIT {
     }
 
     private static void play(Site site, Incidents incidents, List<Incident> deck) {
+        List<Levels> levels = List.of();
         if (LENGTH.isZero()) {
             incidents.play(
                     deck.stream().filter(incident -> !LAST.contains(incident)).toList(), Set.of(), () -> true);
         } else {
             long end = System.nanoTime() + LENGTH.toNanos();
-            playWithoutRestarts(site, incidents, deck, end - LENGTH.toNanos() / 2);
+            levels = playWithoutRestarts(site, incidents, deck, end - LENGTH.toNanos() / 2);
             incidents.play(deck, Set.of(), () -> true);
             while (System.nanoTime() < end) {
                 incidents.play(deck, Set.of(), () -> System.nanoTime() < end);
@@ -105,10 +106,12 @@ final class LongRunIT {
         LAST.stream()
                 .filter(deck::contains)
                 .forEach(incident -> incidents.play(List.of(incident), Set.of(), () -> true));
+        // Last, so that a leak does not hide what the second half would find.
+        levels.forEach(Levels::check);
     }
 
     /** A restart hides a leak, so one member and the backup run throughout the first half. */
-    private static void playWithoutRestarts(Site site, Incidents incidents, List<Incident> all, long end) {
+    private static List<Levels> playWithoutRestarts(Site site, Incidents incidents, List<Incident> all, long end) {
         Service spared = site.members().get(Math.floorMod(SEED, site.members().size()));
         List<Levels> levels =
                 List.of(new Levels(site, spared, "prod/" + spared.name()), new Levels(site, site.backup(), "backups"));
@@ -120,6 +123,7 @@ final class LongRunIT {
                 return System.nanoTime() < end;
             });
         }
-        levels.forEach(Levels::check);
+        levels.forEach(Levels::log);
+        return levels;
     }
 }
