@@ -156,6 +156,14 @@ final class ImageIT {
                 .isEqualTo(has25 ? 25 : Runtime.version().feature());
     }
 
+    /** Prometheus' JMX exporter serves its metrics with the JDK's HTTP server, and a failing agent stops the JVM. */
+    @Test
+    void theRuntimeHasWhatAgentsNeed() {
+        assertThat(image.resolve("/usr/share/akkad/runtime/release"))
+                .content()
+                .contains(" java.instrument", " jdk.management.agent", " jdk.httpserver");
+    }
+
     @Test
     void aDirectoryOfAnotherUserIsRefusedWithTheReasonAndTheRemedy() {
         Node node = Node.named("default");
