@@ -43,8 +43,9 @@ final class Images {
                                 "src/test/tools/pack-images",
                                 image.toString(),
                                 Judges.minio().resolve("minio").toString(),
-                                Release.FOURTH.home().toString(),
-                                archive.toString()),
+                                archive.toString(),
+                                "released=" + Release.FOURTH.home(),
+                                "0.2.0=" + Release.FIFTH.home()),
                         config + "\n" + config.path("Env") + "\n")
                 .ok();
     }
