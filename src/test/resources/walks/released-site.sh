@@ -27,6 +27,35 @@ start() { # MEMBER...
   done
 }
 
+released() { PATH=$RELEASED/bin:$PATH "$@"; } # COMMAND...
+
+# Of the members that were started first.
+restart_in_turn() {
+  local i
+  for i in 0 1 2; do
+    kill "${started[i]}" || return
+    wait "${started[i]}"
+    akkad --config-file "prod/n$((i + 1))/akkad.yml" >>"n$((i + 1)).log" 2>&1 &
+    started[i]=$!
+    await serves 3 >/dev/null && await has_written $(($(wc -l <written) + 3)) || return
+  done
+}
+
+# Until the file stop exists. The file written lists the acknowledged keys.
+start_writer() {
+  touch written
+  for ((n = 0; n < 100000; n++)); do
+    [ ! -e stop ] || break
+    ! as app etcdctl put "app/written/$n" 1 >/dev/null 2>&1 || echo "app/written/$n" >>written
+    sleep 0.2
+  done &
+  writer=$!
+}
+
+stop_writer() { touch stop && wait "$writer"; }
+
+has_written() { (($(wc -l <written) >= $1)); } # COUNT
+
 start_backup() {
   akkadctl backup run prod/n1/backup.yml >backup.log 2>&1 &
   started+=($!)
@@ -65,9 +94,9 @@ as() { # CLIENT COMMAND...
   (. "prod/clients/$1/env" && "${@:2}")
 }
 
-refuses() { # PORT CLIENT
+refuses() { # PORT CLIENT MEMBER
   at "$1" etcdctl get k && ! as "$2" at "$1" env ETCDCTL_DIAL_TIMEOUT=3s ETCDCTL_COMMAND_TIMEOUT=3s "$ETCDCTL" get k &&
-    grep -q 'certificate serial .* revoked' n4.log
+    grep -q 'certificate serial .* revoked' "$3.log"
 }
 
 keys() { etcdctl get --prefix '' -w fields | grep -E '^"(Key|Value|CreateRevision|ModRevision|Version|Lease)"'; }

@@ -51,6 +51,7 @@ final class ReleasedSiteIT {
         environment.put("CHECKOUT", Program.CHECKOUT.toString());
         environment.put(
                 "SITE", RESOURCES.resolve("released-sites/f81ed710.tar.gz").toString());
+        environment.put("RELEASED", Release.FIFTH.home().toString());
         environment.put("ETCDCTL", Judges.etcdctl().toString());
         environment.put("OPENSSL", Judges.openssl().toString());
         environment.put("JAVA_HOME", System.getProperty("java.home"));
@@ -85,6 +86,34 @@ final class ReleasedSiteIT {
         assertThat(recoveredKeys()).as("from the backup that went on").isEqualTo(later);
         run("kill_started && unpack untouched && rm -r prod/*/data");
         assertThat(recoveredKeys()).as("from the backup as it was released").isEqualTo(released);
+    }
+
+    /** By the steps of {@code upgrade-from-0-2-0.md}. */
+    @Test
+    void itIsUpgradedUnderWritesAndGoesBackWithItsRevocations() {
+        run("unpack running && released start n1 n2 n3 && await serves 3 && released start_backup && start_writer");
+        run("released akkadutl issue prod root");
+
+        run("restart_in_turn && kill_last && start_backup");
+        run("akkadutl update prod && restart_in_turn");
+        run("akkadutl revoke prod clients/root && await refuses 2379 root n1");
+
+        run("sed -i -E 's/^crl-file(.*)/client-crl-file\\1\\npeer-crl-file\\1/' prod/n?/akkad.yml && : >n1.log");
+        run("released restart_in_turn && kill_last && released start_backup && stop_writer");
+
+        assertThat(run("at 2379 etcdctl endpoint status"))
+                .as("the version that 0.2.0 reports")
+                .contains(", 3.7.4, ");
+        run("refuses 2379 root n1");
+        String[] written = run("cat written").split("\n", -1);
+        assertThat(CLIENT_PORTS)
+                .allSatisfy(port -> assertThat(run("at %d etcdctl get --prefix app/ --keys-only".formatted(port))
+                                .lines())
+                        .contains(written));
+        String keys = run("keys");
+        run("await has_backup $(etcdctl get k -w fields | awk '/^\"Revision/ { print $3 }')");
+        run("kill_started && rm -r prod/*/data");
+        assertThat(recoveredKeys()).as("from the backup that both releases wrote").isEqualTo(keys);
     }
 
     private void hasTheReleasedData(int port) {
@@ -126,7 +155,7 @@ final class ReleasedSiteIT {
         assertThat(run("at 12379 keys")).isEqualTo(run("keys"));
 
         run("akkadutl update prod && akkadutl rekey prod clients/app && akkadutl certificates prod");
-        run("akkadutl revoke prod clients/root && await refuses 12379 root");
+        run("akkadutl revoke prod clients/root && await refuses 12379 root n4");
         run("akkadctl member remove n4 && kill_last && akkadutl retire-member prod n4 && await serves 3");
         assertThat(run("as app etcdctl get app/renewed --print-value-only")).isEqualTo("1");
 
