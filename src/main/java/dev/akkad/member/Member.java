@@ -39,7 +39,7 @@ public interface Member extends MemberAccess {
     /** The progress of its start. Until its state is whole, calls wait and {@link #status} is not for clients. */
     Startup startup();
 
-    /** Whether clients should prefer other members: it has yet to catch up after its start, or a lost claim. */
+    /** Whether clients should prefer other members: it has yet to catch up, or to be promoted by autopilot. */
     default boolean holdsClients() {
         return false;
     }

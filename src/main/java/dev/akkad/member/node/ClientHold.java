@@ -4,6 +4,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.Reply;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides for how long a member that has started, or has lost its pair's claim, keeps gRPC clients away: until it has
- * caught up with the leader.
+ * caught up with the leader, and autopilot has promoted it.
  *
  * <p>A follower cannot tell that from its commit index, which never exceeds its own log. So it makes linearizable
  * reads, each of which takes as long as the member is behind. Thread-safe.
@@ -21,6 +22,11 @@ public final class ClientHold {
     private static final Logger LOG = LoggerFactory.getLogger(ClientHold.class);
     private static final int LEADERLESS_ELECTIONS = 3;
     private static final long POLL_MILLIS = 10;
+
+    /** Three times what a promotion takes. If autopilot is stuck, etcdctl must get the learner's status. */
+    private static final long PROMOTION_MILLIS_MAX = 30_000;
+
+    private static final long BEHIND = Long.MIN_VALUE;
 
     /** The first of these that applies. */
     enum Condition {
@@ -38,21 +44,32 @@ public final class ClientHold {
     private final long electionMillis;
     private final LongSupplier clock;
     private final Supplier<Condition> condition;
+    private final BooleanSupplier awaitsPromotion;
     private final Consumer<Reply<Outcome>> read;
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
     private volatile boolean isHolding;
     private BiConsumer<Long, Runnable> timer = (millis, task) -> {};
     private boolean waitsForLeader;
-    private boolean isCatchingUp;
+    private boolean isActive;
     private boolean isReading;
     private long leaderlessSinceMillis;
     private long lastReadMillis;
+    private long caughtUpAtMillis;
 
-    /** @param read makes a linearizable read */
-    ClientHold(long electionMillis, LongSupplier clock, Supplier<Condition> condition, Consumer<Reply<Outcome>> read) {
+    /**
+     * @param awaitsPromotion whether it is a learner under autopilot, which refuses nearly every call
+     * @param read makes a linearizable read
+     */
+    ClientHold(
+            long electionMillis,
+            LongSupplier clock,
+            Supplier<Condition> condition,
+            BooleanSupplier awaitsPromotion,
+            Consumer<Reply<Outcome>> read) {
         this.electionMillis = electionMillis;
         this.clock = clock;
         this.condition = condition;
+        this.awaitsPromotion = awaitsPromotion;
         this.read = read;
     }
 
@@ -70,17 +87,18 @@ public final class ClientHold {
 
     /** Call while the other member of a pair serves without this one. Returns whether clients are held. */
     synchronized boolean holdAgain() {
-        if (waitsForLeader && !isCatchingUp && condition.get() != Condition.DISK_FULL) {
+        if (waitsForLeader && !isActive && condition.get() != Condition.DISK_FULL) {
             hold();
         }
         return waitsForLeader && isHolding;
     }
 
     private void hold() {
-        isCatchingUp = true;
+        isActive = true;
         isHolding = true;
         leaderlessSinceMillis = clock.getAsLong();
         lastReadMillis = Long.MAX_VALUE;
+        caughtUpAtMillis = BEHIND;
         timer.accept(POLL_MILLIS, this::poll);
     }
 
@@ -102,14 +120,14 @@ public final class ClientHold {
 
     private synchronized void poll() {
         check();
-        if (isCatchingUp) {
+        if (isActive) {
             timer.accept(POLL_MILLIS, this::poll);
         }
     }
 
     /** Call when the condition may have changed, so that a start need not wait for the next poll. */
     synchronized void check() {
-        if (!isCatchingUp) {
+        if (!isActive) {
             return;
         }
         long now = clock.getAsLong();
@@ -120,6 +138,8 @@ public final class ClientHold {
         isHolding = waitsForLeader || now - leaderlessSinceMillis < LEADERLESS_ELECTIONS * electionMillis;
         if (current == Condition.DISK_FULL) {
             end();
+        } else if (caughtUpAtMillis != BEHIND) {
+            endUnlessLearner();
         } else if (current == Condition.WHOLE && !isReading) {
             isReading = true;
             read.accept(outcome -> onRead(outcome, clock.getAsLong() - now));
@@ -131,7 +151,9 @@ public final class ClientHold {
         isReading = false;
         if (outcome instanceof Outcome.Done) {
             if (tookMillis <= electionMillis || tookMillis >= lastReadMillis) {
-                end();
+                caughtUpAtMillis = clock.getAsLong();
+                settled.complete(null);
+                endUnlessLearner();
             }
             lastReadMillis = tookMillis;
         }
@@ -140,8 +162,14 @@ public final class ClientHold {
         }
     }
 
+    private void endUnlessLearner() {
+        if (!awaitsPromotion.getAsBoolean() || clock.getAsLong() - caughtUpAtMillis >= PROMOTION_MILLIS_MAX) {
+            end();
+        }
+    }
+
     private void end() {
-        isCatchingUp = false;
+        isActive = false;
         isHolding = false;
         settled.complete(null);
     }

@@ -94,6 +94,7 @@ public final class MemberNode implements Member {
                 env.settings().timing().electionTimeout().toMillis(),
                 env.clock()::monotonicMillis,
                 () -> StatusReport.condition(member, startup()),
+                () -> env.settings().autopilot().enabled() && briefStatus().restricted(),
                 this::linearize);
         this.membership = new MembershipCalls(member);
         this.admission = new Admission(member, () -> tellRaft(RaftCommand.Drain.INSTANCE));

@@ -113,7 +113,9 @@ final class ReleasedSiteIT {
         String keys = run("keys");
         run("await has_backup $(etcdctl get k -w fields | awk '/^\"Revision/ { print $3 }')");
         run("kill_started && rm -r prod/*/data");
-        assertThat(recoveredKeys()).as("from the backup that both releases wrote").isEqualTo(keys);
+        assertThat(recoveredKeys())
+                .as("from the backup that both releases wrote")
+                .isEqualTo(keys);
     }
 
     private void hasTheReleasedData(int port) {

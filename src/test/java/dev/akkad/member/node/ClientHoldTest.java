@@ -18,7 +18,8 @@ final class ClientHoldTest {
     private final Queue<Runnable> polls = new ArrayDeque<>();
     private long now;
     private Condition condition = Condition.LOADING;
-    private final ClientHold hold = new ClientHold(1_000, () -> now, () -> condition, reads::add);
+    private boolean isLearner;
+    private final ClientHold hold = new ClientHold(1_000, () -> now, () -> condition, () -> isLearner, reads::add);
 
     private void begin(boolean waitsForLeader) {
         hold.begin(waitsForLeader, (millis, poll) -> polls.add(poll));
@@ -81,6 +82,29 @@ final class ClientHoldTest {
         assertThat(holdsAfter(60_000, Condition.LEADERLESS)).isTrue();
         assertThat(holdsAfter(1, Condition.DISK_FULL)).isFalse();
         assertThat(hold.holdAgain()).isFalse();
+    }
+
+    @Test
+    void aLearnerUnderAutopilotHoldsUntilItIsPromoted() {
+        isLearner = true;
+        begin(false);
+
+        assertThat(holdsAfterRead(1, DONE)).isTrue();
+        assertThat(hold.settled()).as("its start is complete").isDone();
+        assertThat(holdsAfter(10_000, Condition.WHOLE)).isTrue();
+        isLearner = false;
+        assertThat(holdsAfter(1, Condition.WHOLE)).isFalse();
+        assertThat(reads).isEmpty();
+    }
+
+    @Test
+    void aLearnerThatIsNotPromotedServesAfterHalfAMinute() {
+        isLearner = true;
+        begin(true);
+
+        assertThat(holdsAfterRead(1, DONE)).isTrue();
+        assertThat(holdsAfter(29_999, Condition.WHOLE)).isTrue();
+        assertThat(holdsAfter(1, Condition.WHOLE)).isFalse();
     }
 
     @Test
