@@ -4,7 +4,10 @@ import dev.akkad.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -62,16 +65,29 @@ final class Incidents {
         }
     }
 
-    private void playRound(List<Incident> round, Set<Service> spared) {
+    /** An incident that ends its victim chooses first, because a pair has only one member that is not spared. */
+    private Map<Incident, Service> drawVictims(List<Incident> round, Set<Service> spared) {
         List<Service> members = new ArrayList<>(site.members());
         Collections.shuffle(members, random);
-        List<Thread> threads = new ArrayList<>();
-        for (Incident incident : round) {
+        List<Incident> choosers = new ArrayList<>(round);
+        choosers.sort(Comparator.comparing(incident -> !incident.endsItsVictim()));
+        Map<Incident, Service> victims = new EnumMap<>(Incident.class);
+        for (Incident incident : choosers) {
             Service victim = members.stream()
                     .filter(member -> !incident.endsItsVictim() || !spared.contains(member))
                     .findFirst()
                     .orElseThrow();
             members.remove(victim);
+            victims.put(incident, victim);
+        }
+        return victims;
+    }
+
+    private void playRound(List<Incident> round, Set<Service> spared) {
+        Map<Incident, Service> victims = drawVictims(round, spared);
+        List<Thread> threads = new ArrayList<>();
+        for (Incident incident : round) {
+            Service victim = victims.get(incident);
             Duration delay = Duration.ofMillis(threads.isEmpty() ? 0 : random.nextInt(8000));
             Duration duration = Duration.ofSeconds(random.nextInt(FAULT_SECONDS_MAX));
             Faults.Draw draw = new Faults.Draw(victim, new Random(random.nextLong()), () -> {
