@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -59,10 +60,15 @@ final class Levels {
             samples.computeIfAbsent(resource, any -> new ArrayList<>())
                     .add(Long.parseLong(site.run(variables + resource.script).ok()));
         }
-        histograms.add(HISTOGRAM_ROW
+        Map<String, Long> objects = new HashMap<>(HISTOGRAM_ROW
                 .matcher(Site.read(site.resolve("histogram")))
                 .results()
                 .collect(Collectors.toMap(row -> row.group(2), row -> Long.valueOf(row.group(1)), Long::sum)));
+        // The compilers intern the constants of each method that they reach, and go on doing so for hours.
+        String table = site.run(variables + "\"$JAVA_HOME/bin/jcmd\" $pid VM.stringtable")
+                .ok();
+        objects.merge(String.class.getName(), -Operator.number(table, "Number of entries *: *(\\d+)"), Long::sum);
+        histograms.add(objects);
     }
 
     void log() {
