@@ -41,7 +41,7 @@ public enum Release {
     FIFTH("f81ed710", """
             git -C "$CHECKOUT" archive "$COMMIT" src/build | tar x
             ./mvnw -q -Dmaven.test.skip=true -Dakkad.packages.skip -Pcluster package
-            mv target/akkad-ctl.jar done/target
+            mv target/akkad-ctl.jar target/s3 done/target
             """);
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
@@ -89,8 +89,9 @@ public enum Release {
         return directory();
     }
 
+    /** Named after the steps too, because a build by other steps may lack files. */
     private Path directory() {
-        return userCache().resolve("akkad/packaged-releases").resolve(commit);
+        return userCache().resolve("akkad/packaged-releases/%s-%08x".formatted(commit, steps.hashCode()));
     }
 
     private static Path userCache() {
