@@ -154,6 +154,11 @@ public final class ClientHold {
                 caughtUpAtMillis = clock.getAsLong();
                 settled.complete(null);
                 endUnlessLearner();
+                if (isHolding) {
+                    LOG.info(
+                            "holding gRPC clients back: this learner awaits its promotion, for at most {} s",
+                            PROMOTION_MILLIS_MAX / 1000);
+                }
             }
             lastReadMillis = tookMillis;
         }

@@ -31,6 +31,7 @@ import dev.akkad.member.WatchStream;
 import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.autopilot.Admissions;
+import dev.akkad.member.autopilot.Autopilot;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.LeaseCommand;
@@ -94,7 +95,7 @@ public final class MemberNode implements Member {
                 env.settings().timing().electionTimeout().toMillis(),
                 env.clock()::monotonicMillis,
                 () -> StatusReport.condition(member, startup()),
-                () -> env.settings().autopilot().enabled() && briefStatus().restricted(),
+                () -> Autopilot.isNeeded(env.settings()) && briefStatus().restricted(),
                 this::linearize);
         this.membership = new MembershipCalls(member);
         this.admission = new Admission(member, () -> tellRaft(RaftCommand.Drain.INSTANCE));

@@ -44,6 +44,7 @@ final class LineageIT {
 
         foundAgain(cluster, alone);
 
+        awaitLog(first, "this learner awaits its promotion");
         awaitLog(first, "this member is a voter");
         assertThat(value(cluster, 0)).isEqualTo("real");
         assertThat(first.dataDirectory().resolve("member.damaged/superseded")).exists();
