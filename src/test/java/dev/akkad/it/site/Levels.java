@@ -4,22 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The resources of one process over time, and the live objects of each class; see {@link Growth}. */
 final class Levels {
     /** The first third is the warm-up, and each of the others needs some quiet moment. */
     private static final int SAMPLES_MIN = 9;
-
-    /** So that a leak of one object for each connection, or for a hundredth of the calls, shows within the hour. */
-    private static final long OBJECTS_GROWTH_MAX = 200;
-
-    private static final Pattern HISTOGRAM_ROW = Pattern.compile("(?m)^ *\\d+: +(\\d+) +\\d+ +(\\S+)");
 
     private enum Resource {
         RESIDENT_KIB(20 << 10, "awk '/^RssAnon/ { print $2 }' /proc/$pid/status"),
@@ -60,15 +52,10 @@ final class Levels {
             samples.computeIfAbsent(resource, any -> new ArrayList<>())
                     .add(Long.parseLong(site.run(variables + resource.script).ok()));
         }
-        Map<String, Long> objects = new HashMap<>(HISTOGRAM_ROW
-                .matcher(Site.read(site.resolve("histogram")))
-                .results()
-                .collect(Collectors.toMap(row -> row.group(2), row -> Long.valueOf(row.group(1)), Long::sum)));
-        // The compilers intern the constants of each method that they reach, and go on doing so for hours.
         String table = site.run(variables + "\"$JAVA_HOME/bin/jcmd\" $pid VM.stringtable")
                 .ok();
-        objects.merge(String.class.getName(), -Operator.number(table, "Number of entries *: *(\\d+)"), Long::sum);
-        histograms.add(objects);
+        long interned = Operator.number(table, "Number of entries *: *(\\d+)");
+        histograms.add(LiveObjects.count(Site.read(site.resolve("histogram")), interned));
     }
 
     void log() {
@@ -94,7 +81,7 @@ final class Levels {
         for (String type : histograms.get(histograms.size() - 1).keySet()) {
             List<Long> counts =
                     histograms.stream().map(each -> each.getOrDefault(type, 0L)).toList();
-            if (Growth.isSteady(counts) && Growth.ofLowest(counts) > OBJECTS_GROWTH_MAX) {
+            if (Growth.isSteady(counts) && Growth.ofLowest(counts) > LiveObjects.growthMax(type)) {
                 growing.put(type, counts);
             }
         }

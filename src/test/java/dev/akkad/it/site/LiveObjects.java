@@ -1,0 +1,72 @@
+package dev.akkad.it.site;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Counts the live objects of each class that may be a leak. */
+final class LiveObjects {
+    private static final String STRING = "java.lang.String";
+    private static final String BYTES = "[B";
+
+    /** So that a leak of one object for each connection, or for a hundredth of the calls, shows within the hour. */
+    private static final long GROWTH_MAX = 200;
+
+    /**
+     * Strings add up over many owners that each stay below the limit, above all Akka's bounded caches of actor paths,
+     * which grow with each restart of a peer. This is still less than one for each connection of a leaking client.
+     */
+    private static final long STRINGS_GROWTH_MAX = 500;
+
+    private static final Pattern HISTOGRAM_ROW = Pattern.compile("(?m)^ *\\d+: +(\\d+) +\\d+ +(\\S+)");
+
+    /**
+     * A bounded buffer of a member that is not yet full after the warm-up. Elements beyond its capacity count.
+     *
+     * @param strings how many each element owns
+     * @param others the classes of the other objects that each element owns
+     */
+    private record Buffer(String element, long capacity, int strings, List<String> others) {}
+
+    private static final List<Buffer> BUFFERS = List.of(
+            new Buffer("dev.akkad.page.Sample", 900, 1, List.of()),
+            new Buffer("dev.akkad.page.EventLog$Event", 900, 1, List.of()),
+            new Buffer(
+                    "dev.akkad.member.auth.Jwt$Verified",
+                    1000,
+                    2,
+                    List.of("dev.akkad.member.auth.Jwt$Claims", "java.util.LinkedHashMap$Entry")));
+
+    private LiveObjects() {}
+
+    /**
+     * @param histogram the output of {@code jcmd GC.class_histogram}
+     * @param internedStrings the compilers intern the constants of each method that they reach, and do so for hours
+     */
+    static Map<String, Long> count(String histogram, long internedStrings) {
+        Map<String, Long> objects = new HashMap<>();
+        HISTOGRAM_ROW
+                .matcher(histogram)
+                .results()
+                .forEach(row -> objects.merge(row.group(2), Long.valueOf(row.group(1)), Long::sum));
+        long strings = internedStrings;
+        for (Buffer buffer : BUFFERS) {
+            long elements = Math.min(objects.getOrDefault(buffer.element(), 0L), buffer.capacity());
+            subtract(objects, buffer.element(), elements);
+            buffer.others().forEach(type -> subtract(objects, type, elements));
+            strings += elements * buffer.strings();
+        }
+        subtract(objects, STRING, strings);
+        subtract(objects, BYTES, strings);
+        return objects;
+    }
+
+    static long growthMax(String type) {
+        return type.equals(STRING) || type.equals(BYTES) ? STRINGS_GROWTH_MAX : GROWTH_MAX;
+    }
+
+    private static void subtract(Map<String, Long> objects, String type, long amount) {
+        objects.computeIfPresent(type, (any, count) -> count - amount);
+    }
+}
