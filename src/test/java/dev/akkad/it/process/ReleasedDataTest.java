@@ -13,6 +13,8 @@ import dev.akkad.backup.storage.DirectoryStorage;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.lease.Lease;
+import dev.akkad.member.node.MemberNode;
+import dev.akkad.member.verdict.BackupState;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.ExitCode;
@@ -120,6 +122,18 @@ final class ReleasedDataTest {
         assertThat(IdentityFile.read(new DataDirLayout(data)).frontsServe()).isTrue();
     }
 
+    /** Without the record of {@code backup forget}, a member with a backup file would expect a backup. */
+    @Test
+    @Group.Units
+    void aForgottenBackupStaysForgotten() throws Exception {
+        Path data = new Released("backup-report", "forgotten").unpackTo(root.resolve("data"));
+        List<String> flags = List.of("--autopilot", "--backup-file=" + root.resolve("backup.yml"));
+
+        BackupState backup = ask(data, flags, node -> node.diagnosis().backup());
+
+        assertThat(backup).isEqualTo(new BackupState.NotExpected());
+    }
+
     @Test
     void releasedRecordsOfATargetKeepTheirMeaning() throws IOException {
         Path backup = BACKUPS.resolve("owned/backup");
@@ -191,25 +205,35 @@ final class ReleasedDataTest {
 
     /** Starts the member, asks it for all it holds, and stops it. @param history its id; 0 = it draws one */
     private static String contents(Path dataDirectory, long history) throws Exception {
+        return ask(dataDirectory, List.of(), node -> {
+            if (history != 0) {
+                assertThat(node.history()).isEqualTo(history);
+            }
+            return MemberContents.of(node);
+        });
+    }
+
+    private interface Question<T> {
+        T ask(MemberNode node) throws Exception;
+    }
+
+    private static <T> T ask(Path dataDirectory, List<String> moreFlags, Question<T> question) throws Exception {
         List<Integer> ports = Ports.free(2);
         String client = "http://127.0.0.1:" + ports.get(0);
         String peer = "http://127.0.0.1:" + ports.get(1);
-        ActorMember member = ActorMember.start(ServerSettings.of(
-                List.of(
-                        "--name=a1",
-                        "--data-dir=" + dataDirectory,
-                        "--listen-client-urls=" + client,
-                        "--advertise-client-urls=" + client,
-                        "--listen-peer-urls=" + peer,
-                        "--initial-advertise-peer-urls=" + peer,
-                        "--initial-cluster=a1=" + peer),
-                Map.of()));
+        List<String> flags = new ArrayList<>(List.of(
+                "--name=a1",
+                "--data-dir=" + dataDirectory,
+                "--listen-client-urls=" + client,
+                "--advertise-client-urls=" + client,
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=a1=" + peer));
+        flags.addAll(moreFlags);
+        ActorMember member = ActorMember.start(ServerSettings.of(flags, Map.of()));
         try {
             member.ready().toCompletableFuture().get(LIMIT_SECONDS, TimeUnit.SECONDS);
-            if (history != 0) {
-                assertThat(member.system().node().history()).isEqualTo(history);
-            }
-            return MemberContents.of(member.system().node());
+            return question.ask(member.system().node());
         } finally {
             member.stop();
             assertThat(member.termination().toCompletableFuture().get(LIMIT_SECONDS, TimeUnit.SECONDS))
