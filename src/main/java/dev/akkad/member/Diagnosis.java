@@ -1,5 +1,6 @@
 package dev.akkad.member;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.time.Clock;
 import dev.akkad.member.verdict.BackupState;
@@ -15,6 +16,9 @@ public interface Diagnosis {
 
     /** Asks the peers for new reports. The function judges only by those that have arrived since. */
     Supplier<ClusterView> survey();
+
+    /** Known from the start, if the data directory records it. */
+    Lineage lineage();
 
     BackupState backup();
 

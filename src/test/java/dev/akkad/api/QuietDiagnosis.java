@@ -1,5 +1,6 @@
 package dev.akkad.api;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.member.AutopilotStatus;
 import dev.akkad.member.Diagnosis;
@@ -14,6 +15,11 @@ final class QuietDiagnosis implements Diagnosis {
     @Override
     public BackupState backup() {
         return new BackupState.NotExpected();
+    }
+
+    @Override
+    public Lineage lineage() {
+        throw new UnsupportedOperationException();
     }
 
     @Override

@@ -41,7 +41,8 @@ public final class VerdictCalls {
         Member member = call.loop().member();
         Startup startup = member.startup();
         if (!startup.isWhole()) { // as public as /readyz
-            call.complete(VerdictMessages.starting(Origins.of(call).clusterId(), startup.verdict(member.pair())));
+            call.complete(VerdictMessages.starting(
+                    Origins.of(call).clusterId(), member.diagnosis().lineage(), startup.verdict(member.pair())));
             return;
         }
         Reply<Outcome> admitted =

@@ -1,5 +1,6 @@
 package dev.akkad.api.service;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.member.codec.MemberReport;
 import dev.akkad.member.verdict.ClusterView;
 import dev.akkad.member.verdict.Finding;
@@ -14,16 +15,12 @@ import java.util.concurrent.TimeUnit;
 final class VerdictMessages {
     private VerdictMessages() {}
 
-    static VerdictResponse starting(long clusterId, Finding verdict) {
-        return VerdictResponse.newBuilder()
-                .setCluster(Long.toHexString(clusterId))
-                .addFindings(finding(verdict))
-                .build();
+    static VerdictResponse starting(long clusterId, Lineage lineage, Finding verdict) {
+        return from(clusterId, lineage).addFindings(finding(verdict)).build();
     }
 
     static VerdictResponse of(long clusterId, ClusterView seen) {
-        VerdictResponse.Builder response = VerdictResponse.newBuilder()
-                .setCluster(Long.toHexString(clusterId))
+        VerdictResponse.Builder response = from(clusterId, seen.lineage())
                 .setJudge(seen.self().name())
                 .setLineage(seen.lineage().sentence())
                 .setBackup(Verdicts.aboutBackup(seen).orElse(""))
@@ -34,6 +31,12 @@ final class VerdictMessages {
         Verdicts.of(seen).forEach(finding -> response.addFindings(finding(finding)));
         seen.all().forEach(member -> response.addMembers(row(member)));
         return response.build();
+    }
+
+    private static VerdictResponse.Builder from(long clusterId, Lineage lineage) {
+        return VerdictResponse.newBuilder()
+                .setCluster(Long.toHexString(clusterId))
+                .setHistory(lineage.hasId() ? Long.toHexString(lineage.id()) : "");
     }
 
     private static VerdictResponse.Finding.Builder finding(Finding finding) {

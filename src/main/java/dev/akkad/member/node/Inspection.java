@@ -1,5 +1,6 @@
 package dev.akkad.member.node;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.browse.KeyBrowser;
 import dev.akkad.machine.request.EtcdError;
@@ -69,6 +70,11 @@ public final class Inspection implements Diagnosis {
     }
 
     @Override
+    public Lineage lineage() {
+        return member.peerState().histories.lineage();
+    }
+
+    @Override
     public BackupState backup() {
         return new Observer(member, node, clock().monotonicMillis()).backup();
     }
@@ -76,7 +82,7 @@ public final class Inspection implements Diagnosis {
     @Override
     public AutopilotStatus autopilot() {
         return new AutopilotStatus(
-                member.peerState().histories.lineage(),
+                lineage(),
                 settings().autopilot().enabled(),
                 node.meters().autopilot().isPaused(),
                 settings().reconfiguration().learnersMax(),

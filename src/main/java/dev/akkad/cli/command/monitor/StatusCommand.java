@@ -138,8 +138,10 @@ public final class StatusCommand {
         List<String> listed =
                 verdict.getFindingsList().stream().map(Finding::getKind).toList();
         answers.forEach((address, answer) -> {
-            if (isForeign(answer, verdict)) {
+            if (isOfOtherCluster(answer, verdict)) {
                 reasons.add(address.text() + " belongs to another cluster, " + answer.getCluster());
+            } else if (isOfOtherHistory(answer, verdict)) {
+                reasons.add(address.text() + " belongs to another history, " + answer.getHistory());
             } else if (!isGood(answer)) {
                 answer.getFindingsList().stream()
                         .filter(finding -> !listed.contains(finding.getKind()))
@@ -155,7 +157,9 @@ public final class StatusCommand {
                 .setTitle("Endpoint fails")
                 .setHeadline("An endpoint does not serve this cluster, or reports a fault of its own.")
                 .addAllBecause(reasons);
-        if (!verdict.getJudge().isEmpty() && answers.values().stream().anyMatch(answer -> isForeign(answer, verdict))) {
+        boolean hasForeign = answers.values().stream()
+                .anyMatch(answer -> isOfOtherCluster(answer, verdict) || isOfOtherHistory(answer, verdict));
+        if (hasForeign && !verdict.getJudge().isEmpty()) {
             // The verdict may be that of the old members, so the advice takes no side.
             finding.addAdviceBuilder()
                     .setText("Check the endpoints. After a recovery, either side may have the data from before it:"
@@ -170,7 +174,14 @@ public final class StatusCommand {
         return verdict.getFindings(0).getSeverity().equals("good");
     }
 
-    private static boolean isForeign(VerdictResponse answer, VerdictResponse verdict) {
+    private static boolean isOfOtherCluster(VerdictResponse answer, VerdictResponse verdict) {
         return !answer.getCluster().isEmpty() && !answer.getCluster().equals(verdict.getCluster());
+    }
+
+    /** Two recoveries on one member give the same cluster id. */
+    private static boolean isOfOtherHistory(VerdictResponse answer, VerdictResponse verdict) {
+        return !answer.getHistory().isEmpty()
+                && !verdict.getHistory().isEmpty()
+                && !answer.getHistory().equals(verdict.getHistory());
     }
 }

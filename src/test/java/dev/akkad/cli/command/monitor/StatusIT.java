@@ -283,6 +283,37 @@ final class StatusIT {
         }
     }
 
+    /** The same flags give both clusters the same id, as two recoveries on one member do. */
+    @Test
+    void anEndpointOfAnotherHistoryIsNamed() {
+        String peerUrl = "http://127.0.0.1:" + Ports.free(1).get(0);
+        String[] flags = {"--initial-advertise-peer-urls=" + peerUrl, "--initial-cluster=m1=" + peerUrl};
+        try (TestCluster first = create(1);
+                TestCluster second = create(1)) {
+            first.member(0).flags(flags);
+            second.member(0).flags(flags);
+            at(first.started().endpoints() + "," + second.started().endpoints());
+
+            assertThat(awaitStatus(WARNING, "belongs to another history")).contains("docs/repair/recover.md");
+        }
+    }
+
+    /** On an old volume, a member finds no leader, and so never ends its start. */
+    @Test
+    void aStartingMemberNamesItsHistory() {
+        try (TestCluster cluster = create(2).started()) {
+            at(cluster.member(0).endpoint());
+            awaitStatus(0, "was founded empty");
+            String history = Long.toHexString(cluster.member(0).node().history());
+            cluster.member(1).terminate(LIMIT);
+            cluster.member(0).terminate(LIMIT);
+            cluster.launch(0);
+
+            assertThat(awaitStatus(FAILING, "answers no client yet", "-w", "json"))
+                    .contains("\"history\":\"" + history + "\"");
+        }
+    }
+
     @Test
     void aBackupReportsWithoutAKeyAndCanBeGivenUp() {
         try (TestCluster cluster = create(1).started()) {
