@@ -6,8 +6,9 @@ import dev.akkad.Eventually;
 import dev.akkad.Judges;
 import dev.akkad.it.cluster.Shell;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,14 +24,15 @@ final class Operator {
     private static final Pattern TITLE = Pattern.compile("(?m)^([A-Z][A-Za-z -]+): ");
     private static final Pattern OLD_FILES = Pattern.compile("The data directory of (\\w+) holds member.damaged");
 
-    private static final Pattern FOREIGN = Pattern.compile("(https://\\S+) belongs to another cluster");
-    private static final Pattern OTHER_HISTORY = Pattern.compile("Two histories: The data of (\\w+) are");
+    private static final Pattern FOREIGN = Pattern.compile("(https://\\S+) belongs to another (cluster|history)");
+    private static final Pattern RESTORED = Pattern.compile("(?m)^History \\w+ was restored at (\\S+)");
 
     private static final String RENEW = "akkadutl renew prod --valid-for " + Site.CERTIFICATE_LIFE.toSeconds() + "s";
 
     private final Site site;
     private final List<String> revoked = new CopyOnWriteArrayList<>();
     private volatile String status = "";
+    private volatile Instant recoveryBegan = Instant.MAX;
 
     Operator(Site site) {
         this.site = site;
@@ -139,12 +141,8 @@ final class Operator {
     }
 
     boolean accepts(String url, String folder) {
-        return get(url + "/version", folder).exit() == 0;
-    }
-
-    private Shell.Result get(String url, String folder) {
-        String curl = "'%s' -fsS --cacert prod/admin/ca.pem --cert %2$s/cert.pem --key %2$s/key.pem %3$s";
-        return site.run(curl.formatted(Judges.curl(), folder, url));
+        String curl = "'%s' -fsS --cacert prod/admin/ca.pem --cert %2$s/cert.pem --key %2$s/key.pem %3$s/version";
+        return site.run(curl.formatted(Judges.curl(), folder, url)).exit() == 0;
     }
 
     private static long term(String status) {
@@ -157,33 +155,24 @@ final class Operator {
                 .results()
                 .forEach(member -> site.run("rm -rf prod/%s/data/member.damaged".formatted(member.group(1)))
                         .ok());
-        if (status.contains(" was restored at ")) {
-            olderThanRecovery().ifPresent(member -> {
-                member.stop();
-                site.run("rm -rf prod/%s/data".formatted(member.name())).ok();
-                member.start();
-            });
-        }
-    }
-
-    /** Two recoveries on one member give the same cluster id, and then only the history differs. */
-    private Optional<Service> olderThanRecovery() {
         Matcher foreign = FOREIGN.matcher(status);
-        if (foreign.find() && status.contains("docs/repair/recover.md")) {
-            return Optional.of(site.members().get(site.urls().indexOf(foreign.group(1))));
+        if (foreign.find() && status.contains("docs/repair/recover.md") && isSeenByRecoveredMember()) {
+            Service member = site.members().get(site.urls().indexOf(foreign.group(1)));
+            member.stop();
+            site.run("rm -rf prod/%s/data".formatted(member.name())).ok();
+            member.start();
         }
-        Matcher other = OTHER_HISTORY.matcher(status);
-        if (!other.find()) {
-            return Optional.empty();
-        }
-        String nameOrId = other.group(1);
-        return site.members().stream()
-                .filter(member -> member.name().equals(nameOrId) || hasId(member, nameOrId))
-                .findFirst();
     }
 
-    private boolean hasId(Service member, String id) {
-        return get(site.url(member) + "/metrics", "prod/admin").stdout().contains("server_id=\"" + id + "\"");
+    /** Call before each recovery. */
+    void noteRecovery() {
+        recoveryBegan = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** Without a leader, the verdict may be that of the member with the old data, to which the others are foreign. */
+    private boolean isSeenByRecoveredMember() {
+        Matcher restored = RESTORED.matcher(status);
+        return restored.find() && !Instant.parse(restored.group(1)).isBefore(recoveryBegan);
     }
 
     long revision() {

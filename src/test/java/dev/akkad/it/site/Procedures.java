@@ -178,6 +178,7 @@ final class Procedures {
                         () -> founder.name() + " asks for a recovery",
                         () -> founder.log().indexOf("the backup holds", logged) >= 0);
         traffic.close();
+        operator.noteRecovery();
         String recover = "akkadutl recover" + identities() + " --config-file prod/";
         long recovered =
                 Operator.number(site.run(recover + first.name() + "/akkad.yml").ok(), "recovered revision (\\d+)");
