@@ -65,7 +65,7 @@ final class Levels {
     void check() {
         samples.forEach((resource, values) -> {
             assertThat(values)
-                    .as("the samples, for which a run needs about 20 minutes")
+                    .as("the samples, for which a run needs 45 minutes")
                     .hasSizeGreaterThanOrEqualTo(SAMPLES_MIN);
             assertThat(Growth.ofLowest(values))
                     .as("the growth of %s of %s: %s", resource, service.name(), values)

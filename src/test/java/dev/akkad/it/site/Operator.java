@@ -156,7 +156,7 @@ final class Operator {
                 .forEach(member -> site.run("rm -rf prod/%s/data/member.damaged".formatted(member.group(1)))
                         .ok());
         Matcher foreign = FOREIGN.matcher(status);
-        if (foreign.find() && status.contains("docs/repair/recover.md") && isSeenByRecoveredMember()) {
+        if (foreign.find() && status.contains("docs/repair/") && isSeenByRecoveredMember()) {
             Service member = site.members().get(site.urls().indexOf(foreign.group(1)));
             member.stop();
             site.run("rm -rf prod/%s/data".formatted(member.name())).ok();

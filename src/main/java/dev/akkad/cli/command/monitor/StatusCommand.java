@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -157,17 +158,26 @@ public final class StatusCommand {
                 .setTitle("Endpoint fails")
                 .setHeadline("An endpoint does not serve this cluster, or reports a fault of its own.")
                 .addAllBecause(reasons);
-        boolean hasForeign = answers.values().stream()
-                .anyMatch(answer -> isOfOtherCluster(answer, verdict) || isOfOtherHistory(answer, verdict));
-        if (hasForeign && !verdict.getJudge().isEmpty()) {
-            // The verdict may be that of the old members, so the advice takes no side.
-            finding.addAdviceBuilder()
-                    .setText("Check the endpoints. After a recovery, either side may have the data from before it:"
-                            + " see docs/repair/recover.md.");
+        if (!verdict.getJudge().isEmpty()) {
+            answers.values().stream()
+                    .flatMap(answer -> adviceOnForeign(answer, verdict).stream())
+                    .distinct()
+                    .forEach(text -> finding.addAdviceBuilder().setText(text));
         }
         return (isGood(verdict) ? verdict.toBuilder().clearFindings() : verdict.toBuilder())
                 .addFindings(finding)
                 .build();
+    }
+
+    /** The verdict may be that of the old members, so the advice takes no side. */
+    private static Optional<String> adviceOnForeign(VerdictResponse answer, VerdictResponse verdict) {
+        if (isOfOtherCluster(answer, verdict)) {
+            return Optional.of("Check the endpoints. After a recovery, either side may have the data from before it:"
+                    + " see docs/repair/recover.md.");
+        }
+        return isOfOtherHistory(answer, verdict)
+                ? Optional.of("Either history may have the right data: see docs/repair/histories.md.")
+                : Optional.empty();
     }
 
     private static boolean isGood(VerdictResponse verdict) {
@@ -178,7 +188,7 @@ public final class StatusCommand {
         return !answer.getCluster().isEmpty() && !answer.getCluster().equals(verdict.getCluster());
     }
 
-    /** Two recoveries on one member give the same cluster id. */
+    /** A forcing keeps the cluster id, and so may a second founding or recovery. */
     private static boolean isOfOtherHistory(VerdictResponse answer, VerdictResponse verdict) {
         return !answer.getHistory().isEmpty()
                 && !verdict.getHistory().isEmpty()

@@ -294,7 +294,9 @@ final class StatusIT {
             second.member(0).flags(flags);
             at(first.started().endpoints() + "," + second.started().endpoints());
 
-            assertThat(awaitStatus(WARNING, "belongs to another history")).contains("docs/repair/recover.md");
+            assertThat(awaitStatus(WARNING, "belongs to another history"))
+                    .contains("docs/repair/histories.md")
+                    .doesNotContain("recover.md");
         }
     }
 
