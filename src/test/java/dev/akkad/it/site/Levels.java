@@ -13,6 +13,13 @@ final class Levels {
     /** The first third is the warm-up, and each of the others needs some quiet moment. */
     private static final int SAMPLES_MIN = 9;
 
+    /** So that a leak of one object for each connection, or for a hundredth of the calls, shows within the hour. */
+    private static final long OBJECTS_GROWTH_MAX = 200;
+
+    /** The table's own statistics include strings that have been collected, but its listing does not. */
+    private static final String COUNT_INTERNED =
+            "\"$JAVA_HOME/bin/jcmd\" $pid VM.stringtable -verbose | grep -acE '^[0-9]+: '";
+
     private enum Resource {
         RESIDENT_KIB(20 << 10, "awk '/^RssAnon/ { print $2 }' /proc/$pid/status"),
         THREADS(8, "ls /proc/$pid/task | wc -l"),
@@ -52,14 +59,13 @@ final class Levels {
             samples.computeIfAbsent(resource, any -> new ArrayList<>())
                     .add(Long.parseLong(site.run(variables + resource.script).ok()));
         }
-        String table = site.run(variables + "\"$JAVA_HOME/bin/jcmd\" $pid VM.stringtable")
-                .ok();
-        long interned = Operator.number(table, "Number of entries *: *(\\d+)");
+        long interned = Long.parseLong(site.run(variables + COUNT_INTERNED).ok());
         histograms.add(LiveObjects.count(Site.read(site.resolve("histogram")), interned));
     }
 
     void log() {
-        Violations.log("%s: %s; growing classes: %s".formatted(service.name(), samples, growingClasses()));
+        Violations.log("%s: %s; strings: %s; growing classes: %s"
+                .formatted(service.name(), samples, countsOf(LiveObjects.STRING), growingClasses()));
     }
 
     void check() {
@@ -79,12 +85,15 @@ final class Levels {
     private Map<String, List<Long>> growingClasses() {
         Map<String, List<Long>> growing = new TreeMap<>();
         for (String type : histograms.get(histograms.size() - 1).keySet()) {
-            List<Long> counts =
-                    histograms.stream().map(each -> each.getOrDefault(type, 0L)).toList();
-            if (Growth.isSteady(counts) && Growth.ofLowest(counts) > LiveObjects.growthMax(type)) {
+            List<Long> counts = countsOf(type);
+            if (Growth.isSteady(counts) && Growth.ofLowest(counts) > OBJECTS_GROWTH_MAX) {
                 growing.put(type, counts);
             }
         }
         return growing;
+    }
+
+    private List<Long> countsOf(String type) {
+        return histograms.stream().map(each -> each.getOrDefault(type, 0L)).toList();
     }
 }

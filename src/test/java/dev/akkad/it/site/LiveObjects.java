@@ -7,17 +7,8 @@ import java.util.regex.Pattern;
 
 /** Counts the live objects of each class that may be a leak. */
 final class LiveObjects {
-    private static final String STRING = "java.lang.String";
+    static final String STRING = "java.lang.String";
     private static final String BYTES = "[B";
-
-    /** So that a leak of one object for each connection, or for a hundredth of the calls, shows within the hour. */
-    private static final long GROWTH_MAX = 200;
-
-    /**
-     * Strings add up over many owners that each stay below the limit, above all Akka's bounded caches of actor paths,
-     * which grow with each restart of a peer. This is still less than one for each connection of a leaking client.
-     */
-    private static final long STRINGS_GROWTH_MAX = 500;
 
     private static final Pattern HISTOGRAM_ROW = Pattern.compile("(?m)^ *\\d+: +(\\d+) +\\d+ +(\\S+)");
 
@@ -36,7 +27,9 @@ final class LiveObjects {
                     "dev.akkad.member.auth.Jwt$Verified",
                     1000,
                     2,
-                    List.of("dev.akkad.member.auth.Jwt$Claims", "java.util.LinkedHashMap$Entry")));
+                    List.of("dev.akkad.member.auth.Jwt$Claims", "java.util.LinkedHashMap$Entry")),
+            // Akka's caches of actor paths gain a few with each restart of a peer. The paths themselves still count.
+            new Buffer("akka.remote.RemoteActorRef", 1024, 9, List.of()));
 
     private LiveObjects() {}
 
@@ -60,10 +53,6 @@ final class LiveObjects {
         subtract(objects, STRING, strings);
         subtract(objects, BYTES, strings);
         return objects;
-    }
-
-    static long growthMax(String type) {
-        return type.equals(STRING) || type.equals(BYTES) ? STRINGS_GROWTH_MAX : GROWTH_MAX;
     }
 
     private static void subtract(Map<String, Long> objects, String type, long amount) {
