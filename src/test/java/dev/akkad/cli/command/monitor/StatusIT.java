@@ -3,6 +3,8 @@ package dev.akkad.cli.command.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.Pki;
@@ -17,6 +19,9 @@ import dev.akkad.it.cluster.MetricsPage;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
+import dev.akkad.member.node.Decorators;
+import dev.akkad.member.supervision.ActorKind;
+import dev.akkad.member.supervision.BehaviorDecorator;
 import dev.akkad.store.Tampering;
 import dev.akkad.tls.SelfSigned;
 import dev.akkad.tls.TlsFiles;
@@ -300,18 +305,24 @@ final class StatusIT {
         }
     }
 
-    /** On an old volume, a member finds no leader, and so never ends its start. */
     @Test
     void aStartingMemberNamesItsHistory() {
-        try (TestCluster cluster = create(2).started()) {
-            at(cluster.member(0).endpoint());
+        // This holds the start for good. A missing majority would not: after a clean stop, a member needs no leader.
+        BehaviorDecorator withoutKeyspace = new BehaviorDecorator() {
+            @Override
+            public <T> Behavior<T> around(ActorKind kind, Behavior<T> behavior) {
+                return kind == ActorKind.KEYSPACE ? Behaviors.ignore() : behavior;
+            }
+        };
+        try (TestCluster cluster = create(1).started()) {
+            at(cluster.endpoints());
             awaitStatus(0, "was founded empty");
             String history = Long.toHexString(cluster.member(0).node().history());
-            cluster.member(1).terminate(LIMIT);
             cluster.member(0).terminate(LIMIT);
+            cluster.member(0).decoratedBy(Decorators.ofActors(withoutKeyspace));
             cluster.launch(0);
 
-            assertThat(awaitStatus(FAILING, "answers no client yet", "-w", "json"))
+            assertThat(awaitStatus(FAILING, "it is opening the store", "-w", "json"))
                     .contains("\"history\":\"" + history + "\"");
         }
     }
