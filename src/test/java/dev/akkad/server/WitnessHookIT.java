@@ -3,6 +3,7 @@ package dev.akkad.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.akkad.SharesTheMachine;
 import dev.akkad.member.witness.WitnessStore;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.StartupException;
@@ -16,8 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** No test here makes a request: opening a witness only reads its file. */
-final class WitnessHookTest {
+/**
+ * No test here makes a request: opening a witness only reads its file. That takes the libraries in {@code target/s3},
+ * which Maven copies after the unit tests.
+ */
+@SharesTheMachine
+final class WitnessHookIT {
     @TempDir
     Path directory;
 
