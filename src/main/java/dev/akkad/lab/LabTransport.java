@@ -78,6 +78,11 @@ final class LabTransport implements PeerTransport {
             }
 
             @Override
+            public void misaddressed(long from) {
+                line(incoming, from).pass(links.of(Links.Direction.IN, from), () -> receiver.misaddressed(from));
+            }
+
+            @Override
             public void disconnected(long peer) {
                 receiver.disconnected(peer);
             }

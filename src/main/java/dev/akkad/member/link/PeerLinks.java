@@ -451,13 +451,16 @@ public final class PeerLinks {
         }
     }
 
-    /** Judges an incoming connection. A removed member is admitted, so that each of its payloads can be answered. */
+    /**
+     * Judges an incoming connection. A removed member is admitted, so that each of its payloads can be answered. A
+     * dialler that wants another member is not, but it can be sent to afterwards.
+     */
     public Admission onIntroduction(Introduction introduction, long nowMillis) {
         if (introduction.from().clusterId() != self.clusterId()) {
             return Admission.OTHER_CLUSTER;
         }
         long from = introduction.from().memberId();
-        if (introduction.to() != self.memberId() || from == self.memberId()) {
+        if (from == self.memberId()) {
             return Admission.OTHER_MEMBER;
         }
         if (!peers.containsKey(from)) {
@@ -467,6 +470,9 @@ public final class PeerLinks {
         if (!introduction.urls().isEmpty()) {
             peer.named = introduction.urls();
             peer.updateUrls();
+        }
+        if (introduction.to() != self.memberId()) {
+            return Admission.OTHER_MEMBER;
         }
         found(peer, nowMillis);
         return Admission.ADMITTED;

@@ -109,6 +109,19 @@ final class PeerRouter implements PeerTransport.Receiver {
         }
     }
 
+    /**
+     * The peer may want this member's successor. If all the peers that this member knows were replaced too, only a ping
+     * to this one gets it {@link #turnedAway}. Without a history's id, it could not tell whose removal to believe.
+     */
+    @Override
+    public void misaddressed(long from) {
+        if (from != self
+                && member.raftState().view().leader() == 0
+                && peerState.histories.lineage().hasId()) {
+            peerState.send(from, PeerProbe.roundTrip(member, PeerMessage.RoundTrip.UNTIMED, false));
+        }
+    }
+
     @Override
     public void disconnected(long peer) {
         peerState.connections.broke(peer);

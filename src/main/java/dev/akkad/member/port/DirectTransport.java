@@ -132,7 +132,10 @@ final class DirectTransport implements PeerTransport {
         if (admission != PeerLinks.Admission.ADMITTED) {
             traffic.dropped(Reason.MISADDRESSED, introduction.from().memberId(), 1);
         }
-        if (admission == PeerLinks.Admission.OTHER_CLUSTER) {
+        Receiver current = receiver;
+        if (admission == PeerLinks.Admission.OTHER_MEMBER && current != null) {
+            current.misaddressed(introduction.from().memberId());
+        } else if (admission == PeerLinks.Admission.OTHER_CLUSTER) {
             traffic.otherCluster();
             port.rejections()
                     .onOtherCluster(

@@ -151,6 +151,31 @@ final class PairMembersIT {
     }
 
     @Test
+    void anOldVolumeRejoinsAlthoughItKnowsNoCurrentMember() throws IOException {
+        start("--autopilot");
+        first.kill();
+        Path oldVolume = Files.move(first.dataDirectory(), cluster.directory().resolve("old"));
+        cluster.launch(0);
+        awaitHealthy(cluster);
+        ClusterMember third = cluster.enlarge().flags(QUICK, witnessFlag(cluster), "--autopilot");
+        repeat(first, "member add m3 --learner --peer-urls=" + third.peerUrl());
+        cluster.start(2);
+        cluster.members().forEach(member -> awaitState(member, "suspended"));
+        second.kill();
+        repeat(first, "member remove m2");
+        List.of(first, third).forEach(member -> awaitState(member, "healthy"));
+
+        failOver(first, third);
+        FileTree.delete(first.dataDirectory());
+        Files.move(oldVolume, first.dataDirectory());
+        cluster.launch(0);
+
+        List.of(first, third).forEach(member -> awaitState(member, "healthy"));
+        assertThat(first.dataDirectory().resolve("member.damaged")).exists();
+        assertThat(ctl(first, "get alone").ok()).contains("m3");
+    }
+
+    @Test
     void aThirdVoterSuspendsTheWitnessUntilItIsRemoved() throws IOException {
         start();
         ClusterMember third = cluster.enlarge().flags(QUICK, witnessFlag(cluster));

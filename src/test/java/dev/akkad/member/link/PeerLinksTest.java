@@ -320,6 +320,16 @@ final class PeerLinksTest {
     }
 
     @Test
+    void aStrangerThatWantsAnotherMemberCanBeSentTo() {
+        Introduction misaddressed = new Introduction(new Greeting(CLUSTER, 3), 9, List.of("http://c:1"));
+        assertThat(links.onIntroduction(misaddressed, now)).isEqualTo(Admission.OTHER_MEMBER);
+
+        links.send(3, RAFT, CompositeBytes.of(Bytes.utf8("ping")), now);
+
+        assertThat(dialled).extracting(Connection::url).containsExactly("http://c:1");
+    }
+
+    @Test
     void aRemovedMemberCanStillBeTold() {
         links.resolve(PEER, List.of());
 
