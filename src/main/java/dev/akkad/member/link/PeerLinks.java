@@ -86,7 +86,9 @@ public final class PeerLinks {
     public enum Admission {
         ADMITTED,
         OTHER_CLUSTER,
-        OTHER_MEMBER
+        OTHER_MEMBER,
+        /** It wants another member too, but is neither a member nor a removed one. It can be sent to afterwards. */
+        MISADDRESSED_STRANGER
     }
 
     private static final class Peer {
@@ -451,10 +453,7 @@ public final class PeerLinks {
         }
     }
 
-    /**
-     * Judges an incoming connection. A removed member is admitted, so that each of its payloads can be answered. A
-     * dialler that wants another member is not, but it can be sent to afterwards.
-     */
+    /** Judges an incoming connection. A removed member is admitted, so that each of its payloads can be answered. */
     public Admission onIntroduction(Introduction introduction, long nowMillis) {
         if (introduction.from().clusterId() != self.clusterId()) {
             return Admission.OTHER_CLUSTER;
@@ -467,12 +466,16 @@ public final class PeerLinks {
             makeRoomForStranger();
         }
         Peer peer = peers.computeIfAbsent(from, Peer::new);
+        boolean isMisaddressed = introduction.to() != self.memberId();
+        if (isMisaddressed && !peer.isStranger()) {
+            return Admission.OTHER_MEMBER;
+        }
         if (!introduction.urls().isEmpty()) {
             peer.named = introduction.urls();
             peer.updateUrls();
         }
-        if (introduction.to() != self.memberId()) {
-            return Admission.OTHER_MEMBER;
+        if (isMisaddressed) {
+            return Admission.MISADDRESSED_STRANGER;
         }
         found(peer, nowMillis);
         return Admission.ADMITTED;

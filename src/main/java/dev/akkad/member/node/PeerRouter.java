@@ -115,8 +115,7 @@ final class PeerRouter implements PeerTransport.Receiver {
      */
     @Override
     public void misaddressed(long from) {
-        if (from != self
-                && member.raftState().view().leader() == 0
+        if (member.raftState().view().leader() == 0
                 && peerState.histories.lineage().hasId()) {
             peerState.send(from, PeerProbe.roundTrip(member, PeerMessage.RoundTrip.UNTIMED, false));
         }

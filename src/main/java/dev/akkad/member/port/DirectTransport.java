@@ -133,7 +133,7 @@ final class DirectTransport implements PeerTransport {
             traffic.dropped(Reason.MISADDRESSED, introduction.from().memberId(), 1);
         }
         Receiver current = receiver;
-        if (admission == PeerLinks.Admission.OTHER_MEMBER && current != null) {
+        if (admission == PeerLinks.Admission.MISADDRESSED_STRANGER && current != null) {
             current.misaddressed(introduction.from().memberId());
         } else if (admission == PeerLinks.Admission.OTHER_CLUSTER) {
             traffic.otherCluster();

@@ -50,7 +50,7 @@ public interface PeerTransport {
         /** A payload from a removed member was dropped. */
         default void turnedAway(long from) {}
 
-        /** A peer has dialled this member's address, and asked for another member. */
+        /** A stranger has dialled this member's address, and asked for another member. */
         default void misaddressed(long from) {}
 
         /** The connection for heartbeats to a peer has broken, as when its process ends. */

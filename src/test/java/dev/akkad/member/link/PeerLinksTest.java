@@ -322,11 +322,29 @@ final class PeerLinksTest {
     @Test
     void aStrangerThatWantsAnotherMemberCanBeSentTo() {
         Introduction misaddressed = new Introduction(new Greeting(CLUSTER, 3), 9, List.of("http://c:1"));
-        assertThat(links.onIntroduction(misaddressed, now)).isEqualTo(Admission.OTHER_MEMBER);
+        assertThat(links.onIntroduction(misaddressed, now)).isEqualTo(Admission.MISADDRESSED_STRANGER);
 
         links.send(3, RAFT, CompositeBytes.of(Bytes.utf8("ping")), now);
 
         assertThat(dialled).extracting(Connection::url).containsExactly("http://c:1");
+    }
+
+    /** Two members that have removed each other would answer each other's answers for ever. */
+    @Test
+    void aRemovedMemberThatWantsAnotherMemberIsNoStranger() {
+        links.resolve(PEER, List.of());
+
+        assertThat(links.onIntroduction(new Introduction(new Greeting(CLUSTER, PEER), 9, List.of()), now))
+                .isEqualTo(Admission.OTHER_MEMBER);
+    }
+
+    @Test
+    void aMemberThatWantsAnotherMemberKeepsItsUrls() {
+        List<String> known = links.urlsOf(PEER);
+
+        links.onIntroduction(new Introduction(new Greeting(CLUSTER, PEER), 9, List.of("http://twin:1")), now);
+
+        assertThat(links.urlsOf(PEER)).isNotEmpty().isEqualTo(known);
     }
 
     @Test

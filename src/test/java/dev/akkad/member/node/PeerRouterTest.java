@@ -12,6 +12,7 @@ import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.state.RaftView;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -90,6 +91,21 @@ final class PeerRouterTest {
         router.receive(2, echo(0));
         router.receive(2, PeerCodec.encode(removal));
         assertThat(guardian.getAllReceived()).containsExactly(new GuardianCommand.FromPeer(2, removal));
+    }
+
+    @Test
+    void aMisaddressedStrangerIsPingedOnlyWithAHistoryIdAndWithoutALeader() {
+        member.peerState().codecThread(Runnable::run);
+        router.misaddressed(2);
+        assertThat(sent).isEmpty();
+
+        member.peerState().histories.stored(Lineage.of(7, 0), 1, 0);
+        router.misaddressed(2);
+        assertThat(sent).singleElement().isInstanceOf(PeerMessage.RoundTrip.class);
+
+        member.raftState().publishView(new RaftView(2, 3, 0, 0, 0, false));
+        router.misaddressed(2);
+        assertThat(sent).hasSize(1);
     }
 
     private Bytes echo(long sentNanos) {
