@@ -101,18 +101,21 @@ final class FullHeapIT {
                 .isBetween(0.8, 1.1);
         assertThat(member.log()).contains("the heap is nearly full", "-Xmx");
         Usage full = Usage.of(member);
+        assertFreeHeap(shape, full);
         list(shape, client, filler.liveKeys());
         cluster.etcdctl(0)
                 .run(HeapClient.LIMIT, "snapshot", "save", cluster.directory() + "/saved.db")
                 .ok();
         restart(shape, labs, client);
         sendToANewMember(shape, cluster);
+        // A restart has rebuilt a single member's index. One of three still has its own, but its program has grown.
+        Usage asWritten = shape.members() == 1 ? full : Usage.of(member);
         empty(client, filler);
 
         Eventually.holds(
                 "the refusals end", () -> HeapClient.passes(EtcdError.NO_SPACE, () -> client.fill(0, 1000, 0, 0)));
         Eventually.holds("the account is nearly empty", () -> member.metric(DATA) < 1 << 20);
-        compare(shape, full, Usage.of(member));
+        compare(shape, asWritten, Usage.of(member));
         cluster.awaitSameHash(HeapClient.LIMIT);
         assertThat(cluster.members()).allMatch(ClusterMember::isAlive);
     }
@@ -139,6 +142,9 @@ final class FullHeapIT {
         double ratio = (full.account() - emptied.account()) / (full.live() - emptied.live());
         System.out.printf("%s: %s, then %s: %.2f%n", shape, full, emptied, ratio);
         assertThat(ratio).as("the account, to the live heap").isBetween(0.8, 1.2);
+    }
+
+    private static void assertFreeHeap(Shape shape, Usage full) {
         HeapPlan plan = new HeapPlan((long) shape.heapMebibytes() << 20);
         assertThat((double) plan.heapBytes() - full.live())
                 .as("the free heap, to what the member counts on")
