@@ -35,7 +35,9 @@ final class HelmVolumesIT {
         operator.awaitVoters(1);
         operator.put("precious data");
         stopAnd("mv data real");
-        operator.sh("helm uninstall akkad --wait --cascade foreground; kubectl delete configmap akkad-state");
+        operator.sh("helm uninstall akkad --cascade foreground");
+        operator.sh("kubectl wait --for=delete statefulset,deployment --all --timeout=5m");
+        operator.sh("kubectl delete configmap akkad-state");
         operator.install(ONE + "," + Bucket.BACKUP + "new");
         operator.awaitVoters(1);
         bucket.awaitRevision(operator.put("fresh data"));
