@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class AheadOfDiskIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Action LOCAL_READ = new Action.Read("k", "k\0", 0, true);
+    private static final String JOURNAL_WRITES = "etcd_disk_wal_write_duration_seconds_count";
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -54,9 +55,13 @@ final class AheadOfDiskIT {
                     .environment("AKKAD_JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1 -Dakkad.leveldb=java");
             cluster.startAll();
             EtcdClient client = cluster.client(0);
-            Eventually.holds("it answers a put ahead of its disk", LIMIT, () -> {
+            client.execute(Action.Write.put("k", "v"), LIMIT);
+            // The write that is in progress may lack this put, but the next one has it.
+            double writesUntilJournaled = slow.metric(JOURNAL_WRITES) + 2;
+            Eventually.holds("it has journaled a put, and answers others ahead of its disk", LIMIT, () -> {
                 client.execute(Action.Write.put("k", "v"), LIMIT);
-                return slow.metric("akkad_entries_ahead_of_disk") > 1;
+                return slow.metric(JOURNAL_WRITES) >= writesUntilJournaled
+                        && slow.metric("akkad_entries_ahead_of_disk") > 1;
             });
             long served = revision(client);
 
