@@ -110,6 +110,7 @@ final class FullHeapIT {
         sendToANewMember(shape, cluster);
         // A restart has rebuilt a single member's index. One of three still has its own, but its program has grown.
         Usage asWritten = shape.members() == 1 ? full : Usage.of(member);
+        assertFreeHeap(shape, asWritten);
         empty(client, filler);
 
         Eventually.holds(
