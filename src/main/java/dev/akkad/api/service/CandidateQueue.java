@@ -44,6 +44,12 @@ record CandidateQueue(KeyRange keys) {
                 List.of(createdAt(seat, 0)), List.of(put(seat, value, lease), oldest), List.of(read(seat), oldest));
     }
 
+    /** Applies {@code write} if the seat still has this {@code createRevision}, and then returns the oldest seat. */
+    Request.Txn claim(Request.Put write, long createRevision) {
+        return new Request.Txn(
+                List.of(createdAt(write.key(), createRevision)), List.of(write, oldest(LATEST)), List.of());
+    }
+
     /** Reads the newest seat older than {@code createRevision}, and the seat itself. */
     Request.Txn predecessor(Bytes seat, long createRevision) {
         RevisionFilter older = new RevisionFilter(0, 0, 0, createRevision - 1);
@@ -66,6 +72,17 @@ record CandidateQueue(KeyRange keys) {
 
     static Request.Put put(Bytes seat, Bytes value, long lease) {
         return new Request.Put(seat, value, lease, false, false, false);
+    }
+
+    /** Raises the seat's mod revision, and keeps its value and its lease. */
+    static Request.Put touch(Bytes seat) {
+        return new Request.Put(seat, Bytes.EMPTY, 0, false, true, true);
+    }
+
+    static Request.Txn deleteIfUnchanged(Bytes seat, long modRevision) {
+        Compare isUnchanged =
+                new Compare(Compare.Result.EQUAL, Compare.Target.MOD, KeyRange.single(seat), modRevision, Bytes.EMPTY);
+        return new Request.Txn(List.of(isUnchanged), List.of(delete(seat)), List.of());
     }
 
     static Request.DeleteRange delete(Bytes seat) {

@@ -39,7 +39,11 @@ import org.jspecify.annotations.Nullable;
  * still exists, because its lease may expire while it waits. Waiting holds a watch session but no thread.
  *
  * <p>Unless it ends with {@link Listener#onHeld}, the seat is deleted and a lease granted for it is revoked. If
- * creating the seat timed out, its outcome is unknown, and it may remain until its lease expires.
+ * a write to the seat timed out, its outcome is unknown, and the seat may remain until its lease expires.
+ *
+ * <p>Calls with one lease share a seat. A client may repeat a failed call at another member, and get the lock before
+ * the first member's delete is applied. So a call deletes the seat only if its own write is still the last one, and
+ * holds it only after a write of its own: one that finds the seat written by another call claims it with a put.
  */
 final class QueueSeat implements LoopWatch.Watcher {
     private static final long FRESH_LEASE_TTL_SECONDS = 60;
@@ -55,7 +59,9 @@ final class QueueSeat implements LoopWatch.Watcher {
     private boolean leaseIsOurs;
     private Bytes key = Bytes.EMPTY;
     private long createRevision;
-    private long takenRevision;
+    /** Of this call's last write to the seat; 0 = none is known. */
+    private long writeRevision;
+
     private boolean over;
     private @Nullable LoopWatch watch;
 
@@ -132,36 +138,43 @@ final class QueueSeat implements LoopWatch.Watcher {
     }
 
     private void onTaken(Response.Txn answer) {
-        boolean isNew = answer.succeeded();
-        if (over) {
-            if (isNew && !leaseIsOurs) {
-                createRevision = answer.revision();
-                cleanUp();
-            }
-            return;
-        }
-        takenRevision = answer.revision();
-        createRevision = isNew ? answer.revision() : only(answer, 0).createRevision();
-        if (candidacy.kind() == Kind.ELECTION
-                && !isNew
-                && !only(answer, 0).value().equals(candidacy.value())) {
-            Request.Op renewal = CandidateQueue.put(key, candidacy.value(), lease);
-            submit(CandidateQueue.ifSeated(key, createRevision, renewal), Response.Txn.class, this::onRenewed);
-        } else if (only(answer, 1).createRevision() == createRevision) {
-            hold(answer.revision());
-        } else {
-            readPredecessor();
+        if (answer.succeeded()) {
+            createRevision = answer.revision();
+            onWritten(answer);
+        } else if (!over) {
+            createRevision = only(answer, 0).createRevision();
+            claim(
+                    candidacy.kind() == Kind.ELECTION
+                            ? CandidateQueue.put(key, candidacy.value(), lease)
+                            : CandidateQueue.touch(key));
         }
     }
 
-    private void onRenewed(Response.Txn answer) {
+    private void claim(Request.Put write) {
+        submit(candidacy.queue().claim(write, createRevision), Response.Txn.class, answer -> {
+            if (answer.succeeded()) {
+                onWritten(answer);
+            } else if (!over && writeRevision == 0) {
+                // The other call has just deleted its seat, and this one has never had any.
+                enqueue(lease);
+            } else if (!over) {
+                refuse(candidacy.kind().lost());
+            }
+        });
+    }
+
+    private void onWritten(Response.Txn answer) {
+        writeRevision = answer.revision();
+        boolean isOldest = only(answer, 1).createRevision() == createRevision;
         if (over) {
-            return;
-        }
-        if (answer.succeeded()) {
-            readPredecessor();
+            boolean mayBeHeldByAnotherCall = isOldest && writeRevision != createRevision;
+            if (!leaseIsOurs && !mayBeHeldByAnotherCall) {
+                cleanUp();
+            }
+        } else if (isOldest) {
+            hold(writeRevision);
         } else {
-            refuse(candidacy.kind().lost());
+            readPredecessor();
         }
     }
 
@@ -177,12 +190,14 @@ final class QueueSeat implements LoopWatch.Watcher {
         List<KeyValue> own = kvs(answer, 1);
         if (own.isEmpty() || own.get(0).createRevision() != createRevision) {
             refuse(candidacy.kind().lost());
-        } else if (before.isEmpty()) {
-            hold(answer.revision());
-        } else {
+        } else if (!before.isEmpty()) {
             onWaiting.run();
             KeyRange right = KeyRange.single(before.get(0).key());
             watch = LoopWatch.open(loop, member.get(), LoopWatch.deletes(right, answer.revision() + 1), this);
+        } else if (own.get(0).modRevision() == writeRevision) {
+            hold(answer.revision());
+        } else {
+            claim(CandidateQueue.touch(key));
         }
     }
 
@@ -211,7 +226,7 @@ final class QueueSeat implements LoopWatch.Watcher {
 
     private void hold(long revision) {
         over = true;
-        listener.onHeld(this, candidacy.kind() == Kind.ELECTION ? takenRevision : revision);
+        listener.onHeld(this, candidacy.kind() == Kind.ELECTION ? writeRevision : revision);
     }
 
     private void refuse(GrpcError error) {
@@ -238,13 +253,12 @@ final class QueueSeat implements LoopWatch.Watcher {
     private void cleanUp() {
         if (leaseIsOurs) {
             submitWithRetries(new Request.LeaseRevoke(lease), LEAVE_TRIES_MAX);
-        } else if (createRevision != 0) {
-            submitWithRetries(
-                    CandidateQueue.ifSeated(key, createRevision, CandidateQueue.delete(key)), LEAVE_TRIES_MAX);
+        } else if (writeRevision != 0) {
+            submitWithRetries(CandidateQueue.deleteIfUnchanged(key, writeRevision), LEAVE_TRIES_MAX);
         }
     }
 
-    /** Both requests are safe to repeat: neither affects a seat created later. */
+    /** Both requests are safe to repeat: neither affects a seat that another call has written since. */
     private void submitWithRetries(Request request, int tries) {
         member.get().submit(request, outcome -> {
             if (InnerCalls.isOverload(
@@ -273,7 +287,11 @@ final class QueueSeat implements LoopWatch.Watcher {
                             } else if (InnerCalls.isOverload(outcome)
                                     && createRevision != 0
                                     && !over) { // A candidate keeps its place.
-                                loop.after(InnerCalls.OVERLOAD_PAUSE_MILLIS, () -> submit(request, type, onDone));
+                                loop.after(InnerCalls.OVERLOAD_PAUSE_MILLIS, () -> {
+                                    if (!over) {
+                                        submit(request, type, onDone);
+                                    }
+                                });
                             } else if (outcome instanceof Outcome.Refused refused) {
                                 onRefused(refused.error());
                             }

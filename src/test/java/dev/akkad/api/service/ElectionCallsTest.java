@@ -118,7 +118,24 @@ final class ElectionCallsTest {
         assertThat(elected(1, "new")).isEqualTo(leader);
         assertThat(seen(leader())).isEqualTo("e/1=new at 3");
         assertThat(elected(1, "new")).isEqualTo(leader);
-        assertThat(queue.get("e/1").kvs().get(0).version()).isEqualTo(2);
+        assertThat(seen(leader())).isEqualTo("e/1=new at 4");
+    }
+
+    @Test
+    void aLateCleanUpSparesTheWinnerOfARepeatedCampaign() throws InterruptedException {
+        LeaderKey first = elected(1, "one");
+        var abandoned = queue.campaign(2, "two");
+        queue.awaitSubmitted(QueueFixture::isLook);
+        Request late = queue.cancelAndDelayDeparture(abandoned);
+        resign(first);
+        CampaignResponse won = queue.campaign(2, "two").next();
+
+        member.done(late);
+
+        assertThat(queue.get("e/2").kvs())
+                .singleElement()
+                .satisfies(seat ->
+                        assertThat(seat.modRevision()).isEqualTo(won.getHeader().getRevision()));
     }
 
     @Test

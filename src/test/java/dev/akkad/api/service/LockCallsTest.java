@@ -21,6 +21,7 @@ import io.grpc.Status;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Slow
 final class LockCallsTest {
@@ -175,7 +177,124 @@ final class LockCallsTest {
         LockResponse again = queue.lock(1).next();
 
         assertThat(again.getKey()).isEqualTo(text("l/1"));
-        assertThat(queue.get("l/1").kvs().get(0).version()).isEqualTo(1);
+        assertThat(queue.get("l/1").kvs().get(0).createRevision()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLateCleanUpSparesTheLockOfARepeatedCall(boolean isRepeatedWhileWaiting) throws InterruptedException {
+        queue.lock(1).next();
+        Request late = queue.cancelAndDelayDeparture(queue.waiting(2));
+        var third = queue.waiting(3);
+        if (isRepeatedWhileWaiting) {
+            var repeated = queue.waiting(2);
+            queue.unlock("l/1");
+            repeated.next();
+        } else {
+            queue.unlock("l/1");
+            queue.lock(2).next();
+        }
+
+        member.done(late);
+
+        assertThat(queue.get("l/2").kvs()).hasSize(1);
+        assertThat(third.responses).isEmpty();
+    }
+
+    /** A frozen member may serve the abandoned call after its repetition. */
+    @Test
+    void aLateCleanUpSparesTheLockOfAnEarlierCall() throws InterruptedException {
+        queue.lock(1).next();
+        var earlier = queue.waiting(2);
+        Request late = queue.cancelAndDelayDeparture(queue.waiting(2));
+        queue.unlock("l/1");
+        earlier.next();
+
+        member.done(late);
+
+        assertThat(queue.get("l/2").kvs()).hasSize(1);
+    }
+
+    @Test
+    void aRepeatedCallKeepsItsPlaceWhenTheFirstIsCancelled() throws InterruptedException {
+        queue.lock(1).next();
+        var first = queue.waiting(2);
+        queue.waiting(3);
+        var repeated = queue.waiting(2);
+
+        first.cancel();
+        queue.awaitSubmitted(QueueFixture::isDeparture);
+        queue.unlock("l/1");
+
+        assertThat(repeated.next().getKey()).isEqualTo(text("l/2"));
+    }
+
+    @Test
+    void aRepeatedCallQueuesAgainIfTheCleanUpOvertakesItsClaim() throws InterruptedException {
+        queue.lock(1).next();
+        Request late = queue.cancelAndDelayDeparture(queue.waiting(2));
+        member.obstacle = request -> {
+            if (QueueFixture.isTake(request)) {
+                member.submit(late, done -> {});
+            }
+            return null;
+        };
+        var repeated = queue.lock(2);
+        queue.awaitSubmitted(QueueFixture::isClaim);
+
+        queue.unlock("l/1");
+
+        assertThat(repeated.next().getKey()).isEqualTo(text("l/2"));
+    }
+
+    @Test
+    void aRepeatedCallThatIsCancelledRemovesTheKey() throws InterruptedException {
+        queue.lock(1).next();
+        queue.cancelAndDelayDeparture(queue.waiting(2));
+
+        queue.waiting(2).cancel();
+
+        queue.awaitSubmitted(QueueFixture::isDeparture);
+        assertThat(queue.get("l/2").kvs()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void aCallThatIsCancelledDuringItsClaimRemovesOnlyAWaitersKey(long lease) throws InterruptedException {
+        queue.lock(1).next();
+        queue.cancelAndDelayDeparture(queue.waiting(2));
+        CompletableFuture<Void> cancelled = new CompletableFuture<>();
+        member.obstacle = request -> {
+            if (QueueFixture.isClaim(request)) {
+                cancelled.orTimeout(20, TimeUnit.SECONDS).join();
+            }
+            return null;
+        };
+        var repeated = queue.lock(lease);
+        queue.awaitSubmitted(QueueFixture::isClaim);
+
+        repeated.cancel();
+        queue.settle();
+        cancelled.complete(null);
+        // The claim's answer reaches the call's loop, which then submits any clean-up.
+        member.run(() -> {});
+        queue.settle();
+
+        assertThat(queue.get("l/1").kvs()).hasSize(1);
+        assertThat(queue.get("l/2").kvs()).hasSize(lease == 2 ? 0 : 1);
+    }
+
+    @Test
+    void aRepeatedCallKeepsTheValueThatTheHolderPut() throws InterruptedException {
+        queue.lock(1).next();
+        member.done(new Request.Put(Bytes.utf8("l/1"), Bytes.utf8("host-a"), 1, false, false, false));
+
+        queue.lock(1).next();
+
+        assertThat(queue.get("l/1").kvs()).singleElement().satisfies(seat -> {
+            assertThat(seat.value().utf8()).isEqualTo("host-a");
+            assertThat(seat.lease()).isEqualTo(1);
+        });
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.akkad.api.GrpcClient;
 import dev.akkad.api.MachineMember;
 import dev.akkad.api.PortFixture;
 import dev.akkad.base.Bytes;
+import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.mvcc.KeyRange;
@@ -97,6 +98,15 @@ final class QueueFixture implements AutoCloseable {
         throw new AssertionError("too many other requests");
     }
 
+    /** Cancels a waiting call, and returns its clean-up unapplied, as a member that is cut off would keep it. */
+    Request cancelAndDelayDeparture(GrpcClient.Stream<?, ?> call) throws InterruptedException {
+        member.obstacle = request -> isDeparture(request) ? EtcdError.STOPPED : null;
+        call.cancel();
+        Request departure = awaitSubmitted(QueueFixture::isDeparture);
+        member.run(() -> member.obstacle = request -> null);
+        return departure;
+    }
+
     /** Blocks the member's thread until the latch is released. */
     CountDownLatch hold() {
         CountDownLatch latch = new CountDownLatch(1);
@@ -134,9 +144,13 @@ final class QueueFixture implements AutoCloseable {
     }
 
     static boolean isTake(Request request) {
+        return request instanceof Request.Txn txn && !txn.failure().isEmpty();
+    }
+
+    static boolean isClaim(Request request) {
         return request instanceof Request.Txn txn
-                && txn.success().size() == 2
-                && !txn.compares().isEmpty();
+                && txn.failure().isEmpty()
+                && txn.success().get(0) instanceof Request.Put;
     }
 
     static boolean isLook(Request request) {
