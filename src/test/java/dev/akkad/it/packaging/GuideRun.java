@@ -44,6 +44,8 @@ final class GuideRun {
         assertThat(steps).as("the commands of %s", page).isNotEmpty();
         Map<String, String> environment = new HashMap<>(program.environment());
         environment.put("TMPDIR", directory.toString());
+        // The pages show an ordinary user's output. Root gets more advice on a machine that has had the package.
+        environment.merge("AKKAD_JAVA_OPTS", "-Duser.name=reader", (options, user) -> options + " " + user);
         link("bin/akkad", program.executable());
         link("bin/akkadctl", Program.CHECKOUT.resolve("bin/akkadctl"));
         link("bin/akkadutl", Program.CHECKOUT.resolve("bin/akkadutl"));

@@ -17,6 +17,7 @@ import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.member.version.Build;
 import dev.akkad.server.tracing.SpanCollector;
+import dev.akkad.store.bolt.RealFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,6 +180,20 @@ final class ImageIT {
 
         assertThat(refused.exit()).isOne();
         assertThat(refused.stderr()).hasLineCount(1).contains("/root", ": permission denied", "chown -R 10001 ");
+    }
+
+    @Test
+    void rootIsToldWhenTheServiceCannotReadWhatItRestored() throws IOException {
+        String file =
+                "/root/" + RealFiles.ETCD_3_5_30.copyTo(image.resolve("/root")).getFileName();
+
+        Shell.Result ofRoot = run(DebianRoot.ROOT, "etcdutl", "snapshot", "restore", file, "--data-dir=/root/restored");
+        Shell.Result ofService =
+                run(DebianRoot.ROOT, "etcdutl", "snapshot", "restore", file, "--data-dir=/var/lib/akkad/restored");
+
+        assertThat(List.of(ofRoot.exit(), ofService.exit())).containsOnly(0);
+        assertThat(ofRoot.stderr()).contains("chown -R akkad: /root/restored");
+        assertThat(ofService.stderr()).contains("restored " + file).doesNotContain("chown");
     }
 
     @ParameterizedTest
