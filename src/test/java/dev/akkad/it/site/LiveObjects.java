@@ -21,7 +21,11 @@ final class LiveObjects {
     private record Buffer(String element, long capacity, int strings, List<String> others) {}
 
     private static final List<Buffer> BUFFERS = List.of(
-            new Buffer("dev.akkad.page.Sample", 900, 1, List.of()),
+            new Buffer(
+                    "dev.akkad.page.Sample",
+                    900,
+                    1,
+                    List.of("java.util.ImmutableCollections$ListN", "[Ljava.lang.Object;")),
             new Buffer("dev.akkad.page.EventLog$Event", 900, 1, List.of()),
             new Buffer(
                     "dev.akkad.member.auth.Jwt$Verified",

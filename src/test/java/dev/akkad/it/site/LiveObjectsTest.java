@@ -19,6 +19,21 @@ final class LiveObjectsTest {
                 .containsEntry("java.lang.String", 5300L);
     }
 
+    @Test
+    void theChartsSamplesOwnTheirLists() {
+        assertThat(withSamples(900)).isEqualTo(withSamples(100)).containsEntry("[Ljava.lang.Object;", 11_000L);
+        assertThat(withSamples(1200)).containsEntry("[Ljava.lang.Object;", 11_300L);
+    }
+
+    private static Map<String, Long> withSamples(int samples) {
+        String histogram = """
+                   1:          %d         900000  [Ljava.lang.Object; (java.base@17)
+                   2:          %d          40000  java.util.ImmutableCollections$ListN (java.base@17)
+                   3:          %d          50000  dev.akkad.page.Sample
+                """.formatted(11_000 + samples, 400 + samples, samples);
+        return LiveObjects.count(histogram, 0);
+    }
+
     private static Map<String, Long> withTokens(int tokens) {
         String histogram = """
                  num     #instances         #bytes  class name (module)

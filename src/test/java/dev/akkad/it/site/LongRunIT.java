@@ -25,6 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class LongRunIT {
     private static final long SEED = Long.getLong("akkad.site.seed", 1);
     private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("akkad.site.minutes", 0));
+
+    /** In a shorter run, {@link Levels} would take the console's charts, which fill for 15 minutes, for a leak. */
+    private static final Duration LENGTH_MIN = Duration.ofMinutes(45);
+
     private static final Path PACKAGE =
             Program.CHECKOUT.resolve(System.getProperty("akkad.site.package", "target/akkad.deb"));
     private static final String INCIDENTS = System.getProperty("akkad.site.incidents", ".*");
@@ -49,6 +53,9 @@ final class LongRunIT {
 
     private void run(boolean isPair) throws Exception {
         assumeFalse(Judges.isEtcd35(), "this test needs Go 1.26, for etcd's client");
+        if (!LENGTH.isZero()) {
+            assertThat(LENGTH).as("akkad.site.minutes, for the check for leaks").isGreaterThanOrEqualTo(LENGTH_MIN);
+        }
         List<Incident> deck = Stream.of(Incident.values())
                 .filter(incident -> incident.name().matches(INCIDENTS))
                 .filter(incident -> isPair || incident != Incident.LOST_WITNESS)
