@@ -248,6 +248,50 @@ final class LockCallsTest {
     }
 
     @Test
+    void aWaiterWhoseKeyIsDeletedBeforeItsClaimDoesNotQueueAgain() throws InterruptedException {
+        queue.lock(1).next();
+        var earlier = queue.waiting(2);
+        queue.cancelAndDelayDeparture(queue.waiting(2));
+        member.obstacle = request -> {
+            if (QueueFixture.isLook(request)) {
+                // Between this read and the claim that follows it.
+                member.submit(new Request.DeleteRange(KeyRange.single(Bytes.utf8("l/2")), false), done -> {});
+            }
+            return null;
+        };
+
+        queue.unlock("l/1");
+
+        assertUnknown(earlier.end(), "mutex: session is expired");
+        assertThat(queue.get("l/2").kvs()).isEmpty();
+    }
+
+    /** It would defeat the earlier call's clean-up, and so leave a key that nobody holds. */
+    @Test
+    void aClaimRefusedForOverloadIsNotRepeatedAfterItsCallWasCancelled() throws InterruptedException {
+        queue.lock(1).next();
+        queue.cancelAndDelayDeparture(queue.waiting(2));
+        member.obstacle = request -> QueueFixture.isClaim(request) ? EtcdError.TOO_MANY_REQUESTS : null;
+        var repeated = queue.lock(2);
+        queue.awaitSubmitted(QueueFixture::isClaim);
+        // The refusal reaches the call's loop, which starts the pause.
+        member.run(() -> {});
+        queue.settle();
+
+        repeated.cancel();
+        queue.settle();
+        member.run(member.submitted::clear);
+
+        // This call's pause starts later on the same loop, so it also ends later.
+        queue.lock(1);
+        List<Request> claims =
+                List.of(queue.awaitSubmitted(QueueFixture::isClaim), queue.awaitSubmitted(QueueFixture::isClaim));
+        assertThat(claims)
+                .allSatisfy(claim -> assertThat(((Request.Txn) claim).success())
+                        .startsWith(CandidateQueue.touch(Bytes.utf8("l/1"))));
+    }
+
+    @Test
     void aRepeatedCallThatIsCancelledRemovesTheKey() throws InterruptedException {
         queue.lock(1).next();
         queue.cancelAndDelayDeparture(queue.waiting(2));
