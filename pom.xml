@@ -6,7 +6,7 @@
   <groupId>dev.akkad</groupId>
   <artifactId>akkad</artifactId>
   <!-- The one place that names the version; deploy/version derives that of a build from it. -->
-  <version>0.3.0</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>jar</packaging>
 
   <name>akkad</name>

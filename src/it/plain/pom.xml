@@ -8,7 +8,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <akkad.version>0.3.0</akkad.version>
+    <akkad.version>0.4.0-SNAPSHOT</akkad.version>
   </properties>
 
   <dependencies>
