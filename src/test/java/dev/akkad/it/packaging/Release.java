@@ -42,6 +42,12 @@ public enum Release {
             git -C "$CHECKOUT" archive "$COMMIT" src/build | tar x
             ./mvnw -q -Dmaven.test.skip=true -Dakkad.packages.skip -Pcluster package
             mv target/akkad-ctl.jar target/s3 done/target
+            """),
+    /** 0.3.0. */
+    SIXTH("a29b3f5e", """
+            git -C "$CHECKOUT" archive "$COMMIT" src/build | tar x
+            ./mvnw -q -Dmaven.test.skip=true -Dakkad.packages.skip -Pcluster package
+            mv target/akkad-ctl.jar target/s3 done/target
             """);
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
