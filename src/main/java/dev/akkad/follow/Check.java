@@ -24,6 +24,7 @@ enum Check {
     QUOTA,
     COMPACTION,
     LEASES,
+    USERS,
     TOKENS;
 
     static Set<Check> ignoredBy(Values flags) throws Failure {

@@ -120,6 +120,7 @@ final class Checks implements AutoCloseable {
                 case QUOTA -> new LimitChecks(source, target).quota();
                 case COMPACTION -> new LimitChecks(source, target).compaction();
                 case LEASES -> SessionChecks.leases(context.source());
+                case USERS -> SessionChecks.users(source, target);
                 case TOKENS -> SessionChecks.tokens(context, target);
             };
         } catch (RpcException e) {

@@ -74,7 +74,7 @@ final class CutOver {
             throws RpcException, IOException, Refusal, Failure, InterruptedException {
         try (Checks checks = new Checks(context);
                 Replicator replicator = context.replicator(OptionalLong.of(attempt))) {
-            checks.require(EnumSet.complementOf(EnumSet.of(Check.STATE, Check.DATA, Check.TOKENS)));
+            checks.require(EnumSet.complementOf(EnumSet.of(Check.STATE, Check.DATA, Check.USERS, Check.TOKENS)));
             for (Deadline deadline = Deadline.after(PREPARE_TIMEOUT);
                     !isPrepared(replicator, checks);
                     Deadline.after(PAUSE).await()) {
@@ -95,7 +95,7 @@ final class CutOver {
         try {
             replicator.copyUsers();
             replicator.catchUp();
-            checks.require(EnumSet.of(Check.TOKENS)); // needs the users
+            checks.require(EnumSet.of(Check.USERS, Check.TOKENS)); // both need the users
             compareHashes(
                     replicator,
                     checks.target().voters().stream().map(Roster.Node::client).toList());

@@ -5,6 +5,8 @@ import dev.akkad.client.Client;
 import dev.akkad.client.ClientSettings;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
+import dev.akkad.client.Rpcs.AuthCalls;
+import dev.akkad.client.Rpcs.ClientCalls;
 import dev.akkad.client.Rpcs.KvCalls;
 import dev.akkad.client.Rpcs.LeaseCalls;
 import dev.akkad.client.Secret;
@@ -13,7 +15,11 @@ import dev.akkad.machine.request.EtcdError;
 import dev.akkad.toolkit.daemon.Source;
 import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.toolkit.print.Prefixes;
+import dev.akkad.toolkit.session.MissingUsers;
 import dev.akkad.wire.GrpcCode;
+import dev.akkad.wire.pb.clientspb.TopRequest;
+import dev.akkad.wire.pb.clientspb.TopResponse;
+import dev.akkad.wire.pb.etcdserverpb.AuthUserListRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
@@ -104,6 +110,32 @@ final class SessionChecks {
             }
         }
         return List.of();
+    }
+
+    /** The source's users count, because the target has them by the time it takes over. */
+    static List<Risk> users(Roster source, Roster target) throws RpcException, Failure, InterruptedException {
+        boolean enablesAuth = false;
+        for (Roster.Node node : target.nodes()) {
+            enablesAuth |= node.client().status().getEnablesAuth();
+        }
+        if (!enablesAuth || source.cluster().auth().getEnabled()) {
+            return List.of();
+        }
+        List<TopResponse> reports = new ArrayList<>();
+        for (Roster side : List.of(source, target)) {
+            for (Roster.Node node : side.cluster().hasStandbyState() ? side.nodes() : List.<Roster.Node>of()) {
+                reports.add(node.client().call(ClientCalls.TOP, TopRequest.newBuilder()));
+            }
+        }
+        List<String> users = source.cluster()
+                .call(AuthCalls.USER_LIST, AuthUserListRequest.newBuilder())
+                .getUsersList();
+        String remedy = "At the source, add a user and a role for the name in each client's certificate.";
+        return List.of(MissingUsers.of(users, reports)
+                .map(text -> Risk.failure(text, remedy))
+                .orElse(Risk.warning(
+                        "the target turns authentication on, and admits only root and " + String.join(", ", users),
+                        remedy)));
     }
 
     static List<Risk> tokens(Context context, Roster target) throws RpcException, Failure, InterruptedException {

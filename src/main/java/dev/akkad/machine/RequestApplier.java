@@ -27,7 +27,7 @@ final class RequestApplier implements Applier {
                     .on(Request.LeaseRevoke.class, (applier, revoke) -> applier.leases.revoke(revoke))
                     .on(Request.LeaseCheckpoint.class, (applier, request) -> applier.leases.checkpoint(request))
                     .on(Request.Alarm.class, RequestApplier::alarm)
-                    .onEach(AuthRequest.Change.class, (applier, change) -> applier.auth.apply(change))
+                    .onEach(AuthRequest.Change.class, RequestApplier::changeAuth)
                     .onEach(AuthRequest.Query.class, (applier, query) -> unexpected(query))
                     .onEach(StandbyRequest.class, (applier, request) -> unexpected(request))
                     .on(Request.PublishMember.class, RequestApplier::publish)
@@ -119,6 +119,13 @@ final class RequestApplier implements Applier {
     private Outcome setHistory(Request.SetHistory set) {
         meta.lineage().apply(set, keyspace.revision());
         return done();
+    }
+
+    private Outcome changeAuth(AuthRequest.Change change) {
+        if (change instanceof AuthRequest.Disable) {
+            meta.declineAuth();
+        }
+        return auth.apply(change);
     }
 
     private Outcome pauseAutopilot(Request.PauseAutopilot pause) {

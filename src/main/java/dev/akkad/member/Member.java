@@ -19,6 +19,11 @@ public interface Member extends MemberAccess {
     /** Whether authentication is enabled; cheap enough for the hot path. True until the state is whole. */
     boolean isAuthEnabled();
 
+    /** Whether this is a standby that turns authentication on when it takes over. */
+    default boolean enablesAuthAtTakeover() {
+        return false;
+    }
+
     /** Memory accounting for responses. The receiver of a large one must reserve for it at once, on the same thread. */
     AnswerMemory answers();
 

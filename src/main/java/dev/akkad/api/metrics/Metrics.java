@@ -91,7 +91,7 @@ public final class Metrics {
             long failed = member.meters().ports().failedGuards();
             MetricFamilies.Family guards = families.gauges(
                     "akkad_guard_failing",
-                    "Whether a TLS file or the limits cannot be reloaded, or the audit log cannot be written.");
+                    "Whether TLS, authentication, the limits or the audit log are not in force as set.");
             for (Guard guard : Guard.values()) {
                 guards.add(
                         (failed & guard.bit()) == 0 ? 0 : 1,

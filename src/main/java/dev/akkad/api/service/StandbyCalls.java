@@ -56,6 +56,7 @@ public final class StandbyCalls {
                 status.addUpstreams(address.upstream()).addFronts(address.host() + ":" + address.port());
             }
         }
-        call.complete(status.build());
+        call.complete(status.setEnablesAuth(call.loop().member().enablesAuthAtTakeover())
+                .build());
     }
 }

@@ -1,5 +1,7 @@
 package dev.akkad.cli.command;
 
+import dev.akkad.client.Rpcs.AuthCalls;
+import dev.akkad.client.Rpcs.ClientCalls;
 import dev.akkad.client.Rpcs.StandbyCalls;
 import dev.akkad.toolkit.parser.Command;
 import dev.akkad.toolkit.parser.Failure;
@@ -7,13 +9,17 @@ import dev.akkad.toolkit.parser.Flag;
 import dev.akkad.toolkit.session.BackupFlags;
 import dev.akkad.toolkit.session.DestinationFlags;
 import dev.akkad.toolkit.session.LazyAction;
+import dev.akkad.toolkit.session.MissingUsers;
 import dev.akkad.toolkit.session.Session;
+import dev.akkad.wire.pb.clientspb.TopRequest;
+import dev.akkad.wire.pb.etcdserverpb.AuthUserListRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import dev.akkad.wire.pb.standbypb.StandbyChange;
 import dev.akkad.wire.pb.standbypb.StandbyMode;
 import dev.akkad.wire.pb.standbypb.StandbyStatus;
 import dev.akkad.wire.pb.standbypb.Transition;
 import java.util.List;
+import java.util.Optional;
 
 /** {@code standby}, and the declaration of {@code follow}, whose action needs the whole class path. */
 final class StandbyCommands {
@@ -70,6 +76,9 @@ final class StandbyCommands {
                                     Flag.bool(
                                             "unfence",
                                             "also promote the source of an unfinished cut-over whose target is lost"),
+                                    Flag.bool(
+                                            "ignore-missing-users",
+                                            "under initial-auth, promote although some clients have no user"),
                                     Flag.integer(
                                             "bump-revision",
                                             1_000_000_000,
@@ -101,6 +110,9 @@ final class StandbyCommands {
             throw Failure.error("this cluster is the source of an unfinished cut-over, whose target may serve")
                     .withHint("akkadctl: run akkadctl follow --abort; only if the target is lost, add --unfence");
         }
+        if (status.getEnablesAuth() && !session.flags().isSet("ignore-missing-users")) {
+            requireUsers(session);
+        }
         StandbyChange change = StandbyChange.newBuilder()
                 .setClusterId(status.getHeader().getClusterId())
                 .setStateId(status.getStateId())
@@ -110,6 +122,17 @@ final class StandbyCommands {
                         .setBump(bump))
                 .build();
         print(session, session.call(StandbyCalls.CHANGE, change));
+    }
+
+    private static void requireUsers(Session session) throws Failure, InterruptedException {
+        Optional<String> missing = MissingUsers.of(
+                session.call(AuthCalls.USER_LIST, AuthUserListRequest.getDefaultInstance())
+                        .getUsersList(),
+                List.of(session.call(ClientCalls.TOP, TopRequest.getDefaultInstance())));
+        if (missing.isPresent()) {
+            throw Failure.error(missing.get())
+                    .withHint("akkadctl: repeat this with --ignore-missing-users, and then add their users as root");
+        }
     }
 
     private static void print(Session session, StandbyStatus status) {

@@ -23,6 +23,7 @@ public final class MetaRecords {
     private static final String PREFIX = "akkad_";
 
     private static final Bytes PAUSED = Bytes.utf8(PREFIX + "autopilot_paused");
+    private static final Bytes AUTH_DECLINED = Bytes.utf8(PREFIX + "auth_declined");
     private static final Bytes ORIGIN = Bytes.utf8(PREFIX + "origin");
     private static final String REPLACED = PREFIX + "replaced/";
 
@@ -31,12 +32,14 @@ public final class MetaRecords {
     private final LineageRecords lineage;
     private volatile long origin;
     private volatile boolean isAutopilotPaused;
+    private volatile boolean isAuthDeclined;
 
     public MetaRecords(MachineStore store) {
         this.store = store;
         this.lineage = new LineageRecords(store);
         this.origin = id(store.get(Bucket.META, ORIGIN));
         this.isAutopilotPaused = store.get(Bucket.META, PAUSED) != null;
+        this.isAuthDeclined = store.get(Bucket.META, AUTH_DECLINED) != null;
         store.scan(Bucket.META, (key, value) -> {
             if (key.utf8().startsWith(REPLACED)) {
                 long id = Long.parseUnsignedLong(key.utf8().substring(REPLACED.length()), 16);
@@ -71,6 +74,16 @@ public final class MetaRecords {
             store.delete(Bucket.META, PAUSED);
         }
         isAutopilotPaused = isPaused;
+    }
+
+    /** Whether somebody has ever run {@code auth disable} in this cluster, even while it was off. */
+    public boolean isAuthDeclined() {
+        return isAuthDeclined;
+    }
+
+    public void declineAuth() {
+        store.put(Bucket.META, AUTH_DECLINED, Bytes.EMPTY);
+        isAuthDeclined = true;
     }
 
     /** For each member that autopilot has replaced, the peer URLs of its successor, unless an operator removed that. */

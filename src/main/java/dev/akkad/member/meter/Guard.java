@@ -7,7 +7,9 @@ public enum Guard {
     CLIENT_TLS,
     PEER_TLS,
     AUDIT_LOG,
-    CLIENT_LIMITS;
+    CLIENT_LIMITS,
+    INITIAL_AUTH,
+    PEER_URLS;
 
     public long bit() {
         return 1L << ordinal();

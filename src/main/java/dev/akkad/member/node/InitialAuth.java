@@ -2,34 +2,82 @@ package dev.akkad.member.node;
 
 import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
-import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.AuthRequest;
+import dev.akkad.machine.request.Outcome;
+import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Request;
+import dev.akkad.machine.request.StandbyRequest;
+import dev.akkad.machine.request.StandbyState;
+import dev.akkad.member.Reply;
 import dev.akkad.member.settings.MemberSettings;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code --initial-auth}. A founder serves only once it has published itself, and proposes these entries before that.
+ * {@code --initial-auth}: authentication is turned on when a cluster begins to serve, which is at its founding, at the
+ * first start of restored data, and at a standby's takeover. It is never turned on under running clients.
  */
 final class InitialAuth {
-    /** Any number of founders may propose them, because a repetition changes nothing. */
-    static final List<Request> ENTRIES = List.of(
-            new AuthRequest.UserAdd(User.ROOT, Bytes.EMPTY, true),
-            new AuthRequest.UserGrantRole(User.ROOT, User.ROOT),
-            new AuthRequest.Enable());
+    /** Any number of members may propose them, because a repetition changes nothing. */
+    private static final List<Request> ROOT = List.of(
+            new AuthRequest.UserAdd(User.ROOT, Bytes.EMPTY, true), new AuthRequest.UserGrantRole(User.ROOT, User.ROOT));
 
-    /** Of users and roles, after them. Turning authentication off raises it. */
-    private static final long REVISION = 3;
+    /** Of users and roles, once root exists. Turning authentication off raises it. */
+    private static final long FOUNDED_REVISION = 3;
 
     private InitialAuth() {}
 
-    static boolean isDue(MemberSettings settings, Machine machine) {
-        return settings.auth().isInitial()
-                && !settings.founding().isEmpty()
-                && machine.lineage().kind() == Lineage.Kind.FOUNDED
-                && !machine.isPublished(settings.memberId())
-                && !machine.accounts().isEnabled()
-                && machine.accounts().revision() <= REVISION;
+    private static boolean isMissing(MemberSettings settings, Machine machine) {
+        return settings.auth().isInitial() && !machine.accounts().isEnabled();
+    }
+
+    /** A member serves only once it has published itself, and it does not publish itself while this holds. */
+    static boolean isDueAtStart(MemberSettings settings, Machine machine) {
+        if (!isUndecided(settings, machine) || machine.isPublished(settings.memberId())) {
+            return false;
+        }
+        return switch (machine.lineage().kind()) {
+            case FOUNDED -> !settings.founding().isEmpty() && machine.accounts().revision() <= FOUNDED_REVISION;
+            case RESTORED -> machine.members().stream().noneMatch(member -> machine.isPublished(member.id()));
+            case UNKNOWN, FORCED, PROMOTED -> false;
+        };
+    }
+
+    /** Until then, a standby's users and roles must remain a copy. A fenced source that serves again takes nothing over. */
+    static boolean isDueAtTakeover(MemberSettings settings, Machine machine) {
+        StandbyState.Mode mode = machine.standby().mode();
+        return isMissing(settings, machine) && mode != StandbyState.Mode.SERVING && mode != StandbyState.Mode.FENCED;
+    }
+
+    /** Whether the cluster serves everybody against its settings, and nobody has said that it should. */
+    static boolean isUndecided(MemberSettings settings, Machine machine) {
+        return isMissing(settings, machine)
+                && machine.standby().isServing()
+                && !machine.meta().isAuthDeclined();
+    }
+
+    static boolean isTakeover(Request request) {
+        return request instanceof StandbyRequest.Transition transition
+                && transition.mode() == StandbyState.Mode.SERVING;
+    }
+
+    static void propose(Admission admission, Machine machine, Reply<Outcome> reply) {
+        ROOT.forEach(entry -> admission.propose(machine, Principal.SELF, entry, outcome -> {}));
+        admission.propose(machine, Principal.SELF, new AuthRequest.Enable(), reply);
+    }
+
+    /**
+     * Proposes the entries right behind the takeover, before its waiting clients are let in, and answers for all. If the
+     * takeover fails, the standby refuses them too.
+     */
+    static void proposeAfter(
+            Admission admission, Machine machine, Principal caller, Request takeover, Reply<Outcome> reply) {
+        CompletableFuture<Outcome> first = new CompletableFuture<>();
+        admission.propose(machine, caller, takeover, first::complete);
+        propose(admission, machine, last -> {
+            var unused = first.thenAccept(outcome -> reply.complete(
+                    outcome instanceof Outcome.Done && last instanceof Outcome.Refused ? last : outcome));
+        });
     }
 }

@@ -134,9 +134,10 @@ final class Publisher {
             // Before the publication, so that a single member has its version when it is ready.
             propose(machine, next.get(), now);
         }
-        if (InitialAuth.isDue(env.settings(), machine)) {
+        if (InitialAuth.isDueAtStart(env.settings(), machine)) {
             if (hasCaughtUp(machine)) {
-                InitialAuth.ENTRIES.forEach(entry -> propose(machine, entry, now));
+                proposedAtMillis = now;
+                InitialAuth.propose(node.admission, machine, outcome -> {});
             }
         } else if (!isPublished) {
             MemberSettings settings = env.settings();

@@ -6,10 +6,17 @@ import dev.akkad.member.verdict.Finding.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Safeguards that have failed while the member goes on. */
+/** Safeguards that are not in force while the member goes on. */
 record GuardRules(ClusterView seen) {
     List<Optional<Finding>> findings() {
         return List.of(
+                withoutAuth(),
+                finding(
+                        Kind.PEER_PORT_OPEN,
+                        Guard.PEER_URLS.bit(),
+                        "Anybody who reaches the peer port of %s can act as a member.",
+                        "%s has TLS settings for that port, but no https URL.",
+                        "Finish turning TLS on, as docs/deploy/tls.md says, or remove those settings."),
                 finding(
                         Kind.TLS_NOT_RELOADED,
                         Guard.CLIENT_TLS.bit() | Guard.PEER_TLS.bit(),
@@ -30,8 +37,26 @@ record GuardRules(ClusterView seen) {
                         "Correct the line that the member's log names. Until then, the member could not start again."));
     }
 
+    private Optional<Finding> withoutAuth() {
+        return Finding.about(
+                failing(Guard.INITIAL_AUTH.bit()),
+                Kind.NO_AUTH,
+                "Every client may read and change everything.",
+                member -> member.name() + " has initial-auth, but authentication is off.",
+                Advice.of(
+                        "Give each client a user and a role. Then add root, unless it exists, and turn it on:",
+                        seen.command("user add root --no-password"),
+                        seen.command("user grant-role root root"),
+                        seen.command("auth enable")),
+                Advice.of("If the cluster is meant to be open, say so with akkadctl auth disable."));
+    }
+
+    private List<MemberView> failing(long guards) {
+        return seen.reporting(report -> (report.failedGuards() & guards) != 0);
+    }
+
     private Optional<Finding> finding(Kind kind, long guards, String headline, String reason, String advice) {
-        List<MemberView> members = seen.reporting(report -> (report.failedGuards() & guards) != 0);
+        List<MemberView> members = failing(guards);
         return Finding.about(
                 members,
                 kind,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Group;
+import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.Tier;
 import dev.akkad.backup.Catalog;
@@ -132,6 +133,23 @@ final class ReleasedDataTest {
         BackupState backup = ask(data, flags, node -> node.diagnosis().backup());
 
         assertThat(backup).isEqualTo(new BackupState.NotExpected());
+    }
+
+    /** Without the record of {@code auth disable}, a member with {@code --initial-auth} would report its lack. */
+    @Test
+    @Group.Units
+    void declinedAuthenticationStaysDeclined() throws Exception {
+        Path data = new Released("auth-declined", "declined").unpackTo(root.resolve("data"));
+        List<String> flags = List.of(
+                "--initial-auth",
+                "--client-cert-auth",
+                "--auto-tls",
+                "--trusted-ca-file=" + new Pki(root, "ca").certificate(),
+                "--listen-metrics-urls=https://127.0.0.1:0");
+
+        long failedGuards = ask(data, flags, node -> node.meters().ports().failedGuards());
+
+        assertThat(failedGuards).isZero();
     }
 
     @Test
