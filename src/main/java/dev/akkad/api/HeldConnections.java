@@ -5,8 +5,9 @@ import dev.akkad.net.http.HeadObserver;
 import dev.akkad.net.http.HeldPreface;
 import dev.akkad.net.http.Http2Codec;
 import io.netty.channel.Channel;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** The gRPC connections of one event loop that wait until the member can serve. On that loop only. */
@@ -16,8 +17,13 @@ final class HeldConnections {
     /** In one poll. Each is pending until its acknowledgement is read, and too many of those evict each other. */
     private static final int RELEASES_MAX = 128;
 
+    /** A client with the policy pick_first tries no other member while it has a connection, and never gives one up. */
+    private static final long HOLD_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
     private final Loop loop;
-    private final Set<HeldPreface> held = new LinkedHashSet<>();
+    /** Since when each is held, the oldest first. */
+    private final Map<HeldPreface, Long> held = new LinkedHashMap<>();
+
     private boolean isPollDue;
 
     HeldConnections(Loop loop) {
@@ -30,7 +36,7 @@ final class HeldConnections {
             return installation.get();
         }
         HeldPreface preface = new HeldPreface(observer, held::remove);
-        held.add(preface);
+        held.put(preface, loop.nanos());
         connection.pipeline().addLast(preface);
         Http2Codec codec = installation.get();
         preface.listenTo(codec);
@@ -48,7 +54,14 @@ final class HeldConnections {
     private void poll() {
         isPollDue = false;
         if (!loop.member().holdsClients()) {
-            held.stream().limit(RELEASES_MAX).toList().forEach(HeldPreface::release);
+            held.keySet().stream().limit(RELEASES_MAX).toList().forEach(HeldPreface::release);
+        } else {
+            long now = loop.nanos();
+            held.entrySet().stream()
+                    .takeWhile(since -> now - since.getValue() > HOLD_NANOS_MAX)
+                    .map(Map.Entry::getKey)
+                    .toList()
+                    .forEach(HeldPreface::close);
         }
         pollLater();
     }

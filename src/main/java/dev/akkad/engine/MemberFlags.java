@@ -53,6 +53,7 @@ final class MemberFlags {
                 .mapToObj(each -> plan.members().get(each).name() + "=" + peerUrl(each))
                 .collect(Collectors.joining(",", "--initial-cluster=", "")));
         common.add("--bcrypt-cost=4"); // the minimum; a flag of the test comes later and wins
+        common.add("--wait-for-leader=false"); // a test looks at a member without a majority on purpose
         common.addAll(arguments);
     }
 

@@ -109,7 +109,9 @@ public record LocalOptions(
     /** Fixes the labs' ports, which the playground must know and a restart must keep. They follow each other. */
     LocalOptions withLabAt(EtcdUrl first) {
         int port = first.port() == 0 ? Ports.freeRun(members) : first.port();
-        List<String> flags = new ArrayList<>(others);
+        // In the playground, a learner asks a member without a majority on purpose.
+        List<String> flags = new ArrayList<>(List.of("--wait-for-leader=false"));
+        flags.addAll(others);
         flags.add(labFlag(first, port));
         return new LocalOptions(members, pair, basePort, dataDir, ephemeral, training, child, List.copyOf(flags));
     }

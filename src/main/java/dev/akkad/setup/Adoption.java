@@ -44,7 +44,7 @@ record Adoption(Draft draft, Folders folders, Layout layout, Consumer<String> re
         SettingsText first = SettingsText.read(draft, layout.memberFolders().get(0) + MemberFile.NAME);
         boolean isForKubernetes =
                 first.get("nospace-compaction-retention") != null && first.get("auto-compaction-retention") == null;
-        draft.write(MemberFile.SHARED, MemberFile.shared(isForKubernetes, first.get("wait-for-leader") != null));
+        draft.write(MemberFile.SHARED, MemberFile.shared(isForKubernetes));
         report.accept("wrote " + draft.path(MemberFile.SHARED) + ", with the settings that all members share");
     }
 

@@ -114,7 +114,7 @@ public final class ClusterDirectory implements Closeable {
         if (witness != null) {
             witness.writeTo(draft);
         }
-        String shared = MemberFile.shared(plan.isForKubernetes(), /* waitsForLeader= */ true);
+        String shared = MemberFile.shared(plan.isForKubernetes());
         draft.write(MemberFile.SHARED, witness == null ? shared : shared + WitnessPlan.SETTING);
         ClusterDirectory cluster = new ClusterDirectory(draft, layout, lifetime);
         cluster.found(plan.isForKubernetes());

@@ -89,11 +89,6 @@ final class MemberFile {
               client-cert-auth: true
 
             """;
-    private static final String WAIT_FOR_LEADER = """
-            # A member that restarts and finds no leader attracts no calls. akkadctl still reaches it.
-            wait-for-leader: true
-
-            """;
     private static final String COMPACTION = """
             # Older history is discarded, or the store would fill up.
             auto-compaction-retention: 1h
@@ -108,8 +103,8 @@ final class MemberFile {
     private MemberFile() {}
 
     /** The first text of {@link #SHARED}. */
-    static String shared(boolean isForKubernetes, boolean waitsForLeader) {
-        return COMMON + (waitsForLeader ? WAIT_FOR_LEADER : "") + (isForKubernetes ? KUBERNETES : COMPACTION);
+    static String shared(boolean isForKubernetes) {
+        return COMMON + (isForKubernetes ? KUBERNETES : COMPACTION);
     }
 
     static String derived(Layout layout) {

@@ -80,6 +80,11 @@ public final class HeldPreface extends ChannelDuplexHandler {
         }
     }
 
+    /** Closes the connection without the preface, so that its client turns to another server. */
+    public void close() {
+        var unused = Objects.requireNonNull(context).close();
+    }
+
     @Override
     public void write(ChannelHandlerContext writing, Object message, ChannelPromise promise) {
         if (writes != null && writes.size() < WRITES_MAX) {
@@ -94,7 +99,7 @@ public final class HeldPreface extends ChannelDuplexHandler {
     @Override
     public void userEventTriggered(ChannelHandlerContext triggered, Object event) {
         if (event instanceof Shutdown) {
-            var unused = triggered.close();
+            close();
         } else {
             triggered.fireUserEventTriggered(event);
         }

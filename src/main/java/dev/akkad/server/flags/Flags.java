@@ -122,7 +122,7 @@ public final class Flags {
                 honoured(
                         "wait-for-leader",
                         BOOL,
-                        "false",
+                        "true",
                         "Keep gRPC clients away until there is a leader, after a start or a takeover."),
                 honoured("apply-ahead-of-disk", BOOL, "true", "Let a slow disk delay no entry that a majority has."),
                 honoured("enforce-heap-limit", BOOL, "true", "Refuse writes before the data fill a voter's heap."),
@@ -230,7 +230,7 @@ public final class Flags {
         return List.of(
                 honoured("cert-file", TEXT, "", "Certificate that this member shows to clients, PEM."),
                 honoured("key-file", TEXT, "", "Private key of --cert-file, PEM."),
-                honoured("client-cert-auth", BOOL, "false", "Require client certificates."),
+                honoured("client-cert-auth", BOOL, "false", "Require client certificates, from --trusted-ca-file."),
                 honoured("trusted-ca-file", TEXT, "", "CA of the clients' certificates, PEM."),
                 honoured("auto-tls", BOOL, "false", "Generate a self-signed certificate for the client port."),
                 honoured("client-cert-file", TEXT, "", "Validated, but never used."),
@@ -257,7 +257,7 @@ public final class Flags {
                                 "peer-skip-client-san-verification",
                                 BOOL,
                                 "false",
-                                "Accept a member whose address is not in its certificate. Unset: only log it.")
+                                "Accept a peer whose certificate names neither its address nor a member.")
                         .orExperimental(),
                 honoured("self-signed-cert-validity", UINT, "1", "Years that a self-signed certificate is valid."),
                 honoured("cipher-suites", TEXT, "", "Cipher suites of TLS 1.2, comma separated."),
@@ -278,7 +278,7 @@ public final class Flags {
                         "initial-auth",
                         BOOL,
                         "false",
-                        "Found the cluster with authentication on, and root known by certificate."),
+                        "Found, restore or promote with authentication on, and root known by certificate."),
                 honoured("auth-token-ttl", UINT, "300", "Seconds from a simple token's last use to its expiry."),
                 honoured("bcrypt-cost", UINT, "10", "Cost of hashing a password, 4 to 31."));
     }
@@ -357,7 +357,7 @@ public final class Flags {
                                 "10m",
                                 "Interval of a watch's progress notifications.")
                         .orExperimental(),
-                honoured("corrupt-check-time", DURATION, "0s", "Interval of the corruption check; 0 = never.")
+                honoured("corrupt-check-time", DURATION, "5m", "Interval of the corruption check; 0 = never.")
                         .orExperimental(),
                 honoured(
                                 "compact-hash-check-time",

@@ -9,6 +9,10 @@ import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.LocalAkkadctl;
 import dev.akkad.it.cluster.TestCluster;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -17,9 +21,12 @@ import org.junit.jupiter.api.Test;
 final class LeaderlessMemberIT {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
+    /** With an empty SETTINGS frame. */
+    private static final String HTTP2_PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0";
+
     @Test
-    void aMemberThatWaitsForALeaderAnswersProbesAndAkkadctlButNotEtcdctl() {
-        TestCluster cluster = TestCluster.impatient(2, "--wait-for-leader");
+    void aMemberThatWaitsForALeaderAnswersProbesAndAkkadctlButNotEtcdctl() throws IOException {
+        TestCluster cluster = TestCluster.impatient(2);
         ClusterMember member = cluster.member(0);
         cluster.etcdctl(0).run("put", "k", "value").ok();
         cluster.members().forEach(each -> each.terminate(LIMIT));
@@ -33,9 +40,20 @@ final class LeaderlessMemberIT {
                         .run("get", "k", "--consistency=s", "--dial-timeout=3s", "--command-timeout=3s")
                         .stderr())
                 .contains("deadline exceeded");
+        assertThat(bytesBeforeTheClose(member))
+                .as("a client that waits without a time-out gets no preface, and is sent away")
+                .isEmpty();
         cluster.start(1);
         member.awaitReady();
         assertThat(cluster.etcdctl(0).run("get", "k").stdout()).contains("value");
+    }
+
+    private static byte[] bytesBeforeTheClose(ClusterMember member) throws IOException {
+        try (Socket client = new Socket(InetAddress.getLoopbackAddress(), member.clientPort())) {
+            client.setSoTimeout((int) LIMIT.toMillis());
+            client.getOutputStream().write(HTTP2_PREFACE.getBytes(StandardCharsets.US_ASCII));
+            return client.getInputStream().readAllBytes();
+        }
     }
 
     @Test

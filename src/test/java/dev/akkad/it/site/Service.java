@@ -93,6 +93,10 @@ final class Service implements AutoCloseable {
         assertThat(log().lines().filter(STACK_TRACE.asPredicate()).limit(3))
                 .as("stack traces of %s", name)
                 .isEmpty();
+        // Autopilot would replace the accused member and end the alarm, so nothing else might show it.
+        assertThat(log().lines().filter(line -> line.contains("raising alarm CORRUPT")))
+                .as("false alarms of %s", name)
+                .isEmpty();
     }
 
     private String lastLines() {

@@ -41,6 +41,7 @@ final class Site implements AutoCloseable {
             snapshot-catchup-entries: 200
             auth-token-ttl: 10
             bcrypt-cost: 6
+            corrupt-check-time: 10s
             client-limits: limits.yml
             log-rotation-config-json: '{"maxsize":1,"maxbackups":2}'
             """;

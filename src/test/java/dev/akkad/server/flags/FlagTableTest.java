@@ -24,9 +24,8 @@ class FlagTableTest {
             "I", EnumSet.of(Flag.Support.HONOURED, Flag.Support.IGNORED),
             "S", EnumSet.of(Flag.Support.FORGOTTEN));
 
-    /** Flags whose features are not implemented yet; remove each from this list when it is. */
-    private static final Set<String> DUE =
-            Set.of("peer-skip-client-san-verification", "experimental-peer-skip-client-san-verification");
+    /** Where akkad's default is the safer one. */
+    private static final Map<String, String> OWN_DEFAULTS = Map.of("corrupt-check-time", "5m");
 
     /** Our own flags, and forms of etcd's that the table leaves out. */
     private static final Set<String> BESIDES = Set.of(
@@ -113,16 +112,15 @@ class FlagTableTest {
         Flag flag = Flags.find(row.name()).orElse(null);
 
         assertThat(flag).as("known").isNotNull();
-        if (!DUE.contains(row.name())) {
-            assertThat(ALLOWED.get(row.kind())).contains(flag.support());
-        }
+        assertThat(ALLOWED.get(row.kind())).contains(flag.support());
     }
 
     @ParameterizedTest
     @MethodSource("rows")
     void defaultsAreEtcds(Row row) {
         if (!row.fallback().isEmpty()) {
-            assertThat(Flags.named(row.name()).fallback()).isEqualTo(row.fallback());
+            Flag flag = Flags.named(row.name());
+            assertThat(flag.fallback()).isEqualTo(OWN_DEFAULTS.getOrDefault(flag.name(), row.fallback()));
         }
     }
 
