@@ -11,6 +11,7 @@ import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.ExitReason;
+import dev.akkad.member.meter.Guard;
 import dev.akkad.member.node.LastWrites;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.node.MemberSystem;
@@ -160,6 +161,7 @@ public final class ActorMember implements RunningMember {
                 started.complete(member);
                 lab.started().accept(member.inspection());
                 clients.started(member.node());
+                member.node().meters().ports().bindGuard(Guard.PEER_URLS, settings.security()::isPeerTlsPending);
                 metrics.bindCluster(member::cluster);
                 metrics.bindMailboxes(member::mailboxes);
                 FrontMode frontMode = new FrontMode(

@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * A member's TLS contexts, loaded at startup.
@@ -44,12 +43,15 @@ public record Certificates(
             TlsSettings settings = side.settings();
             settings = made == null ? settings : settings.withFiles(files(settings.files(), made, years));
             TlsContext tls = isForPeers ? TlsContext.openForPeers(settings) : TlsContext.open(settings);
+            if (!side.dialledHosts().isEmpty()) {
+                tls.requireNameAmong(side.dialledHosts());
+            }
             tls.prepareOn(new FreshThread("akkad-tls-start"));
             return tls;
         } catch (TlsException e) {
-            return unusable(side, e.text());
+            throw StartupException.refused(e.text());
         } catch (IOException e) {
-            return unusable(side, "failed to get self-signed certs: " + e.getMessage());
+            throw StartupException.refused("failed to get self-signed certs: " + e.getMessage());
         }
     }
 
@@ -77,14 +79,6 @@ public record Certificates(
 
     private void checkExpiry() {
         Stream.of(client, peer).filter(Objects::nonNull).forEach(tls -> tls.checkExpiry(Instant.now()));
-    }
-
-    private static @Nullable TlsContext unusable(TransportSecurity.Side side, String reason) {
-        if (!side.onlyDials()) {
-            throw StartupException.refused(reason);
-        }
-        LoggerFactory.getLogger(Certificates.class).warn("cannot connect to peers with TLS: {}", reason);
-        return null;
     }
 
     private static TlsFiles files(TlsFiles given, TransportSecurity.Made made, long years) throws IOException {

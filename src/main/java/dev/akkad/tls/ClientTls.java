@@ -138,6 +138,6 @@ public final class ClientTls {
         TlsFiles files = new TlsFiles(none, none, null, null, authority, null);
         TlsSettings settings =
                 new TlsSettings(files, false, false, TlsSettings.Allowed.ANY, Protocols.DEFAULT, trustsAnyServer);
-        return PeerCheck.of(settings, PeerCheck.Legacy.REFUSED, authorities, Set.of());
+        return PeerCheck.of(settings, authorities, Set.of());
     }
 }

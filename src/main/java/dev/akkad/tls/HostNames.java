@@ -9,7 +9,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
@@ -46,27 +45,15 @@ final class HostNames {
         }
     }
 
-    /** The legacy rule from before subject alternative names. */
-    static boolean matchesByCommonName(X509Certificate certificate, String host) {
-        return !Addresses.isLiteral(host)
-                && alternatives(certificate, DNS_NAME).isEmpty()
-                && covers(commonName(certificate), host);
-    }
-
-    /** Matches a partial wildcard such as {@code etcd-*.example.com}, which the JDK accepts and Go does not. */
-    static boolean matchesInPart(X509Certificate certificate, String host) {
-        return alternatives(certificate, DNS_NAME).stream()
-                .map(name -> trimmed(name).split("\\*", 2))
-                .filter(parts -> parts.length == 2 && !parts[0].contains(".") && parts[1].contains("."))
-                .anyMatch(parts -> trimmed(host).matches(Pattern.quote(parts[0]) + "[^.]*" + Pattern.quote(parts[1])));
-    }
-
     /** Go's text for a host that does not match. */
     static String mismatch(X509Certificate certificate, String host) {
         boolean isAddress = Addresses.isLiteral(Addresses.unbracketed(host));
         List<String> names = alternatives(certificate, isAddress ? IP_ADDRESS : DNS_NAME);
         if (!names.isEmpty()) {
             return "x509: certificate is valid for " + String.join(", ", names) + ", not " + host;
+        }
+        if (!isAddress && covers(commonName(certificate), host)) {
+            return "x509: certificate relies on legacy Common Name field, use SANs instead";
         }
         return isAddress
                 ? "x509: cannot validate certificate for " + host + " because it doesn't contain any IP SANs"

@@ -42,19 +42,11 @@ final class Material {
      * @param before supplies each part whose files are unusable now, so that a bad key does not keep a new revocation
      *     list out; null = throw instead
      */
-    Material(TlsSettings settings, PeerCheck.Legacy legacy, @Nullable Material before) throws TlsException {
+    Material(TlsSettings settings, boolean isForPeers, @Nullable Material before) throws TlsException {
         TlsFiles files = settings.files();
-        Path client = files.clientCertificate();
-        Path ownClientKey = files.clientKey();
         Path authority = files.authority();
-        serverKey = files.hasCertificate()
-                ? part(() -> ownKey(files.certificate(), files.key()), before, old -> old.key(false))
-                : null;
         authorities =
                 authority == null ? List.of() : part(() -> authorities(authority), before, old -> old.authorities);
-        clientKey = client == null || ownClientKey == null
-                ? serverKey
-                : part(() -> ownKey(client, ownClientKey), before, old -> old.key(true));
         for (Path list : files.revocationLists()) {
             Set<BigInteger> serials = part(
                     () -> RevocationLists.serials(list, bytes(list)),
@@ -63,13 +55,48 @@ final class Material {
             revokedByList.put(list, serials);
             revoked.addAll(serials);
         }
+        trust = PeerCheck.of(settings, authorities, revoked);
+
+        Path client = files.clientCertificate();
+        Path ownClientKey = files.clientKey();
+        // Members that check each other have the same authorities, so this one can tell what they would say.
+        boolean isJudged = isForPeers && settings.asksForCertificate();
+        List<String> clientUses = isJudged ? List.of(PeerCheck.CLIENT_USE) : List.of();
+        List<String> serverUses = new ArrayList<>(client == null ? clientUses : List.of());
+        if (isJudged && !settings.trustsAnyServer()) {
+            serverUses.add(PeerCheck.SERVER_USE);
+        }
+        serverKey = files.hasCertificate()
+                ? part(() -> keyFor(serverUses, files.certificate(), files.key()), before, old -> old.key(false))
+                : null;
+        clientKey = client == null || ownClientKey == null
+                ? serverKey
+                : part(() -> keyFor(clientUses, client, ownClientKey), before, old -> old.key(true));
         if (serverKey != null) {
             expiries.addAll(Expiry.of(files.certificate(), serverKey.chain(), authority, authorities));
         }
         if (client != null && clientKey != null) {
             expiries.addAll(Expiry.of(client, clientKey.chain(), authority, authorities));
         }
-        trust = PeerCheck.of(settings, legacy, authorities, revoked);
+    }
+
+    /** @param uses the extended key usages in which its certificate must pass this endpoint's own check */
+    private OwnKey keyFor(List<String> uses, Path certificate, Path key) throws TlsException {
+        OwnKey own = ownKey(certificate, key);
+        for (String use : uses) {
+            try {
+                trust.requireValid(own.chain().toArray(X509Certificate[]::new), use);
+            } catch (CertificateException e) {
+                throw refusedByPeers(certificate, String.valueOf(e.getMessage()));
+            }
+        }
+        return own;
+    }
+
+    static TlsException refusedByPeers(Path certificate, String flaw) {
+        return new TlsException("other members would refuse the certificate " + certificate + ": " + flaw
+                + "; it must be valid under --peer-trusted-ca-file, allow serverAuth and clientAuth, and name the host"
+                + " of the peer URL as a subject alternative name");
     }
 
     private <T> T part(Part<T> part, @Nullable Material before, Function<Material, T> previous) throws TlsException {
@@ -115,14 +142,6 @@ final class Material {
 
     boolean dialsAs(String host) {
         return clientKey != null && HostNames.matches(clientKey.chain().get(0), host);
-    }
-
-    boolean lacksClientUse() {
-        try {
-            return clientKey != null && !TrustPath.allows(clientKey.chain().get(0), PeerCheck.CLIENT_USE);
-        } catch (CertificateException unreadable) {
-            return true;
-        }
     }
 
     Set<BigInteger> revoked() {

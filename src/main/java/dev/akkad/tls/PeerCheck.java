@@ -12,7 +12,6 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Verifies the peer's certificate by Go's rules instead of the JDK's. It must chain to a trusted authority, allow this
@@ -22,34 +21,25 @@ import org.slf4j.LoggerFactory;
  * chain.
  */
 final class PeerCheck extends X509ExtendedTrustManager {
-    /** How to treat certificates that the JDK accepts and Go rejects. */
-    enum Legacy {
-        REFUSED,
-        /** Accepted with a warning. Used between members, so that an upgrade cannot cost a cluster its quorum. */
-        LOGGED
-    }
-
     static final String SERVER_USE = "1.3.6.1.5.5.7.3.1";
     static final String CLIENT_USE = "1.3.6.1.5.5.7.3.2";
 
     private final Authorities authorities;
     private final Set<BigInteger> revoked;
     private final TlsSettings settings;
-    private final Legacy legacy;
 
-    private PeerCheck(TlsSettings settings, Legacy legacy, Authorities authorities, Set<BigInteger> revoked) {
+    private PeerCheck(TlsSettings settings, Authorities authorities, Set<BigInteger> revoked) {
         this.settings = settings;
-        this.legacy = legacy;
         this.authorities = authorities;
         this.revoked = revoked;
     }
 
     /** @param authorities empty = the JDK's trust store */
-    static PeerCheck of(TlsSettings settings, Legacy legacy, List<X509Certificate> authorities, Set<BigInteger> revoked)
+    static PeerCheck of(TlsSettings settings, List<X509Certificate> authorities, Set<BigInteger> revoked)
             throws TlsException {
         CertificateReader.install();
         try {
-            return new PeerCheck(settings, legacy, new Authorities(authorities), revoked);
+            return new PeerCheck(settings, new Authorities(authorities), revoked);
         } catch (GeneralSecurityException e) {
             throw new TlsException("cannot use the trusted certificates: " + e, e);
         }
@@ -63,6 +53,7 @@ final class PeerCheck extends X509ExtendedTrustManager {
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
         requireValid(chain, CLIENT_USE);
+        requireAllowed(chain[0]);
     }
 
     @Override
@@ -76,19 +67,14 @@ final class PeerCheck extends X509ExtendedTrustManager {
             return;
         }
         requireValid(chain, SERVER_USE);
-
-        if (HostNames.matchesByCommonName(chain[0], host)) {
-            tolerate(chain[0], "x509: certificate relies on legacy Common Name field, use SANs instead");
-        } else if (!HostNames.matches(chain[0], host)) {
-            String flaw = HostNames.mismatch(chain[0], host);
-            if (!HostNames.matchesInPart(chain[0], host)) {
-                throw new CertificateException(flaw);
-            }
-            tolerate(chain[0], flaw);
+        requireAllowed(chain[0]);
+        if (!HostNames.matches(chain[0], host)) {
+            throw new CertificateException(HostNames.mismatch(chain[0], host));
         }
     }
 
-    private void requireValid(X509Certificate[] chain, String use) throws CertificateException {
+    /** Checks all but the names. */
+    void requireValid(X509Certificate[] chain, String use) throws CertificateException {
         List<TrustPath> paths = authorities.paths(chain);
         if (!paths.get(0).signed().isEmpty() && !TrustPath.allows(chain[0], use)) {
             throw new CertificateException(TrustPath.WRONG_USE);
@@ -98,22 +84,9 @@ final class PeerCheck extends X509ExtendedTrustManager {
             path.flaw(use).ifPresent(flaws::add);
         }
         if (flaws.size() == paths.size()) {
-            tolerate(chain[0], flaws.get(0));
+            throw new CertificateException(flaws.get(0));
         }
         requireNotRevoked(chain);
-        requireAllowed(chain[0]);
-    }
-
-    private void tolerate(X509Certificate certificate, String flaw) throws CertificateException {
-        if (legacy == Legacy.REFUSED) {
-            throw new CertificateException(flaw);
-        }
-        // Not a static field, because akkadctl runs without a logging framework.
-        LoggerFactory.getLogger(PeerCheck.class)
-                .warn(
-                        "replace the certificate {}, which etcd refuses: {}",
-                        certificate.getSubjectX500Principal(),
-                        flaw);
     }
 
     private void requireNotRevoked(X509Certificate[] chain) throws CertificateException {

@@ -8,7 +8,6 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,7 +35,7 @@ public final class TlsContext {
     private static final Logger LOG = LoggerFactory.getLogger(TlsContext.class);
 
     private final TlsSettings settings;
-    private final PeerCheck.Legacy legacy;
+    private final boolean isForPeers;
     private final Object reading = new Object();
     private final Map<List<String>, BoringSsl> byProtocols = new ConcurrentHashMap<>();
     private final OpenConnections connections = new OpenConnections(this::isRevoked);
@@ -48,11 +47,10 @@ public final class TlsContext {
 
     private record Loaded(FileMarks marks, Material material) {}
 
-    private TlsContext(TlsSettings settings, PeerCheck.Legacy legacy) throws TlsException {
+    private TlsContext(TlsSettings settings, boolean isForPeers) throws TlsException {
         this.settings = settings;
-        this.legacy = legacy;
-        this.loaded = new Loaded(FileMarks.of(settings.files().all()), new Material(settings, legacy, null));
-        warnOfPeerUse();
+        this.isForPeers = isForPeers;
+        this.loaded = new Loaded(FileMarks.of(settings.files().all()), new Material(settings, isForPeers, null));
     }
 
     /**
@@ -61,12 +59,12 @@ public final class TlsContext {
      * @throws TlsException when a file cannot be used
      */
     public static TlsContext open(TlsSettings settings) throws TlsException {
-        return new TlsContext(settings, PeerCheck.Legacy.REFUSED);
+        return new TlsContext(settings, /* isForPeers= */ false);
     }
 
-    /** For the peer port, where certificates that only Go rejects are logged and accepted. */
+    /** For the peer port, where a certificate that other members would refuse counts as unusable. */
     public static TlsContext openForPeers(TlsSettings settings) throws TlsException {
-        return new TlsContext(settings, PeerCheck.Legacy.LOGGED);
+        return new TlsContext(settings, /* isForPeers= */ true);
     }
 
     /** Sets the options that the JDK has only per process. Must run before the first handshake. */
@@ -97,7 +95,7 @@ public final class TlsContext {
      */
     public BoringSsl boringSsl(List<String> protocols) {
         return byProtocols.computeIfAbsent(protocols, any -> {
-            BoringSsl boringSsl = new BoringSsl(this, protocols, legacy == PeerCheck.Legacy.LOGGED);
+            BoringSsl boringSsl = new BoringSsl(this, protocols, isForPeers);
             background.execute(boringSsl::contexts);
             return boringSsl;
         });
@@ -185,6 +183,17 @@ public final class TlsContext {
         }
     }
 
+    /**
+     * Requires that a member which dials one of these hosts would accept the certificate. A reload does not repeat
+     * that, because a peer URL can change while its member runs.
+     */
+    public void requireNameAmong(List<String> hosts) throws TlsException {
+        X509Certificate own = material().key(false).chain().get(0);
+        if (!settings.trustsAnyServer() && hosts.stream().noneMatch(host -> HostNames.matches(own, host))) {
+            throw Material.refusedByPeers(settings.files().certificate(), HostNames.mismatch(own, hosts.get(0)));
+        }
+    }
+
     /** Whether the certificate for outbound connections, as last read, is valid for this host. */
     public boolean dialsAs(String host) {
         return material().dialsAs(host);
@@ -232,7 +241,7 @@ public final class TlsContext {
         Material next;
         String failure;
         try {
-            next = new Material(settings, legacy, material());
+            next = new Material(settings, isForPeers, material());
             failure = next.failure();
         } catch (TlsException e) {
             next = material();
@@ -248,20 +257,6 @@ public final class TlsContext {
         lastFailure = failure;
         if (failure.isEmpty()) {
             LOG.info("reloaded certificates: {}", settings.files().certificate());
-            warnOfPeerUse();
-        }
-    }
-
-    /** Open connections go on working, so nothing else shows it before the next restart. */
-    private void warnOfPeerUse() {
-        if (legacy == PeerCheck.Legacy.LOGGED
-                && settings.asksForCertificate()
-                && material().lacksClientUse()) {
-            LOG.warn(
-                    "the certificate {} lacks the extended key usage clientAuth, so peers will refuse this member",
-                    Objects.requireNonNullElse(
-                            settings.files().clientCertificate(),
-                            settings.files().certificate()));
         }
     }
 

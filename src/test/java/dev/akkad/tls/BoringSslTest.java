@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Damage;
 import dev.akkad.Group;
-import dev.akkad.LoggedLines;
 import dev.akkad.Pki;
 import dev.akkad.Slow;
 import io.netty.buffer.Unpooled;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,9 +42,6 @@ final class BoringSslTest {
 
     @TempDir
     private Path directory;
-
-    @RegisterExtension
-    final LoggedLines logged = new LoggedLines(TlsContext.class);
 
     private Pki authority;
     private Pki.Pair usual;
@@ -72,6 +67,11 @@ final class BoringSslTest {
 
     private TlsContext peer(Pki.Pair pair) throws TlsException {
         return TlsContext.openForPeers(settings(pair, true, Protocols.DEFAULT));
+    }
+
+    /** One that asks for certificates would refuse its own. */
+    private TlsContext flawedPeer(Pki.Pair pair) throws TlsException {
+        return TlsContext.openForPeers(settings(pair, false, Protocols.DEFAULT));
     }
 
     private Pki.Pair issue(String kind) {
@@ -153,7 +153,7 @@ final class BoringSslTest {
 
     @Test
     void aRefusalHasGosTextAndKeepsBoringSsl() throws Exception {
-        TlsContext stranger = peer(new Pki(directory, "other").issue("stranger"));
+        TlsContext stranger = flawedPeer(new Pki(directory, "other").issue("stranger"));
 
         assertThat(reasons(link(stranger, member)))
                 .containsExactly(
@@ -175,7 +175,7 @@ final class BoringSslTest {
                 "DNS:a | cannot validate certificate for 127.0.0.1 because it doesn't contain any IP SANs"
             })
     void aWrongNameHasGosText(String names, String text) throws Exception {
-        assertThat(reasons(link(member, peer(authority.issue("other", names, "serverAuth")))))
+        assertThat(reasons(link(member, flawedPeer(authority.issue("other", names, "serverAuth")))))
                 .contains("tls: failed to verify certificate: x509: " + text);
     }
 
@@ -196,7 +196,7 @@ final class BoringSslTest {
                         "-set_serial=9",
                         "-days=0"));
 
-        assertThat(reasons(link(peer(pair), member)).get(0))
+        assertThat(reasons(link(flawedPeer(pair), member)).get(0))
                 .matches("tls: failed to verify certificate: x509: certificate has expired or is not yet valid:"
                         + " current time is after [-0-9T:]+Z");
     }
@@ -230,7 +230,7 @@ final class BoringSslTest {
     void nativeMemoryOutlivesAReloadOnlyUntilItsLastConnectionEnds() throws Exception {
         BoringSslContexts first = boringSsl(member).contexts();
         Link open = link(member, member);
-        link(peer(new Pki(directory, "other").issue("stranger")), member);
+        link(flawedPeer(new Pki(directory, "other").issue("stranger")), member);
 
         Files.setLastModifiedTime(usual.key(), FileTime.fromMillis(0));
         assertServed(link(member, member), true);
@@ -281,12 +281,5 @@ final class BoringSslTest {
                 .contains("0033046411ec0460");
         client.finishAndReleaseAll();
         server.finishAndReleaseAll();
-    }
-
-    @Test
-    void aPeerCertificateWithoutClientAuthIsReportedWhenItIsLoaded() throws Exception {
-        assertThat(logged.all()).isEmpty();
-        peer(authority.issue("renewed", "IP:" + HOST, "serverAuth"));
-        assertThat(logged.all()).singleElement().asString().contains("renewed", "clientAuth");
     }
 }

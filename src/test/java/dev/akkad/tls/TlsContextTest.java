@@ -394,13 +394,31 @@ final class TlsContextTest {
         "sha256, basicConstraints=CA:FALSE, legacy Common Name"
     })
     @Group.Units
-    void certificatesThatGoRefusesPassOnlyBetweenMembers(String digest, String extension, String refusal)
+    void certificatesThatGoRefusesAreRefusedBetweenMembersToo(String digest, String extension, String refusal)
             throws Exception {
         TlsSettings legacy = settings(authority.issueAs("legacy", "/CN=host", digest, extension));
         TlsContext strict = TlsContext.open(legacy);
         assertThatThrownBy(() -> connect(strict, "host", strict)).hasMessageContaining(refusal);
-        TlsContext peers = TlsContext.openForPeers(legacy);
-        connect(peers, "host", peers);
+        TlsContext peer = TlsContext.openForPeers(settings(authority.issue("sound")));
+        assertThatThrownBy(() -> connect(peer, "host", strict)).hasMessageContaining(refusal);
+        assertThatThrownBy(() -> TlsContext.openForPeers(legacy).requireNameAmong(List.of("host")))
+                .hasMessageContainingAll("other members would refuse", refusal);
+    }
+
+    @Test
+    void aMemberTakesNoCertificateThatItsPeersWouldRefuse() throws Exception {
+        Pki.Pair own = authority.issue("member");
+        Pki.Pair serverOnly = authority.issue("server", "IP:127.0.0.1", "serverAuth");
+        TlsContext member = TlsContext.openForPeers(settings(own));
+        assertThatThrownBy(() -> TlsContext.openForPeers(settings(serverOnly)))
+                .hasMessageContainingAll(serverOnly.certificate().toString(), "incompatible key usage");
+
+        Files.copy(serverOnly.certificate(), own.certificate(), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(serverOnly.key(), own.key(), StandardCopyOption.REPLACE_EXISTING);
+        member.forceReload();
+
+        assertThat(member.hasFailed()).isTrue();
+        shake(member, member);
     }
 
     @Test

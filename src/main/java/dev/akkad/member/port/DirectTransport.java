@@ -113,6 +113,7 @@ final class DirectTransport implements PeerTransport {
 
     @Override
     public void resolve(long memberId, List<String> peerUrls) {
+        port.addresses().resolve(memberId, peerUrls);
         PeerTransport current = artery;
         if (current != null) {
             current.resolve(memberId, peerUrls);

@@ -9,6 +9,7 @@ import dev.akkad.member.join.JoinHandler;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.meter.Drops;
+import dev.akkad.member.remote.AddressCheck;
 import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.PeerRejections;
 import dev.akkad.member.remote.PeerTraffic;
@@ -45,6 +46,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The sockets at which a member listens for its peers, its connections to them, and the thread that Raft runs on. */
 public final class PeerPort implements AutoCloseable {
@@ -88,6 +90,7 @@ public final class PeerPort implements AutoCloseable {
                 RejectedExecutionHandlers.reject(),
                 TASKS_MILLIS_MAX);
         PeerRejections rejections = new PeerRejections(() -> TimeUnit.NANOSECONDS.toSeconds(clock.monotonicNanos()));
+        AddressCheck addresses = new AddressCheck(settings.addressCheck(), settings.url(), rejections);
         context = new PortContext(
                 self,
                 settings,
@@ -100,7 +103,8 @@ public final class PeerPort implements AutoCloseable {
                 payloads,
                 clock,
                 rejections,
-                new RelayedOrigins(settings.addressCheck(), lookups, rejections),
+                addresses,
+                new RelayedOrigins(addresses),
                 broken);
         transport = new DirectTransport(context, timing, this::accept);
         limits = new IncomingLimits(clock, sizes);
@@ -175,6 +179,11 @@ public final class PeerPort implements AutoCloseable {
     /** Sets what {@code /members} and {@code /version} answer; each is empty while unknown. Any thread asks. */
     public void show(Supplier<List<MemberRecord>> members, Supplier<String> clusterVersion) {
         pages.show(members, clusterVersion);
+    }
+
+    /** See {@link AddressCheck#expect}. */
+    public void expect(Supplier<Stream<String>> successorUrls) {
+        context.addresses().expect(successorUrls);
     }
 
     /** Asks these peers for {@code /members} until the result is complete. Former releases do not answer. */

@@ -54,6 +54,7 @@ record PortContext(
         Executor payloads,
         Clock clock,
         PeerRejections rejections,
+        AddressCheck addresses,
         RelayedOrigins origins,
         Consumer<Throwable> broken) {
 
@@ -101,31 +102,21 @@ record PortContext(
 
     /** Runs {@code then} on the loop, unless the dialler is refused for an address that its certificate lacks. */
     void checkAddress(Channel channel, Runnable then) {
-        AddressCheck check = settings.addressCheck();
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls == null
-                || check == AddressCheck.SKIP
-                || !(channel.remoteAddress() instanceof InetSocketAddress origin)) {
-            then.run();
+                || !(channel.remoteAddress() instanceof InetSocketAddress origin)
+                || addresses.isExempt(tls.engine().getSession())) {
+            then.run(); // so a slow name server delays no member
             return;
         }
         SSLSession session = tls.engine().getSession();
-        try {
-            lookups.execute(() -> {
-                if (!check.admits(session, origin, rejections)) {
-                    var unused = channel.close();
-                } else if (check == AddressCheck.REFUSE) {
-                    PeerPort.unlessClosed(loop, then);
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            if (check == AddressCheck.REFUSE) {
-                throw e;
+        lookups.execute(() -> {
+            if (addresses.admits(session, origin)) {
+                PeerPort.unlessClosed(loop, then);
+            } else {
+                var unused = channel.close();
             }
-        }
-        if (check == AddressCheck.LOG) {
-            then.run(); // a slow name server must not delay a peer that is admitted anyway
-        }
+        });
     }
 
     private static SslHandler ofJdk(SSLEngine engine, String protocol, Executor tasks) {

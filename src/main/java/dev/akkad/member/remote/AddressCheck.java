@@ -2,25 +2,72 @@ package dev.akkad.member.remote;
 
 import dev.akkad.tls.Origins;
 import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 
-/** What becomes of a peer that connects from an address that its certificate does not name. */
-public enum AddressCheck {
-    SKIP,
-    /** The default: former releases did not check, so a refusal could cost an upgraded cluster its majority. */
-    LOG,
-    REFUSE;
+/**
+ * Refuses a peer that connects from an address which its certificate does not name, as etcd does. A certificate for a
+ * member's peer URL may come from any address, because a NAT, a proxy or a second interface changes that. Thread-safe.
+ */
+public final class AddressCheck {
+    /**
+     * @param initialUrls of the initial cluster, which stand for the members' until those are known
+     * @param hasAutopilot whether the initial members count for good, because they join by themselves after a recovery
+     */
+    public record Settings(boolean isOn, List<String> initialUrls, boolean hasAutopilot) {
+        public static final Settings OFF = new Settings(false, List.of(), false);
+    }
 
-    /** Whether the connection may go on. Blocks while the certificate's names are looked up. */
-    public boolean admits(SSLSession session, InetSocketAddress origin, PeerRejections log) {
-        Optional<String> flaw = this == SKIP ? Optional.empty() : Origins.flaw(session, origin.getAddress());
-        if (flaw.isPresent() && this == REFUSE) {
-            log.onInbound(origin, new SSLException(flaw.get()));
-            return false;
-        }
-        flaw.ifPresent(log::onUncertifiedAddress);
-        return true;
+    private final Settings settings;
+    private final String ownUrl;
+    private final PeerRejections rejections;
+    private final Map<Long, List<String>> urlsByMember = new ConcurrentHashMap<>();
+    private volatile Supplier<Stream<String>> successorUrls = Stream::empty;
+
+    public AddressCheck(Settings settings, String ownUrl, PeerRejections rejections) {
+        this.settings = settings;
+        this.ownUrl = ownUrl;
+        this.rejections = rejections;
+    }
+
+    /** Sets a member's registered URLs; none means that it is removed. */
+    public void resolve(long memberId, List<String> peerUrls) {
+        urlsByMember.put(memberId, peerUrls);
+    }
+
+    /** Autopilot removes a member that has lost its data before it adds the successor, which must still get in. */
+    public void expect(Supplier<Stream<String>> peerUrls) {
+        successorUrls = peerUrls;
+    }
+
+    /** Whether this peer may come from any address. Does not block. */
+    public boolean isExempt(SSLSession session) {
+        return !settings.isOn()
+                || memberUrls()
+                        .filter(PeerUrls::isValid)
+                        .anyMatch(url -> Origins.names(session, PeerUrls.serverName(url)));
+    }
+
+    private Stream<String> memberUrls() {
+        List<String> initial = settings.hasAutopilot() || urlsByMember.isEmpty() ? settings.initialUrls() : List.of();
+        Stream<String> peers = urlsByMember.values().stream().flatMap(List::stream);
+        return Stream.of(peers, Stream.of(ownUrl), successorUrls.get(), initial.stream())
+                .flatMap(urls -> urls);
+    }
+
+    /** Whether the connection may go on; logs why not. Blocks while the certificate's names are looked up. */
+    public boolean admits(SSLSession session, InetSocketAddress origin) {
+        Optional<String> flaw = isExempt(session) ? Optional.empty() : Origins.flaw(session, origin.getAddress());
+        flaw.ifPresent(reason -> rejections.onInbound(
+                origin,
+                new SSLException(reason + ", and it names no member's peer URL; add the member first, or set"
+                        + " --peer-skip-client-san-verification")));
+        return flaw.isEmpty();
     }
 }

@@ -61,14 +61,6 @@ public final class PeerRejections {
         }
     }
 
-    void onUncertifiedAddress(String reason) {
-        if (shouldLog(reason)) {
-            LOG.atWarn()
-                    .addKeyValue("error", reason)
-                    .log("accepted a peer whose address is not in its certificate; etcd would refuse it");
-        }
-    }
-
     /** Usually a mistake in a member's initial cluster or cluster token, from which the ids are derived. */
     public void onOtherCluster(String remote, long remoteId, long remoteCluster, long self, long cluster) {
         if (shouldLog(remote + remoteCluster)) {

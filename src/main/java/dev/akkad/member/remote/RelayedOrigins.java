@@ -4,8 +4,6 @@ import dev.akkad.base.Bytes;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -17,14 +15,10 @@ public final class RelayedOrigins {
     public static final int KEY_BYTES = 43;
 
     private final AddressCheck check;
-    private final Executor lookups;
-    private final PeerRejections rejections;
     private final Map<Bytes, InetSocketAddress> origins = new ConcurrentHashMap<>();
 
-    public RelayedOrigins(AddressCheck check, Executor lookups, PeerRejections rejections) {
+    public RelayedOrigins(AddressCheck check) {
         this.check = check;
-        this.lookups = lookups;
-        this.rejections = rejections;
     }
 
     /** @return false if another open connection began with the same bytes */
@@ -39,16 +33,6 @@ public final class RelayedOrigins {
     /** Blocks only where the answer depends on the check. A connection that is gone has no address to pass it with. */
     boolean admits(Bytes key, SSLSession session) {
         InetSocketAddress origin = origins.get(key);
-        if (check == AddressCheck.REFUSE) {
-            return origin != null && check.admits(session, origin, rejections);
-        }
-        if (check == AddressCheck.LOG && origin != null) {
-            try {
-                lookups.execute(() -> check.admits(session, origin, rejections));
-            } catch (RejectedExecutionException e) {
-                return true; // it costs a line in the log
-            }
-        }
-        return true;
+        return origin == null ? check.isExempt(session) : check.admits(session, origin);
     }
 }

@@ -23,7 +23,7 @@ public record RemoteSettings(
         PeerAddress advertise,
         List<String> listenUrls,
         @Nullable TlsContext tls,
-        AddressCheck addressCheck,
+        AddressCheck.Settings addressCheck,
         @Nullable PeerAddress otherwise,
         List<PeerAddress> greeted) {
     /** Stands in where Artery is off. */
@@ -40,14 +40,14 @@ public record RemoteSettings(
         ArteryMode artery = ArteryMode.of(advertisePeerUrl, listenUrls);
         PeerAddress address = artery == ArteryMode.OFF ? NO_ADDRESS : PeerAddress.ofUrl(advertisePeerUrl);
         return new RemoteSettings(
-                advertisePeerUrl, artery, address, listenUrls, null, AddressCheck.SKIP, null, List.of());
+                advertisePeerUrl, artery, address, listenUrls, null, AddressCheck.Settings.OFF, null, List.of());
     }
 
     RemoteSettings withUrl(String changed) {
         return new RemoteSettings(changed, artery, advertise, listenUrls, tls, addressCheck, otherwise, greeted);
     }
 
-    public RemoteSettings withTls(@Nullable TlsContext changed, AddressCheck check) {
+    public RemoteSettings withTls(@Nullable TlsContext changed, AddressCheck.Settings check) {
         return new RemoteSettings(url, artery, advertise, listenUrls, changed, check, otherwise, greeted);
     }
 

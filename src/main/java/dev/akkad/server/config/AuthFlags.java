@@ -42,9 +42,7 @@ final class AuthFlags {
             warnings.add("--auth-token is empty: users can authenticate only by certificate");
         }
         Checks.require(
-                !values.bool("initial-auth")
-                        || values.bool("client-cert-auth")
-                                && !values.text("trusted-ca-file").isEmpty(),
+                !values.bool("initial-auth") || values.bool("client-cert-auth"),
                 "--initial-auth needs --client-cert-auth and --trusted-ca-file, by which root is known");
         return new AuthSettings(
                 (int) cost,

@@ -36,7 +36,7 @@ final class PeerReader {
         try {
             return founding(name, listen, DefaultHost.replace(advertise, listen, ADVERTISE));
         } catch (StartupException | IllegalArgumentException e) {
-            if (!hasData() || hasDiscovered) {
+            if (!hasData(dataDir) || hasDiscovered) {
                 throw e;
             }
             warnings.add("ignored because the member already has data: " + e.getMessage());
@@ -55,7 +55,7 @@ final class PeerReader {
         List<EtcdUrl> own = cluster.peerUrlsByName().getOrDefault(name, List.of());
         if (isExisting()
                 && !own.isEmpty()
-                && (!hasData() || values.isSet("initial-cluster") && !values.isSet(ADVERTISE))) {
+                && (!hasData(dataDir) || values.isSet("initial-cluster") && !values.isSet(ADVERTISE))) {
             return peer(listen, own, cluster); // as in etcd, a member joins at the URLs with which it was added
         }
         List<EtcdUrl> spelled = advertise.stream()
@@ -71,18 +71,19 @@ final class PeerReader {
     }
 
     private PeerSettings peer(List<EtcdUrl> listen, List<EtcdUrl> advertise, InitialCluster cluster) {
-        String skip = "peer-skip-client-san-verification";
-        AddressCheck unlessSkipped = values.isSet(skip) ? AddressCheck.REFUSE : AddressCheck.LOG;
         return new PeerSettings(
                 listen,
                 advertise,
                 cluster,
                 isExisting(),
                 values.text(values.text("discovery-endpoints").isEmpty() ? "initial-cluster-token" : "discovery-token"),
-                values.bool(skip) ? AddressCheck.SKIP : unlessSkipped);
+                new AddressCheck.Settings(
+                        !values.bool("peer-skip-client-san-verification"),
+                        EtcdUrl.texts(cluster.peerUrls()),
+                        values.bool("autopilot")));
     }
 
-    private boolean hasData() {
+    static boolean hasData(Path dataDir) {
         return DataDir.isFounded(dataDir) || EtcdDirectory.isThere(dataDir);
     }
 
@@ -93,7 +94,7 @@ final class PeerReader {
     private InitialCluster initialCluster(String name, List<EtcdUrl> advertise) {
         ClusterDiscovery discovery = new ClusterDiscovery(values, service, name, advertise);
         if (discovery.isAskedFor()) {
-            hasDiscovered = !(hasData() && DataDir.hasLog(dataDir));
+            hasDiscovered = !(hasData(dataDir) && DataDir.hasLog(dataDir));
             return InitialCluster.parse(hasDiscovered ? discovery.members() : "");
         }
         boolean onlyNamed = !values.isSet("initial-cluster") && !name.equals(DEFAULT_NAME);

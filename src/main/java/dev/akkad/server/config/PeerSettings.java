@@ -22,7 +22,7 @@ public record PeerSettings(
         InitialCluster initialCluster,
         boolean existing,
         String token,
-        AddressCheck addressCheck) {
+        AddressCheck.Settings addressCheck) {
     public PeerSettings {
         listenUrls = List.copyOf(listenUrls);
         advertiseUrls = List.copyOf(advertiseUrls);

@@ -11,10 +11,15 @@ import dev.akkad.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the TLS flags into {@link TransportSecurity} with etcd's checks and error texts; opens no file. */
+/**
+ * Turns the TLS flags into {@link TransportSecurity} with etcd's checks and error texts. Beyond those, it refuses a flag
+ * whose protection would not be in force.
+ */
 final class SecurityReader {
     /**
      * How etcd names the flags of one port.
@@ -24,6 +29,11 @@ final class SecurityReader {
     record Port(String name, String flagPrefix, String allowedPrefix, String plainScheme) {
         String flag(String suffix) {
             return flagPrefix + suffix;
+        }
+
+        Stream<String> callerFlags() {
+            return Stream.of(
+                    flag("client-cert-auth"), allowedPrefix + "cn", allowedPrefix + "hostname", name + "-crl-file");
         }
     }
 
@@ -43,13 +53,20 @@ final class SecurityReader {
     }
 
     /** @throws IllegalArgumentException with etcd's text */
-    TransportSecurity read() {
+    TransportSecurity read(PeerSettings peer) {
         Protocols protocols =
                 Protocols.of(values.text("tls-min-version"), values.text("tls-max-version"), cipherSuites());
-        return new TransportSecurity(
+        PeerSecurityReader peers = new PeerSecurityReader(this, values, peer, dataDir);
+        TransportSecurity security = new TransportSecurity(
                 client(protocols),
-                new PeerSecurityReader(this, values, warnings).read(protocols),
+                peers.read(protocols),
+                peers.isPending(),
                 Math.min(values.number("self-signed-cert-validity"), VALIDITY_YEARS_MAX));
+        require(
+                !isGiven("crl-file") || isGiven("trusted-ca-file") || isGiven("peer-trusted-ca-file"),
+                "--crl-file would keep nobody out, because no certificates are required;"
+                        + " add --trusted-ca-file or --peer-trusted-ca-file, or remove it");
+        return security;
     }
 
     /** Leaves out disabled suites, unless none would remain: an empty list means the default suites. */
@@ -78,10 +95,49 @@ final class SecurityReader {
                 !hasTlsMetrics || hasCertificate(CLIENT),
                 "client TLS key/cert (--cert-file, --key-file) must be provided for metrics secure url");
         if (!hasTlsMetrics && listen.stream().noneMatch(EtcdUrl::isTls)) {
+            requireNone(tlsFlag(CLIENT), CLIENT);
             return null;
         }
-        boolean namesUsers = values.bool("client-cert-auth");
-        return side(CLIENT, listen, isGiven("trusted-ca-file") || namesUsers, namesUsers, protocols);
+        TransportSecurity.Side side =
+                side(CLIENT, listen, isGiven("trusted-ca-file"), values.bool("client-cert-auth"), protocols);
+        requireAuthority(CLIENT);
+        return side;
+    }
+
+    /** The first flag that asks for TLS on this port, if there is one. */
+    Optional<String> tlsFlag(Port port) {
+        return firstInUse(Stream.concat(
+                port.callerFlags(),
+                Stream.of("trusted-ca-file", "cert-file", "key-file", "auto-tls")
+                        .map(port::flag)));
+    }
+
+    /** The first flag that admits callers by their certificates, if there is one. */
+    Optional<String> callerFlag(Port port) {
+        return firstInUse(port.callerFlags());
+    }
+
+    /** For a port without a TLS URL. */
+    static void requireNone(Optional<String> flag, Port port) {
+        if (flag.isPresent()) {
+            throw new IllegalArgumentException("--" + flag.get() + " would have no effect, because no " + port.name()
+                    + " URL is https; write https in the " + port.name() + " URLs, or remove the TLS flags");
+        }
+    }
+
+    /** Without a CA file, either no certificate would be asked for, or any public authority's would pass. */
+    void requireAuthority(Port port) {
+        String authority = port.flag("trusted-ca-file");
+        Optional<String> asking = callerFlag(port);
+        if (asking.isPresent() && !isGiven(authority)) {
+            throw new IllegalArgumentException("--" + asking.get() + " needs --" + authority
+                    + ", or strangers would get in; name the authority that issues the " + port.name()
+                    + " certificates");
+        }
+    }
+
+    private Optional<String> firstInUse(Stream<String> flags) {
+        return flags.filter(flag -> !values.isDefault(flag)).findFirst();
     }
 
     /** Refuses a TLS URL without a certificate, and warns of TLS flags that a plain URL ignores. */

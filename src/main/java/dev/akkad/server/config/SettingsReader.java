@@ -14,6 +14,7 @@ import dev.akkad.server.flags.FeatureGate;
 import dev.akkad.server.flags.Flag;
 import dev.akkad.server.flags.FlagValues;
 import dev.akkad.server.flags.Flags;
+import dev.akkad.server.flags.Protections;
 import dev.akkad.server.flags.StartupException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +91,9 @@ public final class SettingsReader {
             warnings.add("loading server configuration from " + file
                     + "; other command line flags and environment variables are ignored");
         }
-        return ConfigFile.read(TypedPaths.of(file), warnings);
+        FlagValues values = ConfigFile.read(TypedPaths.of(file), warnings);
+        Protections.requireInFile(commandLine, environment, values);
+        return values;
     }
 
     private ServerSettings read(@Nullable LabFlags lab) {
@@ -113,7 +116,7 @@ public final class SettingsReader {
                 + (values.bool("replica") ? "InitialCorruptCheck=true," : "")
                 + values.gateAssignments());
         gates.forEach(this::warnOfGate);
-        TransportSecurity security = new SecurityReader(values, dataDir(name), warnings).read();
+        TransportSecurity security = new SecurityReader(values, dataDir(name), warnings).read(peer);
         return new ServerSettings(
                 name,
                 dataDir(name),

@@ -10,19 +10,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param client of the client and metrics listeners; null = none of them has TLS
  * @param peer between members; null = none
+ * @param isPeerTlsPending whether the peer port has TLS flags and no TLS URL, as while a running cluster turns TLS on
  * @param selfSignedYears how long a self-signed certificate is valid
  */
 public record TransportSecurity(
-        @Nullable Side client, @Nullable Side peer, long selfSignedYears) {
-    static final TransportSecurity NONE = new TransportSecurity(null, null, 1);
+        @Nullable Side client, @Nullable Side peer, boolean isPeerTlsPending, long selfSignedYears) {
+    static final TransportSecurity NONE = new TransportSecurity(null, null, false, 1);
 
     /**
      * @param made the self-signed certificate to generate; null = the operator supplies the files
-     * @param onlyDials whether no listener needs it
+     * @param dialledHosts the hosts by which other members verify this one; empty = none does
      */
-    public record Side(TlsSettings settings, @Nullable Made made, boolean onlyDials) {
+    public record Side(TlsSettings settings, @Nullable Made made, List<String> dialledHosts) {
         Side(TlsSettings settings, @Nullable Made made) {
-            this(settings, made, false);
+            this(settings, made, List.of());
         }
     }
 

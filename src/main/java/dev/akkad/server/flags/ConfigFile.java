@@ -26,7 +26,8 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 /**
  * etcd's configuration file, YAML or JSON: keys are names of flags in any case, TLS is nested, durations are
- * nanoseconds. It replaces every other flag and variable. An unknown key causes a warning.
+ * nanoseconds. It replaces every other flag and variable. An unknown key causes a warning, unless it may
+ * have been meant to protect something.
  */
 public final class ConfigFile {
     /** The nested sections, each with the prefix that turns its keys into flag names. */
@@ -104,7 +105,7 @@ public final class ConfigFile {
             } else if (Flags.find(flagName(section, key)).isPresent()) {
                 addOrWarn(flagName(section, key), entry.getValueNode());
             } else {
-                warn(section, key, entry.getKeyNode());
+                onUnknown(section, key, entry);
             }
         }
     }
@@ -115,7 +116,7 @@ public final class ConfigFile {
         return FLAG_BY_KEY.getOrDefault(name, name);
     }
 
-    private void warn(String section, String key, Node node) {
+    private void onUnknown(String section, String key, NodeTuple entry) {
         String prefix = PREFIX_BY_SECTION.getOrDefault(section, "");
         List<String> known = Stream.of(Flags.bySpellings(), FLAG_BY_KEY, PREFIX_BY_SECTION)
                 .flatMap(names -> names.keySet().stream())
@@ -123,8 +124,30 @@ public final class ConfigFile {
                 .map(name -> name.substring(prefix.length()))
                 .toList();
         String nearest = Suggestions.of(key.replace('_', '-'), known);
-        warnings.add(file + ", " + line(node) + "unknown key " + Secrets.redactAssignment(key) + " is ignored"
-                + (nearest.isEmpty() ? "" : "; did you mean " + nearest + "?"));
+        String unknown = line(entry.getKeyNode()) + "unknown key " + Secrets.redactAssignment(key);
+        String suggestion = nearest.isEmpty() ? "" : "; did you mean " + nearest + "?";
+        if (mayProtect(section, key, entry.getValueNode())) {
+            throw refused(unknown + " among the security settings"
+                    + (nearest.isEmpty() ? "; correct or remove it" : suggestion));
+        }
+        warnings.add(file + ", " + unknown + " is ignored" + suggestion);
+    }
+
+    /** A section under a wrong name is known by its keys. A key without a value asks for nothing. */
+    private static boolean mayProtect(String section, String key, Node value) {
+        if (value instanceof ScalarNode scalar
+                && (scalar.getValue().isEmpty() || scalar.getTag().equals(Tag.NULL))) {
+            return false;
+        }
+        if (section.endsWith("-transport-security")) {
+            return !key.equals("skip-client-san-verification"); // etcd has it for both ports, and uses it for one
+        }
+        return Protections.meantBy(key).isPresent()
+                || value instanceof MappingNode map
+                        && map.getValue().stream()
+                                .anyMatch(inner -> inner.getKeyNode() instanceof ScalarNode name
+                                        && mayProtect(
+                                                "", name.getValue().toLowerCase(Locale.ROOT), inner.getValueNode()));
     }
 
     private void addOrWarn(String spelling, Node node) {

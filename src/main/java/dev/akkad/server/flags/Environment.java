@@ -1,6 +1,7 @@
 package dev.akkad.server.flags;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -8,7 +9,7 @@ import java.util.TreeMap;
  * The {@code ETCD_*} variables: {@code ETCD_LISTEN_CLIENT_URLS} stands for {@code --listen-client-urls}.
  *
  * <p>An empty variable counts as unset. Setting both a variable and its flag is an error; an unknown variable only
- * causes a warning, without its value: images keep passwords in such variables.
+ * causes a warning, unless it is a misspelt protection. Its value is never shown: images keep passwords in such variables.
  */
 public final class Environment {
     private Environment() {}
@@ -32,11 +33,20 @@ public final class Environment {
             }
             String spelling = spellingByVariable.get(variable);
             if (spelling == null) {
+                requireNoProtection(variable);
                 warnings.add("unrecognized environment variable " + variable);
             } else {
                 set(commandLine.values(), spelling, variable, value, warnings);
             }
         });
+    }
+
+    private static void requireNoProtection(String unknown) {
+        Protections.meantBy(unknown.substring("ETCD_".length()).toLowerCase(Locale.ROOT))
+                .ifPresent(meant -> {
+                    throw StartupException.settings("unrecognized environment variable " + unknown
+                            + " among the security settings; did you mean " + Flag.variable(meant) + "?");
+                });
     }
 
     private static void set(FlagValues values, String spelling, String variable, String value, List<String> warnings) {

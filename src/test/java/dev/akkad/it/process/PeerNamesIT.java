@@ -48,9 +48,9 @@ final class PeerNamesIT {
     void aPeerWithAWrongNameOrARevokedCertificateIsRejected() {
         Pki authority = new Pki(directory, "peers");
         Pki.Pair server = authority.issue("server", "IP:127.0.0.1,DNS:member.example", "serverAuth");
-        Pki.Pair client = authority.issue("member", "DNS:member.example", "clientAuth");
-        Pki.Pair lost = authority.issue("lost", "DNS:member.example", "clientAuth");
-        Pki.Pair other = authority.issue("other", "DNS:other.example", "clientAuth");
+        Pki.Pair client = authority.issue("member", "IP:127.0.0.1,DNS:member.example", "clientAuth");
+        Pki.Pair lost = authority.issue("lost", "IP:127.0.0.1,DNS:member.example", "clientAuth");
+        Pki.Pair other = authority.issue("other", "IP:127.0.0.1,DNS:other.example", "clientAuth");
         Path list = authority.revoke(directory.resolve("peers.crl"));
         try (TestCluster cluster = TestCluster.create(4)) {
             ClusterMember first = secure(cluster.member(0), authority, server, client)
@@ -97,7 +97,7 @@ final class PeerNamesIT {
 
     @Test
     void membersWithoutCertificatesMakeTheirOwn() {
-        try (TestCluster cluster = TestCluster.create(2, "--peer-auto-tls", "--peer-client-cert-auth")) {
+        try (TestCluster cluster = TestCluster.create(2, "--peer-auto-tls")) {
             cluster.members().forEach(ClusterMember::peersOverTls);
             cluster.startAll();
             PeerTlsIT.put(cluster, 0, "from one");

@@ -22,6 +22,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -82,7 +83,9 @@ final class PeerTlsIT {
             for (ClusterMember member : members.subList(0, 3)) {
                 secure(member, authority.issue(member.name()), trusted);
             }
-            secure(members.get(3), new Pki(directory, "elsewhere").issue("m4"), trusted);
+            Pki elsewhere = new Pki(directory, "elsewhere");
+            Files.write(elsewhere.certificate(), Files.readAllBytes(trusted), StandardOpenOption.APPEND);
+            secure(members.get(3), elsewhere.issue("m4"), elsewhere.certificate());
             String three = cluster.initialCluster()
                     .substring(0, cluster.initialCluster().lastIndexOf(','));
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Group;
 import dev.akkad.Pki;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.backup.Tools;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.HttpPage;
@@ -38,8 +39,7 @@ final class PeerUrlsIT {
                 "--listen-peer-urls=http://127.0.0.1:0 --advertise-client-urls=http://127.0.0.1:0",
                 "--listen-peer-urls=http://127.0.0.1:0 --initial-advertise-peer-urls=http://127.0.0.1:0",
                 "--listen-peer-urls=https://127.0.0.1:0 --peer-auto-tls",
-                "--listen-peer-urls=unix://DIR/peer:0 --initial-advertise-peer-urls=unix://DIR/peer:0",
-                "--peer-cert-file=DIR/missing --peer-key-file=DIR/missing"
+                "--listen-peer-urls=unix://DIR/peer:0 --initial-advertise-peer-urls=unix://DIR/peer:0"
             })
     void aLoneMemberStartsAndRestarts(String flags) {
         try (TestCluster cluster = TestCluster.create(1)) {
@@ -101,7 +101,12 @@ final class PeerUrlsIT {
     void peersMoveToHttpsAndBackOneAtATime() {
         try (TestCluster cluster = withCertificates(3).started()) {
             String founders = cluster.initialCluster();
+            for (ClusterMember member : cluster.members()) {
+                restart(member.flags("--peer-client-cert-auth"), founders);
+            }
+            assertThat(Tools.akkadctl(cluster.endpoints(), "status").stdout()).contains("Peer port open");
             roll(cluster, founders, ClusterMember::peersOverTls);
+            assertThat(Tools.akkadctl(cluster.endpoints(), "status").stdout()).doesNotContain("Peer port open");
 
             List<String> refusals =
                     cluster.members().stream().map(PeerTlsIT::refusals).toList();

@@ -50,11 +50,15 @@ final class StartComparisonIT {
             "The cluster is to be found through v2 discovery.",
             "initial cluster unset",
             "A CA file, revocation list, token key or log file is unusable.",
-            "(open|read) \\S+\\.crl|malformed crl|find any certificate|curve of|cannot open --log-outputs",
+            "(open|read) \\S+\\.crl|both be present|malformed crl|find any certificate|curve of|cannot open --log-outputs",
             "`--cipher-suites` names only suites that are disabled.",
             "TLS cipher suite",
             "A URL has a password or an impossible port, or the member's name is not UTF-8.",
             "xxxxx@|:99999|not valid UTF-8",
+            "A protection that was asked for would not be in force.",
+            "would have no effect|strangers would get in|would keep nobody out|would be ignored|security settings",
+            "Other members would refuse the member's own peer certificate.",
+            "other members would refuse",
             "A setting that only akkad reads is invalid.",
             "--lab|--initial-auth needs|(?i:keep.log|listen.page.url|leader.priority|nospace.compaction.retention)");
 

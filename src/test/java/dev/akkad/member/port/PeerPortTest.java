@@ -99,11 +99,11 @@ final class PeerPortTest {
     }
 
     private RemoteSettings settings(int id) throws Exception {
-        return settings(id, "IP:127.0.0.1", AddressCheck.REFUSE);
+        return settings(id, "IP:127.0.0.1", new AddressCheck.Settings(true, List.of(), false));
     }
 
     /** @param names those in the certificate that it dials with */
-    private RemoteSettings settings(int id, String names, AddressCheck check) throws Exception {
+    private RemoteSettings settings(int id, String names, AddressCheck.Settings check) throws Exception {
         RemoteSettings plain = RemoteSettings.ofUrls(url(id).get(0), url(id).get(0));
         if (authority == null) {
             return plain;
@@ -409,16 +409,24 @@ final class PeerPortTest {
     }
 
     @Test
-    void anAddressThatIsNotInTheCertificateIsLoggedByDefault() throws Exception {
+    void aCertificateForAMembersUrlMayComeFromAnyAddressUntilThatMemberIsRemoved() throws Exception {
         useTls(true);
-        Peer two = keep(new Peer(CLUSTER, 2, settings(2, "IP:127.0.0.1", AddressCheck.LOG)));
-        Peer one = keep(new Peer(CLUSTER, 1, settings(1, "IP:127.0.0.9", AddressCheck.LOG)));
-        one.transport.resolve(2, url(2));
+        Peer two = peer(2);
+        two.transport.resolve(1, List.of("https://127.0.0.9:" + ports.get(1)));
+        RemoteSettings behindNat = settings(1, "IP:127.0.0.9", AddressCheck.Settings.OFF);
+        try (Peer one = new Peer(CLUSTER, 1, behindNat)) {
+            one.transport.resolve(2, url(2));
+            one.transport.send(2, RAFT, HELLO);
+            assertThat(next(two.received)).isEqualTo(HELLO);
+        }
+        assertThat(refusals()).isZero();
 
-        one.transport.send(2, RAFT, HELLO);
+        two.transport.resolve(1, List.of());
+        Peer removed = keep(new Peer(CLUSTER, 1, behindNat));
+        removed.transport.resolve(2, url(2));
+        removed.transport.send(2, RAFT, HELLO);
 
-        assertThat(next(two.received)).isEqualTo(HELLO);
-        Eventually.holds("it is logged", () -> rejections.all().toString().contains("not in its certificate"));
+        Eventually.holds("it is refused", () -> rejections.all().toString().contains("names no member's peer URL"));
     }
 
     @Test
@@ -426,14 +434,14 @@ final class PeerPortTest {
         useTls(true);
         Peer two = peer(2);
         artery(two, 2, settings(2));
-        RemoteSettings elsewhere = settings(1, "IP:127.0.0.9", AddressCheck.SKIP);
+        RemoteSettings elsewhere = settings(1, "IP:127.0.0.9", AddressCheck.Settings.OFF);
         Peer one = keep(new Peer(CLUSTER, 1, elsewhere));
         one.transport.resolve(2, url(2));
 
         one.transport.send(2, RAFT, HELLO);
         Eventually.holds("ours is refused", () -> refusals() == 1);
         // With another address, because the same reason is logged only once.
-        PeerTransport former = artery(one, 1, settings(1, "IP:127.0.0.8", AddressCheck.SKIP));
+        PeerTransport former = artery(one, 1, settings(1, "IP:127.0.0.8", AddressCheck.Settings.OFF));
         former.resolve(2, url(2));
         former.send(2, RAFT, HELLO);
         Eventually.holds("Artery's is refused", () -> refusals() >= 2);
@@ -444,7 +452,7 @@ final class PeerPortTest {
     @Test
     void aCertificateForAnotherHostIsLoggedOnBothSides() throws Exception {
         useTls(true);
-        secondPeerWith(authority.issue("elsewhere", "IP:127.0.0.9", "serverAuth"));
+        secondPeerWith(authority.issue("elsewhere", "IP:127.0.0.9", "serverAuth,clientAuth"));
 
         dialler().transport.send(2, RAFT, HELLO);
 
@@ -471,7 +479,7 @@ final class PeerPortTest {
         RemoteSettings usual = settings(2);
         TlsFiles files = new TlsFiles(pair.certificate(), pair.key(), null, null, authority.certificate(), null);
         TlsContext tls = TlsContext.openForPeers(usual.tls().settings().withFiles(files));
-        return keep(new Peer(CLUSTER, 2, usual.withTls(tls, AddressCheck.SKIP)));
+        return keep(new Peer(CLUSTER, 2, usual.withTls(tls, AddressCheck.Settings.OFF)));
     }
 
     private long refusals() {

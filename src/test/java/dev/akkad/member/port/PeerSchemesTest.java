@@ -65,7 +65,11 @@ final class PeerSchemesTest {
     void listen(@TempDir Path directory) throws Exception {
         authority = new Pki(directory, "peers");
         pair = authority.issue("member");
-        both = new Peer(CLUSTER, 2, RemoteSettings.ofUrls(https, http, https).withTls(tls(pair), AddressCheck.REFUSE));
+        both = new Peer(
+                CLUSTER,
+                2,
+                RemoteSettings.ofUrls(https, http, https)
+                        .withTls(tls(pair), new AddressCheck.Settings(true, List.of(), false)));
         both.port.show(() -> MEMBERS, () -> "3.7.0");
     }
 
@@ -82,7 +86,7 @@ final class PeerSchemesTest {
 
     private Peer sendingTo(String url, @Nullable TlsContext tls) throws IOException {
         String own = "http://127.0.0.1:" + ports.get(2);
-        Peer peer = new Peer(CLUSTER, 1, RemoteSettings.ofUrls(own, own).withTls(tls, AddressCheck.SKIP));
+        Peer peer = new Peer(CLUSTER, 1, RemoteSettings.ofUrls(own, own).withTls(tls, AddressCheck.Settings.OFF));
         peer.transport.resolve(2, List.of(url));
         peer.transport.send(2, RAFT, HELLO);
         return peer;

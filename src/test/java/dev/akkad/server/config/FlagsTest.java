@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.heap.HeapPlan;
-import dev.akkad.member.remote.AddressCheck;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.settings.MemberSettings.AutoCompaction;
 import dev.akkad.member.settings.MemberSettings.Limits;
@@ -41,7 +40,8 @@ class FlagsTest {
 
     @Test
     void maintenanceIsEnabledByFlagsAndFeatureGates() {
-        assertThat(of("").upkeep()).isEqualTo(dev.akkad.member.settings.MemberSettings.Maintenance.DEFAULT);
+        assertThat(of("--corrupt-check-time=0").upkeep())
+                .isEqualTo(dev.akkad.member.settings.MemberSettings.Maintenance.DEFAULT);
         String all = "--feature-gates=InitialCorruptCheck=true,CompactHashCheck=true --corrupt-check-time=1h"
                 + " --experimental-compact-hash-check-time=2m --compaction-batch-limit=10"
                 + " --compaction-sleep-interval=1s --bootstrap-defrag-threshold-megabytes=3";
@@ -291,12 +291,19 @@ class FlagsTest {
     }
 
     @Test
-    void aPeersAddressIsRefusedOnlyOnRequest() {
-        String skip = "--peer-skip-client-san-verification";
+    void aPeersAddressIsCheckedUnlessThatIsTurnedOff() {
+        assertThat(of("--name n1").peer().addressCheck().isOn()).isTrue();
+        assertThat(of("--peer-skip-client-san-verification")
+                        .peer()
+                        .addressCheck()
+                        .isOn())
+                .isFalse();
+    }
 
-        assertThat(of("--name n1").peer().addressCheck()).isEqualTo(AddressCheck.LOG);
-        assertThat(of(skip).peer().addressCheck()).isEqualTo(AddressCheck.SKIP);
-        assertThat(of(skip + "=false").peer().addressCheck()).isEqualTo(AddressCheck.REFUSE);
+    @Test
+    void byDefaultAMemberWaitsForALeaderAndComparesHashes() {
+        assertThat(of("--name n1").timing().waitsForLeader()).isTrue();
+        assertThat(of("--name n1").upkeep().compareEvery()).hasMinutes(5);
     }
 
     @Test

@@ -21,6 +21,8 @@ final class SecurityReaderTest {
     private static final String PEER = "--listen-peer-urls=https://127.0.0.1:2 "
             + "--initial-advertise-peer-urls=https://127.0.0.1:2 --initial-cluster=default=https://127.0.0.1:2 ";
 
+    private static final String PEER_FILES = "--peer-cert-file=c --peer-key-file=k --peer-trusted-ca-file=a ";
+
     private static ServerSettings of(String commandLine) {
         List<String> arguments =
                 new ArrayList<>(Arrays.asList(commandLine.strip().split(" +", -1)));
@@ -36,22 +38,57 @@ final class SecurityReaderTest {
     }
 
     @Test
-    void withoutHttpsNothingIsSecureAndFilesAreWarnedOf() {
-        ServerSettings settings =
-                of("--cert-file=c --key-file=k --client-cert-auth --peer-cert-file=c --peer-client-cert-auth");
+    void withoutTlsFlagsNothingIsSecure() {
+        assertThat(of("--client-cert-auth=false --auto-tls=false --peer-auto-tls=false")
+                        .security())
+                .isEqualTo(TransportSecurity.NONE);
+    }
 
-        assertThat(settings.security()).isEqualTo(TransportSecurity.NONE);
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--cert-file=c --key-file=k --trusted-ca-file=a --client-cert-auth"
+                        + " | --client-cert-auth would have no effect, because no client URL is https",
+                "--trusted-ca-file=a | --trusted-ca-file would have no effect",
+                "--cert-file=c --key-file=k | --cert-file would have no effect",
+                "--auto-tls | --auto-tls would have no effect",
+                CLIENT + "--auto-tls --client-cert-auth | --client-cert-auth needs --trusted-ca-file",
+                CLIENT + "--auto-tls --client-cert-allowed-cn=a | --client-cert-allowed-cn needs --trusted-ca-file",
+                CLIENT + "--auto-tls --client-cert-allowed-hostname=a | -hostname needs --trusted-ca-file",
+                CLIENT + "--auto-tls --client-crl-file=r | --client-crl-file needs --trusted-ca-file",
+                CLIENT + "--auto-tls --crl-file=r | --crl-file would keep nobody out",
+                PEER + "--peer-auto-tls --peer-client-cert-auth | --peer-client-cert-auth needs --peer-trusted-ca-file",
+                PEER + "--peer-auto-tls --peer-cert-allowed-cn=a | --peer-cert-allowed-cn needs --peer-trusted-ca-file",
+                PEER_FILES + "--peer-client-cert-auth"
+                        + " | --peer-client-cert-auth would have no effect, because no peer URL is https",
+            })
+    void aProtectionThatWouldNotBeInForceIsRefused(String commandLine, String text) {
+        assertThatThrownBy(() -> of(commandLine))
+                .isInstanceOf(StartupException.class)
+                .hasMessageContaining(text);
+    }
+
+    @Test
+    void aPlainUrlBesideASecureOneIsWarnedOf() {
+        ServerSettings settings = of("--listen-client-urls=https://127.0.0.1:1,http://127.0.0.1:3"
+                + " --advertise-client-urls=https://h:1 --cert-file=c --key-file=k --trusted-ca-file=a"
+                + " --client-cert-auth");
+
         assertThat(settings.warnings())
                 .containsExactly(
                         "scheme is http or unix while key and cert files are present; ignoring key and cert files: "
-                                + "http://localhost:2379",
+                                + "http://127.0.0.1:3",
                         "scheme is http or unix while --client-cert-auth is enabled; ignoring client cert auth for "
-                                + "this URL: http://localhost:2379",
-                        "scheme is HTTP while key and cert files are present; ignoring key and cert files: "
-                                + "http://localhost:2380",
-                        "scheme is HTTP while --peer-client-cert-auth is enabled; ignoring client cert auth for "
-                                + "this URL: http://localhost:2380",
-                        "cannot connect to peers with TLS: KeyFile and CertFile must both be present[key: , cert: c]");
+                                + "this URL: http://127.0.0.1:3");
+    }
+
+    @Test
+    void aMemberOfARunningClusterMayGetItsPeerFlagsBeforeItsUrl() {
+        String flags = PEER_FILES + "--peer-client-cert-auth --initial-cluster-state=existing";
+
+        assertThat(of(flags).security().isPeerTlsPending()).isTrue();
+        assertThat(of(PEER + flags).security().isPeerTlsPending()).isFalse();
     }
 
     @Test
@@ -67,7 +104,7 @@ final class SecurityReaderTest {
 
     @Test
     void peersHaveCertificatesOfTheirOwnForEachDirection() {
-        TlsSettings peer = peer("--peer-cert-file=c --peer-key-file=k --peer-client-cert-file=d "
+        TlsSettings peer = peer(PEER_FILES + "--peer-client-cert-file=d "
                 + "--peer-client-key-file=l --peer-cert-allowed-cn=a,b --peer-crl-file=r");
 
         assertThat(peer.files().clientCertificate()).isEqualTo(Path.of("d"));
@@ -80,10 +117,10 @@ final class SecurityReaderTest {
     @Test
     void allowedNamesAreReadForEachSide() {
         TlsSettings.Allowed clients = client(
-                        "--cert-file=c --key-file=k --client-cert-allowed-hostname=a.example,b.example")
+                        "--cert-file=c --key-file=k --trusted-ca-file=a --client-cert-allowed-hostname=a.example,b.example")
                 .allowed();
-        TlsSettings.Allowed peers = peer("--peer-cert-file=c --peer-key-file=k --peer-cert-allowed-hostname=m.example")
-                .allowed();
+        TlsSettings.Allowed peers =
+                peer(PEER_FILES + "--peer-cert-allowed-hostname=m.example").allowed();
 
         assertThat(clients).isEqualTo(new TlsSettings.Allowed(List.of(), List.of("a.example", "b.example")));
         assertThat(peers).isEqualTo(new TlsSettings.Allowed(List.of(), List.of("m.example")));

@@ -172,8 +172,8 @@ class ConfigFileTest {
             listen-peer-urls: https://127.0.0.1:2
             initial-advertise-peer-urls: https://127.0.0.1:2
             initial-cluster: default=https://127.0.0.1:2
-            client-transport-security: {cert-file: c, key-file: k, %s}
-            peer-transport-security: {cert-file: c, key-file: k, %s}
+            client-transport-security: {cert-file: c, key-file: k, trusted-ca-file: a, %s}
+            peer-transport-security: {cert-file: c, key-file: k, trusted-ca-file: a, %s}
             """;
         TransportSecurity names =
                 read(sides.formatted("allowed-cn: [a, b]", "allowed-cn: [c]")).security();
@@ -272,9 +272,9 @@ class ConfigFileTest {
 
     @Test
     void mistakesAreNamedWithTheirLine() throws IOException {
-        assertThat(read("data_dir: d\npeer-transport-security:\n  cert_file: c").warnings())
+        assertThat(read("data_dir: d\nsocket-options:\n  reuse_port: true").warnings())
                 .anyMatch(line -> line.endsWith("line 1: unknown key data_dir is ignored; did you mean data-dir?"))
-                .anyMatch(line -> line.endsWith("line 3: unknown key cert_file is ignored; did you mean cert-file?"));
+                .anyMatch(line -> line.endsWith("line 3: unknown key reuse_port is ignored; did you mean reuse-port?"));
         assertThatThrownBy(() -> read("name: a\nsnapshot-count: many")).hasMessageContaining("line 2: invalid value");
         assertThatThrownBy(() -> read("socket-options:\n\treuse-port: true")).hasMessageContainingAll("line 2", "TAB");
     }
