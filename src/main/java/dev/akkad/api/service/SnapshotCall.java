@@ -6,6 +6,7 @@ import dev.akkad.api.call.GrpcCall;
 import dev.akkad.base.Bytes;
 import dev.akkad.heap.Holding;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.machine.request.Response;
 import dev.akkad.member.SnapshotStream;
 import dev.akkad.member.SnapshotStreamListener;
 import dev.akkad.store.Sha256Stream;
@@ -61,7 +62,19 @@ public final class SnapshotCall implements SnapshotStreamListener {
         this.call = call;
     }
 
+    /**
+     * A member that holds its clients back may have old data. The gateway, and gRPC clients that do not wait for the
+     * preface, reach it all the same, and cannot tell. akkadctl asks for a proof itself, or has been told not to.
+     */
     public static void open(GrpcCall call, byte[] emptyMessage) {
+        if (call.loop().member().holdsClients() && !"akkad".equals(call.header("user-agent"))) {
+            call.member().linearize(call.reply((same, current) -> begin(same), Response.class));
+        } else {
+            begin(call);
+        }
+    }
+
+    private static void begin(GrpcCall call) {
         SnapshotCall snapshot = new SnapshotCall(call);
         SnapshotStream opened = call.member().openSnapshotStream(snapshot);
         snapshot.export = opened;

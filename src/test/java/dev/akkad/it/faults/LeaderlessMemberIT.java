@@ -6,6 +6,7 @@ import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
+import dev.akkad.it.cluster.Curl;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.LocalAkkadctl;
 import dev.akkad.it.cluster.TestCluster;
@@ -40,6 +41,11 @@ final class LeaderlessMemberIT {
                         .run("get", "k", "--consistency=s", "--dial-timeout=3s", "--command-timeout=3s")
                         .stderr())
                 .contains("deadline exceeded");
+        assertThat(new Curl(member.clientUrl())
+                        .post("/v3/maintenance/snapshot", "{}")
+                        .body())
+                .contains("request timed out")
+                .doesNotContain("blob");
         assertThat(bytesBeforeTheClose(member))
                 .as("a client that waits without a time-out gets no preface, and is sent away")
                 .isEmpty();
