@@ -70,7 +70,7 @@ public final class HistoryReplay {
     }
 
     /** The files of format 1, oldest first. */
-    static List<Path> files(Path history) throws IOException {
+    private static List<Path> files(Path history) throws IOException {
         return Directories.named(history, FILE).stream()
                 .sorted(Comparator.comparing(
                         file -> new BigInteger(file.getFileName().toString())))

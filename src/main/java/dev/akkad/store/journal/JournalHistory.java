@@ -12,36 +12,36 @@ import org.slf4j.LoggerFactory;
  * The segments that log compactions dropped from the journal, kept with {@code --keep-log} for {@code akkadutl log
  * dump}. The member never reads them.
  *
- * @param isKept whether dropped segments are to be kept from now on
+ * <p>A start without the flag may be a mistake, and a history must have no gap. So it goes on until the operator
+ * removes its directory.
+ *
+ * @param isAskedFor whether to begin one if there is none
  */
-public record JournalHistory(Path directory, boolean isKept) {
+public record JournalHistory(Path directory, boolean isAskedFor) {
 
-    void begin() throws IOException {
-        if (isKept) {
-            Directories.createPrivate(directory);
-        }
+    /** Whether dropped segments are kept. */
+    boolean isKept() {
+        return isAskedFor || Files.isDirectory(directory);
     }
 
-    /** A history outlives a start without {@code --keep-log}, which may be a mistake, but not the next compaction. */
-    void onCompaction() throws IOException {
-        if (!isKept && Files.isDirectory(directory)) {
+    void begin() throws IOException {
+        if (isAskedFor) {
+            Directories.createPrivate(directory);
+        } else if (isKept()) {
             LoggerFactory.getLogger(JournalHistory.class)
-                    .info("deleting the log history because --keep-log is not set");
-            // Oldest first, so that a crash leaves no gap between the rest and the journal.
-            for (Path file : HistoryReplay.files(directory)) {
-                Files.delete(file);
-            }
-            for (Segment segment : JournalFiles.segments(directory)) {
-                segment.delete();
-            }
-            Directories.delete(directory);
+                    .warn(
+                            "--keep-log is not set, but {} has kept entries, so the log is still kept;"
+                                    + " to stop that, move the folder away",
+                            directory);
         }
     }
 
     /** Moves a dropped segment into the history if there is one, and deletes it otherwise. */
     void take(Segment segment, SpaceGuard space) throws IOException {
-        begin();
-        if (Files.isDirectory(directory) && Files.exists(segment.directory())) {
+        if (isAskedFor) {
+            Directories.createPrivate(directory);
+        }
+        if (isKept() && Files.exists(segment.directory())) {
             Path target = JournalFiles.segment(directory, segment.number());
             // A crash may have left the segment in both places.
             new Segment(segment.number(), target).delete();

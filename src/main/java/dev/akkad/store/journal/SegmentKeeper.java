@@ -132,10 +132,6 @@ final class SegmentKeeper {
         });
     }
 
-    void onCompaction() {
-        later(history::onCompaction);
-    }
-
     private void later(Chore chore) {
         thread.execute(() -> {
             try {

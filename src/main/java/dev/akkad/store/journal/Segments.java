@@ -165,7 +165,6 @@ public final class Segments {
         while (spans.getFirst().last() < first) {
             dropped.add(spans.removeFirst().segment());
         }
-        keeper.onCompaction();
         keeper.drop(dropped);
     }
 

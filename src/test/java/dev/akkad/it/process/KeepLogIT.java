@@ -11,6 +11,7 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;
+import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
@@ -42,7 +43,7 @@ final class KeepLogIT {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Test
-    void theWholeLogSurvivesCompactionUntilKeepLogIsTurnedOff() {
+    void theWholeLogSurvivesCompactionUntilItsFolderIsRemoved() {
         try (TestCluster cluster = TestCluster.create(1, "--snapshot-count=50", "--snapshot-catchup-entries=10")) {
             ClusterMember member = cluster.member(0);
             member.environment("ETCD_KEEP_LOG", "true");
@@ -51,6 +52,7 @@ final class KeepLogIT {
             Eventually.holds(
                     "dropped records are moved", LIMIT, () -> !history(member).isEmpty());
             member.kill();
+            member.environment("ETCD_KEEP_LOG", "false");
             cluster.start(0);
             put(member, "b");
             member.terminate(LIMIT);
@@ -72,11 +74,13 @@ final class KeepLogIT {
             assertThat(end.get("hardState").get("term").asLong())
                     .isEqualTo(entries.get(entries.size() - 1).get("term").asLong());
 
-            member.environment("ETCD_KEEP_LOG", "false");
+            assertThat(member.log()).contains("the log is still kept");
+
+            FileTree.delete(member.dataDirectory().resolve("member/history"));
             cluster.start(0);
             put(member, "c");
-            Eventually.holds("the history goes", LIMIT, () -> history(member).isEmpty());
             member.terminate(LIMIT);
+            assertThat(history(member)).isEmpty();
             assertThat(ofType(dump(member), "entry").get(0).get("index").asLong())
                     .isGreaterThan(PUTS);
         }

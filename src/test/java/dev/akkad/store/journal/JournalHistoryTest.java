@@ -12,18 +12,12 @@ import dev.akkad.store.level.LevelDriver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardWatchEventKinds;
-import java.nio.file.WatchKey;
-import java.nio.file.WatchService;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -111,39 +105,16 @@ final class JournalHistoryTest {
     }
 
     @Test
-    void aDisabledHistoryIsRemovedByTheNextCompaction() throws IOException {
+    void aHistoryGoesOnWithoutTheFlagUntilItsFolderIsMovedAway() throws IOException {
         appendAndDrop(true);
-        Files.move(history.resolve("2"), root.resolve("journal/2"));
-        open(false).close();
-        assertThat(all()).as("a start alone loses nothing").isEqualTo(range(1, 3));
+        appendAndDrop(false);
+        appendAndDrop(true);
+        assertThat(all()).isEqualTo(range(1, 9));
 
+        Files.move(history, root.resolve("archive"));
         appendAndDrop(false);
         assertThat(history).doesNotExist();
-        assertThat(all()).isEqualTo(range(6, 6));
-    }
-
-    /** Otherwise a crash meanwhile would leave a gap, which every later dump takes for damage. */
-    @Test
-    @Timeout(60)
-    @EnabledOnOs(OS.LINUX) // elsewhere a watch polls, and loses the order
-    void aDisabledHistoryIsRemovedOldestFirst() throws Exception {
-        Format1Journal.write(root, driver, records(1, 2000), 30, 50);
-        Path file = Format1Journal.writeHistory(root, records(1, 2000), 1, 29);
-        Format1Journal.migrate(root);
-        appendAndDrop(true);
-
-        List<String> removed = new ArrayList<>();
-        try (WatchService watch = history.getFileSystem().newWatchService()) {
-            history.register(watch, StandardWatchEventKinds.ENTRY_DELETE);
-            appendAndDrop(false);
-            while (removed.size() < 4) {
-                WatchKey key = watch.take();
-                key.pollEvents().forEach(event -> removed.add(event.context().toString()));
-                removed.removeIf(name -> name.endsWith(".tmp"));
-                key.reset();
-            }
-        }
-        assertThat(removed).containsExactly(file.getFileName().toString(), "0", "1", "2");
+        assertThat(all()).isEqualTo(range(12, 12));
     }
 
     @Test
