@@ -15,6 +15,7 @@ public final class Identities {
         private static final Identity NOBODY = new Identity(Principal.NOBODY, null);
         private static final Identity SELF = new Identity(Principal.SELF, null);
         private static final Identity UNKNOWN = new Identity(Principal.NOBODY, EtcdError.INVALID_TOKEN);
+        private static final Identity OUTDATED = new Identity(Principal.NOBODY, EtcdError.AUTH_OLD_REVISION);
 
         public @Nullable EtcdError watchRefusal(Machine machine, KeyRange range) {
             return error != null ? error : machine.watchRefusal(principal, range);
@@ -72,28 +73,40 @@ public final class Identities {
         if (!settings.hasTokens()) {
             return Identity.UNKNOWN;
         }
-        Principal principal =
-                settings.jwt().isPresent() ? ofJwt(settings.jwt().get(), token) : ofToken(token, accounts);
-        return principal == null ? Identity.UNKNOWN : new Identity(principal, null);
+        return settings.jwt().isPresent() ? ofJwt(settings.jwt().get(), token, accounts) : ofToken(token, accounts);
     }
 
-    private @Nullable Principal ofToken(String token, Accounts accounts) {
+    private Identity ofToken(String token, Accounts accounts) {
         String user = tokens.use(token);
-        return user == null ? null : new Principal(user, accounts.revision());
+        return user == null ? Identity.UNKNOWN : new Identity(new Principal(user, accounts.revision()), null);
     }
 
-    private @Nullable Principal ofJwt(Jwt jwt, String token) {
+    private Identity ofJwt(Jwt jwt, String token, Accounts accounts) {
         Jwt.Claims claims = jwt.verify(token, wallSeconds.getAsLong());
         // Revisions of 0 and below mean anonymous and the cluster itself; no token may claim them.
-        return claims == null || claims.user().isEmpty() || claims.revision() <= 0
-                ? null
-                : new Principal(claims.user(), claims.revision());
+        if (claims == null || claims.user().isEmpty() || claims.revision() <= 0) {
+            return Identity.UNKNOWN;
+        }
+        if (!claims.hasCurrentPassword(accounts)) {
+            // The first is what etcd answers when such a token asks for keys. Clients log in again after either.
+            return claims.revision() < accounts.revision() ? Identity.OUTDATED : Identity.UNKNOWN;
+        }
+        return new Identity(new Principal(claims.user(), claims.revision()), null);
     }
 
     /** Whether the caller's simple token was issued by an entry that is not applied here yet. */
     public boolean isAhead(Credentials caller, long appliedIndex) {
         String token = caller.token();
         return token != null && settings.jwt().isEmpty() && index(token) > appliedIndex;
+    }
+
+    /** Whether the caller's JSON web token may be for a password that is not applied here yet. */
+    public boolean isAhead(Credentials caller, Accounts accounts) {
+        String token = caller.token();
+        Jwt.Claims claims = token == null || settings.jwt().isEmpty()
+                ? null
+                : settings.jwt().get().verify(token, wallSeconds.getAsLong());
+        return claims != null && claims.revision() > accounts.revision() && !claims.hasCurrentPassword(accounts);
     }
 
     static long index(String token) {

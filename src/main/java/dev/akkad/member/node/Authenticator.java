@@ -193,7 +193,7 @@ final class Authenticator {
             reply.complete(new Outcome.Refused(EtcdError.TOKEN_UNSIGNED));
             return;
         }
-        Jwt.Claims claims = new Jwt.Claims(user.name(), accounts.revision());
+        Jwt.Claims claims = Jwt.Claims.of(user, accounts.revision());
         String token = jwt.sign(claims, identities.wallSeconds());
         reply.complete(new Outcome.Done(new Response.Authenticated(machine.revision(), token)));
     }

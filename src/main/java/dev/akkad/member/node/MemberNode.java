@@ -245,11 +245,14 @@ public final class MemberNode implements Member {
         return machine == null || machine.accounts().isEnabled();
     }
 
-    /** Whether the caller's token was issued by an entry that is not applied here yet. */
+    /** Whether the caller's token may rest on an entry that is not applied here yet. */
     boolean isAhead(Credentials caller) {
-        return caller.token() != null
-                && isAuthEnabled()
-                && member.identities().isAhead(caller, machineState.appliedIndex());
+        if (caller.token() == null || !isAuthEnabled()) {
+            return false;
+        }
+        Machine machine = machine();
+        return member.identities().isAhead(caller, machineState.appliedIndex())
+                || (machine != null && member.identities().isAhead(caller, machine.accounts()));
     }
 
     /** Identifies the caller and passes the principal to {@code then}; refuses an invalid token. */

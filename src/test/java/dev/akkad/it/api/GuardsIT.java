@@ -160,7 +160,9 @@ final class GuardsIT {
             assertThat(curl("/v3/kv/range", token, "-d{\"key\":\"aw==\"}")).contains("revision of auth store is old");
             for (String path : List.of(
                     "auth/user/list", "maintenance/status", "cluster/member/list", "lease/grant", "lease/leases")) {
-                assertThat(curl("/v3/" + path, token, "-d{}")).as(path).contains("\"header\"");
+                assertThat(curl("/v3/" + path, token, "-d{}"))
+                        .as(path)
+                        .contains(program == Program.ETCD ? "\"header\"" : "revision of auth store is old");
             }
         }
     }

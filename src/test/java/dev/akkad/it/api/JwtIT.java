@@ -20,6 +20,7 @@ import java.security.spec.ECGenParameterSpec;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,9 +73,9 @@ final class JwtIT {
         assertThat(answer.status()).as(answer.body()).isEqualTo(200);
     }
 
-    private static String token(ClusterMember member) throws JsonProcessingException {
+    private static String token(ClusterMember member, String user) throws JsonProcessingException {
         String body = new Curl(member.clientUrl())
-                .post("/v3/auth/authenticate", "{\"name\":\"alice\",\"password\":\"pw\"}")
+                .post("/v3/auth/authenticate", "{\"name\":\"" + user + "\",\"password\":\"pw\"}")
                 .body();
         return JSON.readTree(body).path("token").asText();
     }
@@ -92,8 +93,8 @@ final class JwtIT {
                 ClusterMember etcd = TestCluster.single(Program.ETCD, "--bcrypt-cost=4", flag)) {
             withUsers(akkad);
             withUsers(etcd);
-            String ours = token(akkad);
-            String theirs = token(etcd);
+            String ours = token(akkad, "alice");
+            String theirs = token(etcd, "alice");
 
             for (String token : List.of(ours, theirs)) {
                 for (ClusterMember member : List.of(akkad, etcd)) {
@@ -104,15 +105,39 @@ final class JwtIT {
                             .contains("etcdserver: invalid auth token");
                 }
             }
-            String root = new Curl(akkad.clientUrl())
-                    .post("/v3/auth/authenticate", "{\"name\":\"root\",\"password\":\"pw\"}")
-                    .body();
-            String rootToken = JSON.readTree(root).path("token").asText();
+            String rootToken = token(akkad, "root");
             assertThat(new Curl(akkad.clientUrl())
                             .run("/v3/auth/role/add", "-d", "{\"name\":\"x\"}", "-H", "Authorization: " + rootToken)
                             .status())
                     .isEqualTo(200);
             assertThat(read(akkad, "YQ==", ours).body()).contains("etcdserver: revision of auth store is old");
+        }
+    }
+
+    private static String asBearer(ClusterMember member, String token, String path, String json) {
+        return new Curl(member.clientUrl())
+                .run("/v3/auth/" + path, "-d", json, "-H", "Authorization: " + token)
+                .body();
+    }
+
+    @Test
+    void aTokenOutlivesOtherChangesButNotItsUser() throws IOException, GeneralSecurityException {
+        String flag = "--auth-token=jwt,sign-method=HS256," + keys("HS256");
+        try (ClusterMember akkad = TestCluster.single(Program.AKKAD, "--bcrypt-cost=4", flag)) {
+            withUsers(akkad);
+            String root = token(akkad, "root");
+            String alice = token(akkad, "alice");
+            String promotion = "{\"user\":\"alice\",\"role\":\"root\"}";
+            asBearer(akkad, root, "user/grant", promotion);
+            assertThat(asBearer(akkad, alice, "user/list", "{}")).contains("\"users\"");
+
+            asBearer(akkad, root, "user/delete", "{\"name\":\"alice\"}");
+            asBearer(akkad, root, "user/add", "{\"name\":\"alice\",\"password\":\"pw\"}");
+            asBearer(akkad, root, "user/grant", promotion);
+
+            assertThat(asBearer(akkad, alice, "user/list", "{}")).contains("revision of auth store is old");
+            assertThat(asBearer(akkad, token(akkad, "alice"), "user/list", "{}"))
+                    .contains("\"users\"");
         }
     }
 }

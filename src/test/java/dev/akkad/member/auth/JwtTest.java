@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class JwtTest {
     private static final long NOW = 1_700_000_000;
     private static final long TTL = 300;
-    private static final Jwt.Claims ALICE = new Jwt.Claims("alice", 7);
+    private static final Jwt.Claims ALICE = new Jwt.Claims("alice", 7, "");
     private static final Map<String, KeyPair> KEYS = new ConcurrentHashMap<>();
 
     private static KeyPair keys(String method) {
@@ -167,13 +167,63 @@ final class JwtTest {
         Identities identities = new Identities(new AuthSettings(4, 300, Optional.of(jwt)), () -> 0, () -> NOW);
 
         for (Jwt.Claims claims : List.of(
-                new Jwt.Claims("", -1), new Jwt.Claims("", 7), new Jwt.Claims("root", -1), new Jwt.Claims("root", 0))) {
+                new Jwt.Claims("", -1, ""),
+                new Jwt.Claims("", 7, ""),
+                new Jwt.Claims("root", -1, ""),
+                new Jwt.Claims("root", 0, ""))) {
             assertThat(identities
                             .of(Credentials.of(jwt.sign(claims, NOW), ""), accounts())
                             .error())
                     .as("%s", claims)
                     .isEqualTo(EtcdError.INVALID_TOKEN);
         }
+    }
+
+    private static User alice(String hash) {
+        return new User("alice", Bytes.utf8(hash), List.of(), false);
+    }
+
+    private static Identities verifying(Jwt jwt) {
+        return new Identities(new AuthSettings(4, 300, Optional.of(jwt)), () -> 0, () -> NOW);
+    }
+
+    @Test
+    void aTokenEndsWithItsPasswordEvenWhereOnlyThePublicKeyIs() throws GeneralSecurityException {
+        Credentials caller = Credentials.of(signing("ES256").sign(Jwt.Claims.of(alice("first"), 7), NOW), "");
+        Identities identities = verifying(new Jwt(
+                JwtSigner.ofKeys("ES256", Optional.empty(), keys("ES256").getPublic()), TTL));
+        Accounts later = accounts().at(8);
+
+        assertThat(identities.of(caller, later.with(alice("first").granted("r"))))
+                .isEqualTo(new Identities.Identity(new Principal("alice", 7), null));
+        assertThat(List.of(later.with(alice("second")), later.withoutUser("alice")))
+                .allSatisfy(changed -> {
+                    assertThat(identities.of(caller, changed).error()).isEqualTo(EtcdError.AUTH_OLD_REVISION);
+                    assertThat(identities.isAhead(caller, changed)).isFalse();
+                });
+    }
+
+    /** The member either lags, which a read barrier ends, or was restored from an older snapshot. */
+    @Test
+    void aTokenForAPasswordThatIsUnknownHereWaitsAndIsThenJudged() {
+        Jwt jwt = signing("HS256");
+        Credentials caller = Credentials.of(jwt.sign(Jwt.Claims.of(alice("second"), 9), NOW), "");
+        Accounts behind = accounts().with(alice("first"));
+
+        assertThat(verifying(jwt).isAhead(caller, behind)).isTrue();
+        assertThat(verifying(jwt).of(caller, behind).error()).isEqualTo(EtcdError.INVALID_TOKEN);
+        assertThat(verifying(jwt).isAhead(caller, behind.with(alice("second")))).isFalse();
+    }
+
+    @Test
+    void aTokenThatNamesNoPasswordEndsWithAnyChange() {
+        Identities identities = verifying(signing("HS256"));
+        Credentials caller = Credentials.of(withClaims("\"exp\":" + (NOW + 1)), "");
+
+        assertThat(List.of(6, 7))
+                .allMatch(revision ->
+                        identities.of(caller, accounts().at(revision)).error() == null);
+        assertThat(identities.of(caller, accounts().at(8)).error()).isEqualTo(EtcdError.AUTH_OLD_REVISION);
     }
 
     private static Accounts accounts() {

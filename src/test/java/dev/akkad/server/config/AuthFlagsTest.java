@@ -48,7 +48,7 @@ final class AuthFlagsTest {
 
     private static void assertSigns(AuthSettings auth) {
         Jwt jwt = auth.jwt().orElseThrow();
-        Jwt.Claims claims = new Jwt.Claims("alice", 3);
+        Jwt.Claims claims = new Jwt.Claims("alice", 3, "");
         assertThat(jwt.verify(jwt.sign(claims, 1000), 1000)).isEqualTo(claims);
     }
 
