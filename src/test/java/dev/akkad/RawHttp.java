@@ -122,6 +122,15 @@ public final class RawHttp implements AutoCloseable {
         return line.isEmpty() ? Optional.empty() : Optional.of(line.toString());
     }
 
+    /** The next chunk of a body, of which nothing has been read yet. */
+    public String nextChunk() {
+        StringBuilder chunk = new StringBuilder();
+        do {
+            chunk.append((char) nextOfChunks());
+        } while (chunkLeft > 0);
+        return chunk.toString();
+    }
+
     /** Reads and discards a chunked body, and returns its length. */
     public long drain() {
         long bytes = 0;

@@ -1,14 +1,29 @@
 package dev.akkad.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.akkad.RawHttp;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.EtcdError;
+import dev.akkad.member.WatchListener.UnreadEvents;
+import dev.akkad.member.WatchListener.WatchEvent;
+import dev.akkad.member.WatchListener.WatchResponse;
 import dev.akkad.member.WatchStream;
+import dev.akkad.mvcc.Event;
+import dev.akkad.mvcc.KeyValue;
+import dev.akkad.mvcc.Revision;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -104,6 +119,87 @@ final class GatewayStreamsTest {
         assertThat(watch.closed.getCount()).isEqualTo(1);
         http.close();
         assertThat(watch.closed.await(20, TimeUnit.SECONDS)).isTrue();
+    }
+
+    /** etcd3gw parses each chunk as a document, and its watch goes silent at the first that is none. */
+    @Test
+    void eachResponseIsOneChunkWhateverItsSize() throws InterruptedException, IOException {
+        http.post(WATCH, CREATE).head();
+        FakeWatch watch = watch();
+        assertThat(http.nextChunk()).isEqualTo(CREATED + "\n");
+
+        for (int bytes : List.of(49_000, 60_000, 1, 1_000_000, 2)) {
+            watch.put(0, 43, Bytes.wrap(new byte[bytes]));
+
+            assertThat(eventsOfNextChunk().at("/0/kv/value").binaryValue()).hasSize(bytes);
+        }
+    }
+
+    @Test
+    void aRevisionThatIsReadInPartsIsOneChunkToo() throws InterruptedException, IOException {
+        http.post(WATCH, CREATE).head();
+        FakeWatch watch = watch();
+        http.nextChunk();
+
+        for (int count : List.of(2, 12)) {
+            watch.respond(inParts(count, Integer.MAX_VALUE));
+            assertThat(eventsOfNextChunk()).hasSize(count);
+        }
+        watch.put(0, 44, Bytes.utf8("v"));
+        assertThat(eventsOfNextChunk()).hasSize(1);
+    }
+
+    @Test
+    void aRevisionWhoseRestIsGoneBreaksItsChunkOff() throws InterruptedException {
+        http.post(WATCH, CREATE).head();
+        FakeWatch watch = watch();
+        http.nextChunk();
+
+        watch.respond(inParts(4, 4)); // three reads measure it
+
+        assertThatThrownBy(http::nextChunk)
+                .isInstanceOf(UncheckedIOException.class)
+                .hasCauseInstanceOf(EOFException.class);
+    }
+
+    private JsonNode eventsOfNextChunk() throws IOException {
+        String chunk = http.nextChunk();
+        assertThat(chunk.indexOf('\n')).as("the end of the line").isEqualTo(chunk.length() - 1);
+        return new ObjectMapper().readTree(chunk).at("/result/events");
+    }
+
+    /** A revision with one event in each part, which is gone after {@code readsMax} reads. */
+    private static WatchResponse inParts(int count, int readsMax) {
+        List<WatchEvent> events = IntStream.range(0, count)
+                .mapToObj(sub -> new WatchEvent(
+                        new Event(
+                                Event.Type.PUT,
+                                new KeyValue(Bytes.utf8("k" + sub), 43, 43, 1, Bytes.wrap(new byte[9_001 * sub]), 0),
+                                new Revision(43, sub)),
+                        null))
+                .toList();
+        UnreadEvents rest = new UnreadEvents() {
+            private int reads;
+
+            @Override
+            public long count() {
+                return count - 1L;
+            }
+
+            @Override
+            public long bytes() {
+                return events.stream()
+                        .skip(1)
+                        .mapToLong(WatchEvent::encodedSize)
+                        .sum();
+            }
+
+            @Override
+            public void readAfter(Revision last, Consumer<List<WatchEvent>> reply) {
+                reply.accept(++reads > readsMax ? List.of() : List.of(events.get((int) last.sub() + 1)));
+            }
+        };
+        return new WatchResponse(0, 43, false, false, 0, "", false, events.subList(0, 1), rest);
     }
 
     @Test

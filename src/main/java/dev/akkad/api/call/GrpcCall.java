@@ -403,6 +403,18 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         }
     }
 
+    /** See {@link Transport#measuresParts}. */
+    public boolean measuresParts() {
+        return transport.measuresParts();
+    }
+
+    /** See {@link Transport#measurePart}. */
+    public void measurePart(byte[] frame, Parser<? extends MessageLite> type, boolean isFirst, long restBytes) {
+        if (!ended) {
+            transport.measurePart(frame, type, isFirst, restBytes);
+        }
+    }
+
     /** See {@link Transport#sendPart}. */
     public void sendPart(byte[] frame, Parser<? extends MessageLite> type, boolean isFirst, long restBytes) {
         if (!ended) {

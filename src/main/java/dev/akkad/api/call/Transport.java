@@ -112,6 +112,14 @@ public interface Transport {
     /** Sends an encoded piece of a message, and releases {@code piece}. */
     void send(ByteBuf piece);
 
+    /** Whether it must see all parts of a message before it can send the first, to learn their length in its form. */
+    default boolean measuresParts() {
+        return false;
+    }
+
+    /** Takes what {@link #sendPart} will get, and sends nothing. */
+    default void measurePart(byte[] frame, Parser<? extends MessageLite> type, boolean isFirst, long restBytes) {}
+
     /**
      * Sends a part of a stream's message, which ends in a list.
      *

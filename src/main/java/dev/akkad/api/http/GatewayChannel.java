@@ -16,6 +16,14 @@ interface GatewayChannel {
     /** Sends a complete response and ends the call. */
     void answer(int status, byte[] json);
 
+    /** Whether a line that comes in pieces needs {@link #beginLine}. */
+    default boolean needsLineLength() {
+        return false;
+    }
+
+    /** @param bytes the length of all its pieces */
+    default void beginLine(long bytes) {}
+
     /** A piece of a line; the first one begins a response with status 200. */
     void write(byte[] piece);
 

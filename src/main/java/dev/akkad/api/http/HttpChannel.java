@@ -5,13 +5,23 @@ import java.util.Arrays;
 
 /**
  * A gateway call as a plain HTTP request. Both directions are open at once: answers go out while the body of the
- * request still comes in.
+ * request still comes in. As in etcd, each line of a stream is one chunk: clients such as etcd3gw parse chunks.
  */
 record HttpChannel(HttpExchange duplex) implements GatewayChannel {
     @Override
     public void answer(int status, byte[] json) {
         begin(status);
         duplex.respond(status, json);
+    }
+
+    @Override
+    public boolean needsLineLength() {
+        return duplex.hasChunks();
+    }
+
+    @Override
+    public void beginLine(long bytes) {
+        duplex.beginChunk(bytes + "\n".length());
     }
 
     @Override

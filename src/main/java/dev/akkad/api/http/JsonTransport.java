@@ -64,6 +64,8 @@ final class JsonTransport implements Transport, Duplex.Listener, JsonObjects.Sin
     private final RequestMemory memory;
     /** Since the last object of a stream. */
     private long textBytes;
+    /** The length of the response whose parts were measured last. */
+    private long measuredBytes;
 
     private @Nullable Receiver receiver;
     private byte @Nullable [] onlyPiece;
@@ -301,12 +303,26 @@ final class JsonTransport implements Transport, Duplex.Listener, JsonObjects.Sin
     }
 
     @Override
+    public boolean measuresParts() {
+        return channel.needsLineLength();
+    }
+
+    @Override
+    public void measurePart(byte[] frame, Parser<? extends MessageLite> type, boolean isFirst, long restBytes) {
+        int bytes = JsonText.resultPart(Frames.decode(frame, type), isFirst, restBytes == 0).length;
+        measuredBytes = (isFirst ? 0 : measuredBytes) + bytes;
+    }
+
+    @Override
     public void sendPart(byte[] frame, Parser<? extends MessageLite> type, boolean isFirst, long restBytes) {
         if (isOver) {
             return;
         }
         byte[] json = JsonText.resultPart(Frames.decode(frame, type), isFirst, restBytes == 0);
         isWriting = true;
+        if (isFirst && measuresParts()) {
+            channel.beginLine(measuredBytes);
+        }
         if (restBytes == 0) {
             channel.line(json);
         } else {

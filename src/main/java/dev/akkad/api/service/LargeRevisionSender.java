@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends a watch response whose events are read part by part: as one message, or as a fragment for each part if the
- * client has asked for fragments. On the call's loop.
+ * client has asked for fragments. For a transport that measures the parts, they are read twice. On the call's loop.
  */
 final class LargeRevisionSender {
     private static final Logger LOG = LoggerFactory.getLogger(LargeRevisionSender.class);
@@ -23,22 +23,35 @@ final class LargeRevisionSender {
     private final GrpcCall call;
     private final WatchResponse first;
     private final WatchListener.UnreadEvents rest;
+
+    /** Encoded once, because a new term in its header could change the length that was measured. */
+    private final byte[] head;
+
     private Revision last;
     private long unsentBytes;
     private boolean isReading;
+    private boolean isMeasuring;
 
     /** Sends the beginning. */
     LargeRevisionSender(GrpcCall call, WatchResponse first, WatchListener.UnreadEvents rest) {
         this.call = call;
         this.first = first;
         this.rest = rest;
+        this.head = new WatchFrames(Origins.of(call)).of(first);
         this.last = lastOf(first.events());
-        this.unsentBytes = rest.bytes();
-        byte[] frame = new WatchFrames(Origins.of(call)).of(first);
+        this.isMeasuring = !first.fragment() && call.measuresParts();
+        begin();
+    }
+
+    private void begin() {
+        last = lastOf(first.events());
+        unsentBytes = rest.bytes();
         if (first.fragment()) {
-            call.send(frame, TYPE);
+            call.send(head, TYPE);
+        } else if (isMeasuring) {
+            call.measurePart(head, TYPE, true, unsentBytes);
         } else {
-            call.sendPart(frame, TYPE, true, unsentBytes);
+            call.sendPart(head, TYPE, true, unsentBytes);
         }
     }
 
@@ -77,6 +90,12 @@ final class LargeRevisionSender {
             WatchResponse fragment =
                     new WatchResponse(first.watchId(), first.revision(), false, false, 0, "", !isFinished(), part);
             call.send(new WatchFrames(Origins.of(call)).of(fragment), TYPE);
+        } else if (isMeasuring) {
+            call.measurePart(WatchFrames.ofEventsOnly(part), TYPE, false, unsentBytes);
+            if (unsentBytes == 0) {
+                isMeasuring = false;
+                begin();
+            }
         } else {
             call.sendPart(WatchFrames.ofEventsOnly(part), TYPE, false, unsentBytes);
         }

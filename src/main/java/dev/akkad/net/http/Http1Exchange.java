@@ -3,6 +3,7 @@ package dev.akkad.net.http;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -15,6 +16,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
@@ -23,11 +25,15 @@ import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshakerFactory;
 import io.netty.handler.codec.http.websocketx.WebSocketVersion;
+import java.nio.channels.ClosedChannelException;
+import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An exchange over HTTP/1, which has its connection to itself and may turn it into a websocket. */
 public final class Http1Exchange extends HttpExchange {
+    private static final String LINE_END = "\r\n";
+
     private final Http1Connection connection;
     private final HttpRequest request;
     private boolean keepsAlive;
@@ -35,6 +41,11 @@ public final class Http1Exchange extends HttpExchange {
     private boolean hasRequestEnded;
     private boolean isResponseSent;
     private @Nullable Runnable upgrade;
+
+    /** Of a chunk that takes several writes; 0 = there is none. */
+    private long chunkBytes;
+
+    private long chunkBytesWritten;
 
     Http1Exchange(Http1Connection connection, Channel channel, HttpRequest request) {
         super(new RequestHead(request.method().name(), request.uri(), request.headers(), channel));
@@ -108,7 +119,52 @@ public final class Http1Exchange extends HttpExchange {
     }
 
     @Override
+    public boolean hasChunks() {
+        return request.protocolVersion().equals(HttpVersion.HTTP_1_1)
+                && !responseHeaders.contains(HttpHeaderNames.CONTENT_LENGTH);
+    }
+
+    @Override
+    public void beginChunk(long bytes) {
+        if (hasChunks() && chunkBytes == 0) {
+            chunkBytes = bytes;
+            chunkBytesWritten = 0;
+        }
+    }
+
+    @Override
     void writeData(ByteBuf data, boolean isLast, ChannelPromise promise) {
+        if (chunkBytes == 0) {
+            writeContent(data, isLast, promise);
+            return;
+        }
+        long left = chunkBytes - chunkBytesWritten - data.readableBytes();
+        ChannelHandlerContext encoder = channel().pipeline().context(HttpResponseEncoder.class);
+        if (encoder == null || left < 0 || (isLast && left > 0)) {
+            // The client would take other bytes for a part of this chunk, or its rest for the next one.
+            data.release();
+            breakOff();
+            promise.tryFailure(new ClosedChannelException());
+            return;
+        }
+        ByteBuf before =
+                ascii(chunkBytesWritten == 0 && data.isReadable() ? Long.toHexString(chunkBytes) + LINE_END : "");
+        chunkBytesWritten += data.readableBytes();
+        chunkBytes = left == 0 ? 0 : chunkBytes;
+        // This write begins behind the encoder, which would make a chunk of it.
+        var unused = encoder.write(
+                Unpooled.wrappedBuffer(before, data, ascii(left == 0 ? LINE_END : "")),
+                isLast ? channel().newPromise() : promise);
+        if (isLast) {
+            writeContent(Unpooled.EMPTY_BUFFER, true, promise);
+        }
+    }
+
+    private static ByteBuf ascii(String text) {
+        return Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private void writeContent(ByteBuf data, boolean isLast, ChannelPromise promise) {
         HttpContent content =
                 isLast ? new DefaultLastHttpContent(data, EmptyHttpHeaders.INSTANCE) : new DefaultHttpContent(data);
         var unused = channel().write(content, promise);

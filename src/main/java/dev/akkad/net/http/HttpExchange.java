@@ -97,7 +97,15 @@ public abstract sealed class HttpExchange extends Duplex permits Http1Exchange, 
         send(status, body, true);
     }
 
-    /** Sends a piece of a response of unknown length. The first begins it, with the status 200. */
+    /** Whether a response of unknown length is sent in chunks, whose bounds the client can see. */
+    public boolean hasChunks() {
+        return false;
+    }
+
+    /** Has the writes of the next {@code bytes} form one chunk. It has no effect inside a chunk, or without chunks. */
+    public void beginChunk(long bytes) {}
+
+    /** Sends a piece of a response of unknown length, in one chunk. The first begins it, with the status 200. */
     public final void write(byte[] piece) {
         send(HttpResponseStatus.OK.code(), piece, false);
     }
@@ -116,6 +124,9 @@ public abstract sealed class HttpExchange extends Duplex permits Http1Exchange, 
             writeHead(HttpResponseStatus.valueOf(status));
         }
         ByteBuf rest = head().is("HEAD") ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(body);
+        if (rest.readableBytes() > SLICE_BYTES) {
+            beginChunk(rest.readableBytes());
+        }
         while (rest.readableBytes() > SLICE_BYTES) {
             writeData(rest.readRetainedSlice(SLICE_BYTES), false, countedPromise());
         }
