@@ -1,13 +1,10 @@
 package dev.akkad.page;
 
 import dev.akkad.net.http.HttpExchange;
+import dev.akkad.net.http.OriginRule;
 import dev.akkad.net.http.RequestHead;
-import dev.akkad.tls.TlsContext;
 import java.util.Collection;
-import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Collectors;
-import javax.net.ssl.SSLSession;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps other sites out, and has the browser enforce that nothing on the page runs or leaves. */
@@ -16,14 +13,11 @@ public final class Gate {
             + " img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
             + " require-trusted-types-for 'script'; trusted-types 'none'";
 
-    private final Set<String> hosts;
+    private final OriginRule origins;
 
-    /** @param listed the names of {@code --host-whitelist}; its {@code *} counts for nothing here */
-    public Gate(Collection<String> listed) {
-        this.hosts = listed.stream()
-                .map(name -> name.toLowerCase(Locale.ROOT))
-                .filter(name -> !name.equals("*"))
-                .collect(Collectors.toSet());
+    /** @param hosts the names of {@code --host-whitelist} */
+    public Gate(Collection<String> hosts) {
+        this.origins = new OriginRule(List.of(), hosts);
     }
 
     /** Answers a request that may not pass. */
@@ -39,19 +33,15 @@ public final class Gate {
     }
 
     private @Nullable String refusal(RequestHead request) {
-        String host = request.host().toLowerCase(Locale.ROOT);
-        SSLSession tls = request.tls();
-        boolean isOurs =
-                request.hasLiteralHost() || hosts.contains(host) || (tls != null && TlsContext.isOwnName(tls, host));
-        if (!isOurs) {
+        if (!origins.isOwnHost(request)) {
             return "This host name is not allowed. Use localhost or an address, or add the name to --host-whitelist.";
         }
         String site = request.header("Sec-Fetch-Site");
         // A link may lead here from anywhere: the document holds no data, and the other site cannot read it.
         boolean isLink =
                 request.is("GET") && "/".equals(request.path()) && "navigate".equals(request.header("Sec-Fetch-Mode"));
-        return site == null || site.equals("same-origin") || site.equals("none") || isLink
-                ? null
-                : "Requests from other sites are refused.";
+        // Over plain HTTP beyond this machine, a browser names only the origin.
+        boolean isOwnPage = site == null ? origins.admits(request) : site.equals("same-origin") || site.equals("none");
+        return isOwnPage || isLink ? null : "Requests from other sites are refused.";
     }
 }

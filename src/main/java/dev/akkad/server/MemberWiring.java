@@ -6,6 +6,7 @@ import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.remote.RemoteSettings;
 import dev.akkad.member.settings.MemberSettings;
+import dev.akkad.net.http.OriginRule;
 import dev.akkad.server.config.ClientSettings;
 import dev.akkad.server.config.ClusterIds;
 import dev.akkad.server.config.ServerSettings;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the settings of a member's parts from the server's. */
@@ -78,8 +80,14 @@ public final class MemberWiring {
                 Duration.ofMillis(settings.timing().electionMillis()),
                 ServerVersion.DEFAULT,
                 limits,
-                new ApiSettings.Http(
-                        client.jsonGateway(), Set.copyOf(client.corsOrigins()), Set.copyOf(client.hostWhitelist())));
+                new ApiSettings.Http(client.jsonGateway(), origins(client), Set.copyOf(client.hostWhitelist())));
+    }
+
+    private static OriginRule origins(ClientSettings client) {
+        Stream<String> advertised = client.advertiseUrls().stream().map(EtcdUrl::host);
+        return new OriginRule(
+                client.corsOrigins(),
+                Stream.concat(advertised, client.hostWhitelist().stream()).toList());
     }
 
     public static MemberSettings settings(ServerSettings settings, Identity identity) {

@@ -75,7 +75,7 @@ final class GatewayTest {
             assertThat(head.headers())
                     .containsEntry("Content-Type", "application/json")
                     .containsEntry("Grpc-Metadata-Content-Type", "application/grpc")
-                    .containsEntry("Access-Control-Allow-Origin", "*")
+                    .doesNotContainKey("Access-Control-Allow-Origin")
                     .containsKey("Content-Length");
             assertThat(http.body(head))
                     .isEqualTo("{" + HEADER + ",\"kvs\":[{\"key\":\"Zm9v\",\"create_revision\":\"2\","
@@ -388,8 +388,8 @@ final class GatewayTest {
 
     @Test
     void withoutTheGatewayThereIsNoPage() {
-        try (PortFixture other =
-                new PortFixture(settings -> settings.withHttp(new ApiSettings.Http(false, Set.of("*"), Set.of("*"))))) {
+        try (PortFixture other = new PortFixture(settings ->
+                settings.withHttp(new ApiSettings.Http(false, ApiSettings.Http.DEFAULT.origins(), Set.of("*"))))) {
             PortFixture.Page page = other.page(HttpMethod.POST, RANGE, other.vertx.createHttpClient());
 
             assertThat(page.status()).isEqualTo(404);

@@ -4,6 +4,7 @@ import static dev.akkad.base.Checks.require;
 
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.SizeLimits;
+import dev.akkad.net.http.OriginRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -70,14 +71,13 @@ public record ApiSettings(
      * Plain HTTP.
      *
      * @param gateway whether the JSON gateway is enabled, {@code --enable-grpc-gateway}
-     * @param corsOrigins allowed origins, {@code --cors}; none or {@code *} = all
+     * @param origins which web pages may use the port
      * @param hosts host names allowed without TLS, {@code --host-whitelist}; none or {@code *} = all
      */
-    public record Http(boolean gateway, Set<String> corsOrigins, Set<String> hosts) {
-        public static final Http DEFAULT = new Http(true, Set.of("*"), Set.of("*"));
+    public record Http(boolean gateway, OriginRule origins, Set<String> hosts) {
+        public static final Http DEFAULT = new Http(true, new OriginRule(List.of(), List.of()), Set.of("*"));
 
         public Http {
-            corsOrigins = Set.copyOf(corsOrigins);
             hosts = Set.copyOf(hosts);
         }
     }

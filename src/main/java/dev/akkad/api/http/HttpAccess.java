@@ -2,38 +2,39 @@ package dev.akkad.api.http;
 
 import dev.akkad.api.call.ApiSettings;
 import dev.akkad.net.http.HttpExchange;
+import dev.akkad.net.http.OriginRule;
 import dev.akkad.net.http.RequestHead;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Protection against foreign web pages: the allowed CORS origins and host names. */
 final class HttpAccess {
+    static final int FORBIDDEN = 403;
     static final int MISDIRECTED = 421;
+    static final String FOREIGN_ORIGIN =
+            "This Origin is refused, because it may be a foreign web page.\n" + "If you trust it, add it to --cors.\n";
     private static final String ANY = "*";
 
-    private final Set<String> origins;
+    private final OriginRule origins;
     private final Set<String> hosts;
 
     HttpAccess(ApiSettings.Http http) {
-        origins = http.corsOrigins();
+        origins = http.origins();
         hosts = http.hosts();
     }
 
-    /** Adds the CORS headers if the request's origin is allowed. */
+    boolean admitsOrigin(RequestHead request) {
+        return origins.admits(request);
+    }
+
+    /** Adds the CORS headers if the request's origin is listed. */
     void allowOrigin(HttpExchange exchange) {
-        String origin = allowedOrigin(exchange.head().header("Origin"));
+        String origin = origins.sharedWith(exchange.head());
         if (origin != null) {
             exchange.setHeader("Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE")
                     .setHeader("Access-Control-Allow-Origin", origin)
                     .setHeader("Access-Control-Allow-Headers", "accept, content-type, authorization");
         }
-    }
-
-    private @Nullable String allowedOrigin(@Nullable String asked) {
-        if (origins.isEmpty() || origins.contains(ANY)) {
-            return ANY;
-        }
-        return asked != null && origins.contains(asked) ? asked : null;
     }
 
     /**

@@ -71,12 +71,16 @@ public final class HttpPages implements Consumer<HttpExchange> {
         if (!PageMemory.admit(exchange, gateway == null ? Budget.CALLS : gateway.budgetOf(path))) {
             return;
         }
+        String refusal = isMetricsOnly ? null : access.refusal(request);
+        if (refusal != null) {
+            text(exchange, HttpAccess.MISDIRECTED, refusal);
+            return;
+        }
+        if (!access.admitsOrigin(request)) {
+            text(exchange, HttpAccess.FORBIDDEN, HttpAccess.FOREIGN_ORIGIN);
+            return;
+        }
         if (!isMetricsOnly) {
-            String refusal = access.refusal(request);
-            if (refusal != null) {
-                text(exchange, HttpAccess.MISDIRECTED, refusal);
-                return;
-            }
             access.allowOrigin(exchange);
             if (request.is("OPTIONS")) {
                 exchange.respond(OK, "");

@@ -9,6 +9,7 @@ import dev.akkad.api.call.Loop;
 import dev.akkad.api.call.Remote;
 import dev.akkad.net.http.Connections;
 import dev.akkad.net.http.Http2Codec;
+import dev.akkad.net.http.RequestHead;
 import dev.akkad.tls.TlsContext;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -177,7 +178,7 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
                 refuse(stream);
                 return true;
             }
-            if (stream == null || !isGrpc(headers)) {
+            if (stream == null || !isGrpc(headers) || isFromForeignPage(headers)) {
                 return false;
             }
             if (unsentRefusals >= REFUSALS_PER_FLUSH) {
@@ -229,6 +230,12 @@ public final class GrpcConnection extends Http2FrameListenerDecorator {
         long code = Http2Error.REFUSED_STREAM.code();
         var unused = handler.resetStream(context, stream.id(), code, context.newPromise());
         flushSoon();
+    }
+
+    /** Such a call is refused as any other request of that page is. */
+    private boolean isFromForeignPage(Http2Headers headers) {
+        return headers.contains(HttpHeaderNames.ORIGIN)
+                && !loop.settings().http().origins().admits(RequestHead.of(headers, context.channel()));
     }
 
     private static boolean isGrpc(Http2Headers headers) {

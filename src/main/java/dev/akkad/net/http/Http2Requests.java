@@ -2,9 +2,7 @@ package dev.akkad.net.http;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2Error;
@@ -12,8 +10,6 @@ import io.netty.handler.codec.http2.Http2EventAdapter;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.AsciiString;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +69,7 @@ final class Http2Requests extends Http2EventAdapter {
             return;
         }
         if (exchange == null) {
-            exchange = new Http2Exchange(this, codec, stream, head(headers));
+            exchange = new Http2Exchange(this, codec, stream, RequestHead.of(headers, context.channel()));
             stream.setProperty(exchangeKey, exchange);
             exchange.continueIfExpected();
             exchange.serve(handler);
@@ -98,24 +94,6 @@ final class Http2Requests extends Http2EventAdapter {
 
     private static boolean isSame(CharSequence one, CharSequence other) {
         return AsciiString.contentEqualsIgnoreCase(one, other);
-    }
-
-    private RequestHead head(Http2Headers sent) {
-        HttpHeaders headers =
-                DefaultHttpHeadersFactory.headersFactory().withValidation(false).newHeaders();
-        for (Map.Entry<CharSequence, CharSequence> header : sent) {
-            if (!Http2Headers.PseudoHeaderName.hasPseudoHeaderFormat(header.getKey())) {
-                headers.add(header.getKey(), header.getValue());
-            }
-        }
-        if (sent.authority() != null) {
-            headers.set(HttpHeaderNames.HOST, sent.authority());
-        }
-        return new RequestHead(
-                sent.method().toString(),
-                Objects.toString(sent.path(), ""),
-                headers,
-                codec.context().channel());
     }
 
     /** A refused stream stays open until the socket has taken its reset, and is in no budget meanwhile. */

@@ -1,13 +1,16 @@
 package dev.akkad.net.http;
 
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.ssl.SslHandler;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSession;
@@ -24,6 +27,21 @@ public record RequestHead(String method, String target, HttpHeaders headers, Cha
             Pattern.compile("(?i)localhost|\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-f:.]+]");
     private static final Pattern AUTHORITY = Pattern.compile("(\\[[^]]*]|[^:\\[\\]]*)(:\\d*)?");
     private static final String BEFORE_HOST = "://";
+
+    public static RequestHead of(Http2Headers sent, Channel channel) {
+        HttpHeaders headers =
+                DefaultHttpHeadersFactory.headersFactory().withValidation(false).newHeaders();
+        for (Map.Entry<CharSequence, CharSequence> header : sent) {
+            if (!Http2Headers.PseudoHeaderName.hasPseudoHeaderFormat(header.getKey())) {
+                headers.add(header.getKey(), header.getValue());
+            }
+        }
+        if (sent.authority() != null) {
+            headers.set(HttpHeaderNames.HOST, sent.authority());
+        }
+        return new RequestHead(
+                Objects.toString(sent.method(), ""), Objects.toString(sent.path(), ""), headers, channel);
+    }
 
     public boolean is(String wantedMethod) {
         return method.equals(wantedMethod);

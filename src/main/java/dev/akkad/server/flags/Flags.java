@@ -263,7 +263,7 @@ public final class Flags {
                 honoured("cipher-suites", TEXT, "", "Cipher suites of TLS 1.2, comma separated."),
                 honoured("tls-min-version", TEXT, "TLS1.2", "Oldest TLS: TLS1.2 or TLS1.3."),
                 honoured("tls-max-version", TEXT, "", "Newest TLS: TLS1.2 or TLS1.3."),
-                honoured("cors", TEXT, "*", "Origins whose scripts may use the port, comma separated."),
+                honoured("cors", TEXT, "", "Origins whose web pages may use the port, comma separated; * = all."),
                 honoured("host-whitelist", TEXT, "*", "Host names accepted over plain HTTP, comma separated."));
     }
 

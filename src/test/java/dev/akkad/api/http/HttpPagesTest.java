@@ -15,6 +15,7 @@ import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.PeerMeters;
 import dev.akkad.member.verdict.PairStatus;
+import dev.akkad.net.http.OriginRule;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
@@ -304,8 +305,8 @@ final class HttpPagesTest {
 
     @Test
     void originsAndHostsCanBeNarrowed() {
-        try (PortFixture other = new PortFixture(settings -> settings.withHttp(
-                        new ApiSettings.Http(true, Set.of("https://a.example"), Set.of("localhost"))));
+        try (PortFixture other = new PortFixture(settings -> settings.withHttp(new ApiSettings.Http(
+                        true, new OriginRule(List.of("https://a.example"), List.of()), Set.of("localhost"))));
                 RawHttp http = new RawHttp(other.number())) {
             RawHttp.Head head = http.send(
                             "GET /version HTTP/1.1\r\nHost: localhost:1\r\nOrigin: https://a.example\r\n\r\n")
@@ -315,7 +316,7 @@ final class HttpPagesTest {
 
             head = http.send("GET /version HTTP/1.1\r\nHost: localhost:1\r\nOrigin: https://b.example\r\n\r\n")
                     .head();
-            assertThat(head.status()).isEqualTo(200);
+            assertThat(head.status()).isEqualTo(403);
             assertThat(head.headers()).doesNotContainKey("Access-Control-Allow-Origin");
             http.body(head);
 

@@ -75,6 +75,8 @@ final class PagePortIT {
                     .allMatch(host -> status("/", "Host: " + host) == 403);
             assertThat(status("/api/folders", "Host: localhost", "Sec-Fetch-Site: cross-site"))
                     .isEqualTo(403);
+            assertThat(status("/api/folders", "Host: listed.test", "Origin: http://other.test"))
+                    .isEqualTo(403);
             assertThat(List.of("/lab.js", "/playground.js", "/api/lab", "/Assets.class", "/../server/help.txt"))
                     .allMatch(path -> status(path, "Host: localhost") == 404);
             assertThat(post("/api/lab/kill", "{}")).isEqualTo(404);
