@@ -8,15 +8,24 @@ started=()
 
 etcdctl() { "$ETCDCTL" "$@"; }
 
-# Only the path of the backup is changed.
-unpack() { # DIRECTORY
-  local file text
-  mkdir "$TMPDIR/$1" && cd "$TMPDIR/$1" && tar xf "$SITE" || return
-  for file in prod/*/backup.yml; do
-    text=$(<"$file") && echo "${text/\/var\/tmp\/akkad-sample/"$PWD"}" >"$file" || return
-  done
+# Only the path of the backup or the witness is changed.
+unpack() { # SAMPLE DIRECTORY
+  mkdir "$TMPDIR/$2" && cd "$TMPDIR/$2" && tar xf "$CHECKOUT/src/test/resources/released-sites/$1.tar.gz" || return
+  find prod -name '*.yml' -exec sed -i -E "s,/var/tmp/akkad-(sample|pair),$PWD," {} + || return
   # shellcheck source=/dev/null
   . prod/admin/env
+}
+
+# This certificate alone ends in January 2028. From then on, it is renewed first, as its owner would do.
+renew_if_due() { "$OPENSSL" x509 -checkend 3600 -in prod/clients/app/cert.pem >/dev/null || akkadutl renew prod; }
+
+# Of all that the members do not write themselves.
+fingerprints() { find prod -name data -prune -o -type f ! -name 'audit.log*' -exec sha256sum {} + | sort; }
+
+# The folders of the jars that the three members run.
+running_jars() {
+  local pid
+  for pid in "${started[@]:0:3}"; do readlink "/proc/$pid/fd/"*; done | sed -n 's,/akkad\.jar$,,p' | sort -u
 }
 
 start() { # MEMBER...

@@ -46,19 +46,6 @@ public record PackageRoot(Path directory) {
         return result.ok() + result.stderr();
     }
 
-    /** As every operator does. dpkg then fails wherever it would ask which version to keep. */
-    void editSettings() {
-        try {
-            Files.writeString(resolve("etc/default/akkad"), "ETCD_LOG_LEVEL=info\n", StandardOpenOption.APPEND);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    Path launcher() {
-        return resolve("usr/bin/akkad");
-    }
-
     Path resolve(String path) {
         return directory.resolve(path);
     }

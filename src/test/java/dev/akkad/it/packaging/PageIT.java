@@ -157,7 +157,21 @@ final class PageIT {
     }
 
     /** The first of two founders has an empty store, and cannot know what the cluster holds. */
-    private void showsOnlyProgressWithoutTheClustersState(TestCluster cluster, Browser browser) throws IOException {
+    @Test
+    void showsOnlyProgressUntilItHasTheClustersState() throws IOException {
+        try (TestCluster cluster = TestCluster.create(2, "--unsafe-no-fsync");
+                Browser browser = new Browser()) {
+            cluster.member(0).flags("--listen-page-url=http://127.0.0.1:" + ports.get(0));
+            showsOnlyProgress(cluster, browser);
+
+            cluster.startAll();
+            cluster.etcdctl(0).run("put", "k", "v").ok();
+
+            browser.shows("writes/s, revision 2");
+        }
+    }
+
+    private void showsOnlyProgress(TestCluster cluster, Browser browser) throws IOException {
         cluster.launch(0);
         Eventually.holds("the page listens", () -> cluster.member(0).log().contains("serving the page"));
 
@@ -166,26 +180,5 @@ final class PageIT {
         assertThat(List.of("folders", "value", "history", "size", "largest", "follow", "watches", "leases"))
                 .allMatch(route ->
                         HttpPage.get(page(0) + "api/" + route + "?key=YQ").status() == 503);
-    }
-
-    @Test
-    void showsAMemberOfAnOlderReleaseAsSuchAndDoesNotAskIt() throws IOException {
-        try (TestCluster cluster = TestCluster.create(2, "--unsafe-no-fsync");
-                Browser browser = new Browser()) {
-            cluster.member(0).flags("--listen-page-url=http://127.0.0.1:" + ports.get(0));
-            cluster.member(1).program(Release.FIRST.executable());
-            showsOnlyProgressWithoutTheClustersState(cluster, browser);
-            cluster.startAll();
-
-            browser.shows("older release");
-            // m1 asks its peers after each sample, and a put reaches m2 after whatever m1 has sent before.
-            for (int revision = 2; revision <= 3; revision++) {
-                cluster.etcdctl(0).run("put", "k", "v").ok();
-                browser.shows("writes/s, revision " + revision);
-            }
-            cluster.member(1).terminate(Duration.ofMinutes(1)); // completes its log
-
-            assertThat(cluster.member(1).log()).doesNotContain("damaged");
-        }
     }
 }

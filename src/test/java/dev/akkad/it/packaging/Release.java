@@ -19,20 +19,6 @@ import java.util.Map;
  * user's cache directory, where later checkouts find it too.
  */
 public enum Release {
-    /** The first one. */
-    FIRST("31d0aa7", """
-            sed -i.as-it-was -e '/-Xplugin:ErrorProne/d' -e '/-Werror/d' pom.xml
-            ./mvnw -q -Dmaven.test.skip=true pre-integration-test
-            mv target/akkad.deb done/target
-            """),
-    /** The last one of the fourth protocol; without its packages, which take longer than its classes. */
-    SECOND("5741763", """
-            ./mvnw -q -Dakkad.quick -Dmaven.test.skip=true package
-            """),
-    /** The first one of format 2. */
-    THIRD("c37a5dea", """
-            ./mvnw -q -Dmaven.test.skip=true package
-            """),
     /** The first one with history ids and the index cache. */
     FOURTH("12081054", """
             ./mvnw -q -Dmaven.test.skip=true package
@@ -75,11 +61,6 @@ public enum Release {
     /** Its {@code bin/akkad}. */
     Path executable() {
         return home().resolve("bin/akkad");
-    }
-
-    /** Its Debian package, if that is built. */
-    Path deb() {
-        return home().resolve("target/akkad.deb");
     }
 
     /** Has its {@code bin}, and its jars in {@code target}. */

@@ -23,18 +23,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What {@code akkadutl init} of 0.2.0 has written must keep working: the folders of three members, which were killed
- * and have their data there, and their encrypted backup. The sample's keys protect nothing else. Its authorities and
- * the members' certificates last until 2036.
+ * What {@code akkadutl init} of a release has written must keep working: the folders of members that were killed and
+ * have their data there, and their encrypted backup or their witness. The samples' keys protect nothing else. Their
+ * authorities and the members' certificates last until 2036.
  */
 @Timeout(900)
 @SharesTheMachine
 @Group.Upgrade
 final class ReleasedSiteIT {
     private static final List<String> ISOLATED = List.of("unshare", "--map-root-user", "--net");
-    private static final Path RESOURCES = Program.CHECKOUT.resolve("src/test/resources");
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final List<Integer> CLIENT_PORTS = List.of(2379, 22379, 32379);
 
@@ -49,9 +50,7 @@ final class ReleasedSiteIT {
     void enterANetworkOfOurOwn() {
         Map<String, String> environment = new HashMap<>(Program.AKKAD.environment());
         environment.put("CHECKOUT", Program.CHECKOUT.toString());
-        environment.put(
-                "SITE", RESOURCES.resolve("released-sites/f81ed710.tar.gz").toString());
-        environment.put("RELEASED", Release.FIFTH.home().toString());
+        environment.put("RELEASED", Release.SIXTH.home().toString());
         environment.put("ETCDCTL", Judges.etcdctl().toString());
         environment.put("OPENSSL", Judges.openssl().toString());
         environment.put("JAVA_HOME", System.getProperty("java.home"));
@@ -71,10 +70,11 @@ final class ReleasedSiteIT {
         }
     }
 
-    @Test
-    void itStartsUnchangedIsMaintainedAndIsRecovered() {
-        run("unpack running && start n1 n2 n3 && await serves 3");
-        CLIENT_PORTS.forEach(this::hasTheReleasedData);
+    @ParameterizedTest
+    @CsvSource({"f81ed710, 2205b0caf1819335", "a29b3f5e, cde44a14ee3fbe4f"})
+    void itStartsUnchangedIsMaintainedAndIsRecovered(String sample, String history) {
+        run("unpack " + sample + " running && start n1 n2 n3 && await serves 3");
+        CLIENT_PORTS.forEach(port -> hasTheReleasedData(port, history));
         String released = run("keys");
 
         theClientWritesOnlyUnderItsPrefix();
@@ -84,26 +84,30 @@ final class ReleasedSiteIT {
 
         run("kill_started && rm -r prod/*/data");
         assertThat(recoveredKeys()).as("from the backup that went on").isEqualTo(later);
-        run("kill_started && unpack untouched && rm -r prod/*/data");
+        run("kill_started && unpack " + sample + " untouched && rm -r prod/*/data");
         assertThat(recoveredKeys()).as("from the backup as it was released").isEqualTo(released);
     }
 
-    /** By the steps of {@code upgrade-from-0-2-0.md}. */
+    /** The last release wrote these files, and nothing changes them until all members run this one. */
     @Test
-    void itIsUpgradedUnderWritesAndGoesBackWithItsRevocations() {
-        run("unpack running && released start n1 n2 n3 && await serves 3 && released start_backup && start_writer");
-        run("released akkadutl issue prod root");
+    void itIsUpgradedUnderWritesWithItsFilesUnchangedAndGoesBack() {
+        run("unpack a29b3f5e running && released renew_if_due");
+        String files = run("fingerprints");
+        run("released start n1 n2 n3 && await serves 3 && released start_backup && start_writer");
 
-        run("restart_in_turn && kill_last && start_backup");
+        run("restart_in_turn && kill_last && start_backup && await akkadctl status");
+
+        assertThat(run("fingerprints")).isEqualTo(files);
+        assertThat(run("running_jars"))
+                .isEqualTo(Program.CHECKOUT.resolve("target").toString());
+        assertThat(run("! as app etcdctl put k1 1 2>&1")).endsWith("etcdserver: permission denied");
+
         run("akkadutl update prod && restart_in_turn");
-        run("akkadutl revoke prod clients/root && await refuses 2379 root n1");
-
-        run("sed -i -E 's/^crl-file(.*)/client-crl-file\\1\\npeer-crl-file\\1/' prod/n?/akkad.yml && : >n1.log");
+        run("akkadutl issue prod root && akkadutl revoke prod clients/root && await refuses 2379 root n1 && : >n1.log");
         run("released restart_in_turn && kill_last && released start_backup && stop_writer");
 
-        assertThat(run("at 2379 etcdctl endpoint status"))
-                .as("the version that 0.2.0 reports")
-                .contains(", 3.7.4, ");
+        assertThat(run("running_jars"))
+                .isEqualTo(Release.SIXTH.home().resolve("target").toString());
         run("refuses 2379 root n1");
         String[] written = run("cat written").split("\n", -1);
         assertThat(CLIENT_PORTS)
@@ -118,8 +122,22 @@ final class ReleasedSiteIT {
                 .isEqualTo(keys);
     }
 
-    private void hasTheReleasedData(int port) {
-        assertThat(run("at %d akkadctl autopilot status".formatted(port))).endsWith("history 2205b0caf1819335");
+    /** n2 took over when n1 was killed, wrote the key {@code alone}, and was killed too. */
+    @Test
+    void theStaleMemberOfAReleasedPairWaitsForTheSurvivor() {
+        run("unpack a29b3f5e-pair running && start n1 && await grep -q 'waiting: CLAIM_LOST' n1.log");
+        run("! ETCDCTL_COMMAND_TIMEOUT=5s at 2379 akkadctl put stale 1");
+
+        run("start n2 && await serves 2");
+
+        assertThat(List.of(2379, 22379))
+                .allSatisfy(port -> assertThat(run("at %d etcdctl get --prefix '' --keys-only".formatted(port))
+                                .split("\\s+", -1))
+                        .containsExactly("alone", "both"));
+    }
+
+    private void hasTheReleasedData(int port, String history) {
+        assertThat(run("at %d akkadctl autopilot status".formatted(port))).endsWith("history " + history);
         assertThat(run("at %d etcdctl get --prefix '' -w fields".formatted(port))
                         .lines())
                 .contains("\"Revision\" : 54", "\"Count\" : 41");
@@ -127,8 +145,7 @@ final class ReleasedSiteIT {
     }
 
     private void theClientWritesOnlyUnderItsPrefix() {
-        // This certificate alone ends in January 2028. From then on, it is renewed first, as its owner would do.
-        run("\"$OPENSSL\" x509 -checkend 3600 -in prod/clients/app/cert.pem || akkadutl renew prod");
+        run("renew_if_due");
 
         assertThat(run("as app etcdctl put app/later 1")).isEqualTo("OK");
         assertThat(List.of("app", "app0", "k1"))

@@ -21,44 +21,58 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A cluster changes to another release member by member, under load: nothing is lost, and no read is wrong.
+ * A cluster changes from the last release to this one member by member, under load: nothing is lost, and no read is wrong.
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
 @Group.Upgrade
 @AsProcesses
 final class UpgradeIT {
-    static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
     static final int WRITES = 50;
 
-    /** They have the same format, so each member keeps its directory. */
+    private final Path released = Release.SIXTH.executable();
+
+    /**
+     * Each member keeps its directory. The log is compacted so early that a restarted member needs a snapshot, mostly
+     * from a leader of the other release.
+     */
     @ParameterizedTest
-    @CsvSource({"THIRD, false", "THIRD, true", "FOURTH, false", "FOURTH, true", "FIFTH, false", "FIFTH, true"})
-    void rollsFromAReleaseToThisOneAndBack(Release release, boolean hasAutopilot) {
-        Path released = release.executable();
-        rollThereAndBack(
-                hasAutopilot,
-                member -> member.program(released),
-                member -> member.program(Program.AKKAD.executable()),
-                (cluster, load) -> roll(cluster, load, member -> member.program(released)));
+    @ValueSource(booleans = {false, true})
+    void rollsFromTheLastReleaseToThisOneAndBack(boolean hasAutopilot) {
+        try (TestCluster cluster = TestCluster.create(
+                3, "--snapshot-count=20", "--snapshot-catchup-entries=5", "--autopilot=" + hasAutopilot)) {
+            cluster.members().forEach(member -> member.program(released));
+            cluster.startAll();
+            try (Watchers watchers = Watchers.start(cluster);
+                    Load load = Load.start(cluster)) {
+                load.awaitProgress(WRITES, LIMIT);
+                roll(cluster, load, Program.AKKAD.executable());
+                awaitProtocolOfAll(cluster);
+                awaitOneHistory(cluster);
+                load.awaitProgress(WRITES, LIMIT);
+                roll(cluster, load, released);
+                List<Op> ops = load.stop();
+
+                cluster.awaitSameHash(LIMIT);
+                Evidence.judge(cluster, ops, watchers);
+            }
+        }
     }
 
     /** As in a StatefulSet whose pods get an empty volume at each start. */
     @Test
-    void anUpgradedMemberWithoutDataRejoinsUnderTheThirdReleasesAutopilot() {
-        Path third = Release.THIRD.executable();
+    void anUpgradedMemberWithoutDataRejoinsUnderTheLastReleasesAutopilot() {
         try (TestCluster cluster = TestCluster.create(3, "--autopilot")) {
-            cluster.members().forEach(member -> member.program(third));
+            cluster.members().forEach(member -> member.program(released));
             cluster.startAll();
             cluster.etcdctl().run("put", "k", "kept").ok();
             ClusterMember upgraded = cluster.member(2);
@@ -70,47 +84,15 @@ final class UpgradeIT {
             Eventually.holds(
                     "it votes", LIMIT.multipliedBy(3), () -> upgraded.log().contains("this member is a voter"));
             assertThat(cluster.etcdctl(2).run("get", "k").ok()).contains("kept");
-            assertThat(cluster.etcdctl(2).akkadctl().run("autopilot", "pause").stderr())
-                    .contains("first upgrade");
-        }
-    }
-
-    /**
-     * The log is compacted so early that a restarted member needs a snapshot, mostly from a leader of the other
-     * release.
-     */
-    static void rollThereAndBack(
-            boolean hasAutopilot,
-            Consumer<ClusterMember> install,
-            Consumer<ClusterMember> upgrade,
-            BiConsumer<TestCluster, Load> wayBack) {
-        try (TestCluster cluster = TestCluster.create(3, "--snapshot-count=20", "--snapshot-catchup-entries=5")) {
-            cluster.members().forEach(install);
-            // A variable, which the releases without autopilot ignore.
-            cluster.members().forEach(member -> member.environment("ETCD_AUTOPILOT", String.valueOf(hasAutopilot)));
-            cluster.startAll();
-            try (Watchers watchers = Watchers.start(cluster);
-                    Load load = Load.start(cluster)) {
-                load.awaitProgress(WRITES, LIMIT);
-                roll(cluster, load, upgrade);
-                awaitProtocolOfAll(cluster);
-                awaitOneHistory(cluster);
-                load.awaitProgress(WRITES, LIMIT);
-                wayBack.accept(cluster, load);
-                List<Op> ops = load.stop();
-
-                cluster.awaitSameHash(LIMIT);
-                Evidence.judge(cluster, ops, watchers);
-            }
         }
     }
 
     /** Stops and starts each member as systemd would for the package's scripts. */
-    private static void roll(TestCluster cluster, Load load, Consumer<ClusterMember> replace) {
+    private static void roll(TestCluster cluster, Load load, Path program) {
         for (ClusterMember member : cluster.members()) {
             load.around(() -> assertThat(member.terminate(LIMIT)).isEqualTo(ExitCode.STOPPED));
             load.awaitProgress(WRITES, LIMIT);
-            replace.accept(member);
+            member.program(program);
             member.start(cluster.initialCluster());
             member.awaitReady();
             load.spread();

@@ -46,7 +46,7 @@ final class ReleasedDataTest {
     private static final long LIMIT_SECONDS = 60;
     private static final Path BACKUPS = Path.of("src/test/resources/released-backups");
     private static final Map<String, Long> HISTORIES =
-            Map.of("12081054", 0x1dbe7bfa12e32321L, "f81ed710", 0x9392b75b86b58d93L);
+            Map.of("12081054", 0x1dbe7bfa12e32321L, "f81ed710", 0x9392b75b86b58d93L, "a29b3f5e", 0x637b02d6155c7499L);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root;

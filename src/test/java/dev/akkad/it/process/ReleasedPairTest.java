@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /**
  * A pair's records keep their meaning. In the sample, a1 took over, a2 rejoined, and a1 took over again and trimmed its
  * log. Each folder has a data directory and the witness of its moment. The peers' URLs are sockets that do not exist.
+ * {@code ReleasedSiteIT} runs both members of a released pair.
  */
 @Group.PairOperations
 final class ReleasedPairTest {
