@@ -1,6 +1,8 @@
 package dev.akkad.follow;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.auth.Role;
+import dev.akkad.auth.User;
 import dev.akkad.client.Client;
 import dev.akkad.client.ClientSettings;
 import dev.akkad.client.Deadline;
@@ -19,6 +21,7 @@ import dev.akkad.toolkit.session.MissingUsers;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.clientspb.TopRequest;
 import dev.akkad.wire.pb.clientspb.TopResponse;
+import dev.akkad.wire.pb.etcdserverpb.AuthUserGetRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserListRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseTimeToLiveResponse;
@@ -131,11 +134,31 @@ final class SessionChecks {
                 .call(AuthCalls.USER_LIST, AuthUserListRequest.newBuilder())
                 .getUsersList();
         String remedy = "At the source, add a user and a role for the name in each client's certificate.";
-        return List.of(MissingUsers.of(users, reports)
+        List<Risk> risks = new ArrayList<>(ownUser(source.cluster(), target.cluster(), users));
+        risks.add(MissingUsers.of(users, reports)
                 .map(text -> Risk.failure(text, remedy))
-                .orElse(Risk.warning(
-                        "the target turns authentication on, and admits only root and " + String.join(", ", users),
-                        remedy)));
+                .orElse(Risk.warning(MissingUsers.admitted(users), remedy)));
+        return risks;
+    }
+
+    /** After the takeover, the command still compares the hashes and keeps the fence, and needs root for both. */
+    private static List<Risk> ownUser(Cluster source, Cluster target, List<String> users)
+            throws RpcException, Failure, InterruptedException {
+        String login = target.settings().user();
+        String name = login.isEmpty() ? target.status().getCaller() : login;
+        boolean isRoot = login.isEmpty() && name.equals(User.ROOT)
+                || users.contains(name)
+                        && source.call(
+                                        AuthCalls.USER_GET,
+                                        AuthUserGetRequest.newBuilder().setName(name))
+                                .getRolesList()
+                                .contains(Role.ROOT);
+        return isRoot
+                ? List.of()
+                : List.of(Risk.fatal(
+                        "the target turns authentication on, and would then refuse this command's user \"" + name
+                                + "\"",
+                        "Give that user the role root at the source, or pass root's --dest-cert and --dest-key."));
     }
 
     static List<Risk> tokens(Context context, Roster target) throws RpcException, Failure, InterruptedException {

@@ -161,7 +161,7 @@ public final class ActorMember implements RunningMember {
                 started.complete(member);
                 lab.started().accept(member.inspection());
                 clients.started(member.node());
-                member.node().meters().ports().bindGuard(Guard.PEER_URLS, settings.security()::isPeerTlsPending);
+                member.node().meters().ports().bindGuard(Guard.PEER_URLS, settings.security()::isPeerPortOpen);
                 metrics.bindCluster(member::cluster);
                 metrics.bindMailboxes(member::mailboxes);
                 FrontMode frontMode = new FrontMode(

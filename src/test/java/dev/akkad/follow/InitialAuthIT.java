@@ -113,6 +113,7 @@ final class InitialAuthIT {
 
         as("app", "put k v").ok();
         assertThat(as("root", "status").stdout()).contains("No authentication", "akkadctl auth enable");
+        assertThat(as("app", "auth disable").stderr()).contains(DENIED);
 
         as("root", "auth disable").ok();
         awaitVerdict("Healthy");
@@ -129,7 +130,9 @@ final class InitialAuthIT {
         assertThat(as("root", "standby promote --force").stderr()).contains("these clients have no user: app\n");
         assertThat(as("root", "standby status").ok()).startsWith("STANDBY");
 
-        as("root", "standby promote --force --ignore-missing-users").ok();
+        Shell.Result promotion = as("root", "standby promote --force --ignore-missing-users");
+        assertThat(promotion.ok()).startsWith("SERVING");
+        assertThat(promotion.stderr()).contains("admits only these users: root\n");
         assertThat(as("app", "get app/password").stderr()).contains(DENIED);
         awaitVerdict("Healthy");
     }
@@ -152,6 +155,8 @@ final class InitialAuthIT {
                 "user grant-role app app")) {
             move.source.akkadctl((Object[]) line.split(" ")).ok();
         }
+        Object[] asApp = ("follow " + urls.get(0) + " --cut-over" + certificateOf("app", "dest-")).split(" ");
+        assertThat(move.source.akkadctl(asApp).stderr()).contains("would then refuse this command's user \"app\"");
         assertThat(move.source.akkadctl(cutOver).ok()).contains("the target serves", "hashes are equal");
         assertThat(as("app", "get app/password").ok()).contains("secret");
         assertThat(as("stranger", "get app/password").stderr()).contains(DENIED);

@@ -127,6 +127,11 @@ public final class GrpcCall implements Transport.Receiver, LeaderGuard.Guarded {
         return transport.header(name);
     }
 
+    /** The user that the caller's certificate names, even while authentication is off; empty if none. */
+    public String certifiedName() {
+        return record.credentials().commonName();
+    }
+
     public boolean isEnded() {
         return ended;
     }

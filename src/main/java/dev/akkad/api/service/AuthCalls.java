@@ -3,6 +3,7 @@ package dev.akkad.api.service;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import dev.akkad.api.call.GrpcCall;
+import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
@@ -56,7 +57,12 @@ public final class AuthCalls {
     }
 
     public static void disable(GrpcCall call, byte[] emptyMessage) {
-        submit(call, new AuthRequest.Disable(), AuthDisableResponse.newBuilder()::setHeader);
+        // While authentication is off nothing else checks the caller, and this call would end the warning of that.
+        if (call.loop().member().isAuthUndecided() && !call.certifiedName().equals(User.ROOT)) {
+            call.refuse(EtcdError.PERMISSION_DENIED);
+        } else {
+            submit(call, new AuthRequest.Disable(), AuthDisableResponse.newBuilder()::setHeader);
+        }
     }
 
     public static void status(GrpcCall call, byte[] emptyMessage) {

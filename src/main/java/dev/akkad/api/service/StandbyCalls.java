@@ -56,7 +56,7 @@ public final class StandbyCalls {
                 status.addUpstreams(address.upstream()).addFronts(address.host() + ":" + address.port());
             }
         }
-        call.complete(status.setEnablesAuth(call.loop().member().enablesAuthAtTakeover())
-                .build());
+        status.setEnablesAuth(call.loop().member().enablesAuthAtTakeover()).setCaller(call.certifiedName());
+        call.complete(status.build());
     }
 }

@@ -110,8 +110,8 @@ final class StandbyCommands {
             throw Failure.error("this cluster is the source of an unfinished cut-over, whose target may serve")
                     .withHint("akkadctl: run akkadctl follow --abort; only if the target is lost, add --unfence");
         }
-        if (status.getEnablesAuth() && !session.flags().isSet("ignore-missing-users")) {
-            requireUsers(session);
+        if (status.getEnablesAuth()) {
+            checkUsers(session);
         }
         StandbyChange change = StandbyChange.newBuilder()
                 .setClusterId(status.getHeader().getClusterId())
@@ -124,15 +124,16 @@ final class StandbyCommands {
         print(session, session.call(StandbyCalls.CHANGE, change));
     }
 
-    private static void requireUsers(Session session) throws Failure, InterruptedException {
-        Optional<String> missing = MissingUsers.of(
-                session.call(AuthCalls.USER_LIST, AuthUserListRequest.getDefaultInstance())
-                        .getUsersList(),
-                List.of(session.call(ClientCalls.TOP, TopRequest.getDefaultInstance())));
-        if (missing.isPresent()) {
+    private static void checkUsers(Session session) throws Failure, InterruptedException {
+        List<String> users = session.call(AuthCalls.USER_LIST, AuthUserListRequest.getDefaultInstance())
+                .getUsersList();
+        Optional<String> missing =
+                MissingUsers.of(users, List.of(session.call(ClientCalls.TOP, TopRequest.getDefaultInstance())));
+        if (missing.isPresent() && !session.flags().isSet("ignore-missing-users")) {
             throw Failure.error(missing.get())
                     .withHint("akkadctl: repeat this with --ignore-missing-users, and then add their users as root");
         }
+        session.warn(MissingUsers.admitted(users));
     }
 
     private static void print(Session session, StandbyStatus status) {

@@ -29,7 +29,9 @@ final class InitialAuth {
     private InitialAuth() {}
 
     private static boolean isMissing(MemberSettings settings, Machine machine) {
-        return settings.auth().isInitial() && !machine.accounts().isEnabled();
+        return settings.auth().isInitial()
+                && !machine.accounts().isEnabled()
+                && !machine.meta().isAuthDeclined();
     }
 
     /** A member serves only once it has published itself, and it does not publish itself while this holds. */
@@ -52,9 +54,7 @@ final class InitialAuth {
 
     /** Whether the cluster serves everybody against its settings, and nobody has said that it should. */
     static boolean isUndecided(MemberSettings settings, Machine machine) {
-        return isMissing(settings, machine)
-                && machine.standby().isServing()
-                && !machine.meta().isAuthDeclined();
+        return isMissing(settings, machine) && machine.standby().isServing();
     }
 
     static boolean isTakeover(Request request) {

@@ -367,7 +367,8 @@ public final class MemberNode implements Member {
         return machine != null && InitialAuth.isDueAtTakeover(env.settings(), machine);
     }
 
-    private boolean isAuthUndecided() {
+    @Override
+    public boolean isAuthUndecided() {
         Machine machine = machine();
         return machine != null && InitialAuth.isUndecided(env.settings(), machine);
     }

@@ -40,7 +40,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,7 +113,6 @@ public final class Remoting {
         port.advertise(settings);
         port.onArteryAwaited(this::start);
         port.show(this::appliedMembers, this::clusterVersion);
-        port.expect(this::successorUrls);
         if (settings.hasArtery()) {
             var unused = needed.thenRun(this::replaceInBackground);
         }
@@ -226,13 +224,6 @@ public final class Remoting {
     private List<MemberRecord> appliedMembers() {
         Machine machine = member.machineState().machine();
         return machine == null ? List.of() : machine.members();
-    }
-
-    private Stream<String> successorUrls() {
-        Machine machine = member.machineState().machine();
-        return machine == null
-                ? Stream.empty()
-                : machine.meta().replaced().values().stream().flatMap(List::stream);
     }
 
     synchronized void leaderChanged(long leaderId, boolean selfLeads) {

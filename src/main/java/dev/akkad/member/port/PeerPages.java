@@ -139,7 +139,7 @@ final class PeerPages {
         protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
             if (message instanceof HttpRequest request && !isAsked) {
                 isAsked = true;
-                port.checkAddress(context.channel(), () -> respond(context.channel(), request));
+                respond(context.channel(), request);
             }
         }
 
@@ -152,18 +152,21 @@ final class PeerPages {
                         () -> JoinJson.request(request.headers().get(JoinJson.HEADER, "")),
                         join -> respond(channel, join));
             } else {
-                send(channel, () -> {
-                    FullHttpResponse response = answer(request);
-                    return request.method().equals(HttpMethod.HEAD)
-                            ? response.replace(Unpooled.EMPTY_BUFFER)
-                            : response;
-                });
+                port.checkAddress(
+                        channel,
+                        () -> send(channel, () -> {
+                            FullHttpResponse response = answer(request);
+                            return request.method().equals(HttpMethod.HEAD)
+                                    ? response.replace(Unpooled.EMPTY_BUFFER)
+                                    : response;
+                        }));
             }
         }
 
         private void respond(Channel channel, Optional<JoinRequest> request) {
             if (request.isEmpty()) {
-                send(channel, () -> text(HttpResponseStatus.BAD_REQUEST, "400 Bad Request"));
+                port.checkAddress(
+                        channel, () -> send(channel, () -> text(HttpResponseStatus.BAD_REQUEST, "400 Bad Request")));
                 return;
             }
             SslHandler tls = channel.pipeline().get(SslHandler.class);
@@ -171,11 +174,17 @@ final class PeerPages {
                     && port.settings().verifiesPeers()
                     && request.get().peerUrls().stream()
                             .allMatch(url -> Origins.names(tls.engine().getSession(), PeerUrls.serverName(url)));
-            joins.handle(
+            Runnable ask = () -> joins.handle(
                     request.get(),
                     isCertified,
                     answer -> PeerPort.unlessClosed(
                             port.loop(), () -> send(channel, () -> json(JoinJson.encode(answer)))));
+            if (isCertified) {
+                // It is admitted only if it is found at those URLs, which proves more than the address of its request.
+                ask.run();
+            } else {
+                port.checkAddress(channel, ask);
+            }
         }
 
         private void send(Channel channel, Supplier<FullHttpResponse> answer) {

@@ -46,7 +46,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The sockets at which a member listens for its peers, its connections to them, and the thread that Raft runs on. */
 public final class PeerPort implements AutoCloseable {
@@ -179,11 +178,6 @@ public final class PeerPort implements AutoCloseable {
     /** Sets what {@code /members} and {@code /version} answer; each is empty while unknown. Any thread asks. */
     public void show(Supplier<List<MemberRecord>> members, Supplier<String> clusterVersion) {
         pages.show(members, clusterVersion);
-    }
-
-    /** See {@link AddressCheck#expect}. */
-    public void expect(Supplier<Stream<String>> successorUrls) {
-        context.addresses().expect(successorUrls);
     }
 
     /** Asks these peers for {@code /members} until the result is complete. Former releases do not answer. */

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
@@ -16,19 +15,15 @@ import javax.net.ssl.SSLSession;
  * member's peer URL may come from any address, because a NAT, a proxy or a second interface changes that. Thread-safe.
  */
 public final class AddressCheck {
-    /**
-     * @param initialUrls of the initial cluster, which stand for the members' until those are known
-     * @param hasAutopilot whether the initial members count for good, because they join by themselves after a recovery
-     */
-    public record Settings(boolean isOn, List<String> initialUrls, boolean hasAutopilot) {
-        public static final Settings OFF = new Settings(false, List.of(), false);
+    /** @param initialUrls of the initial cluster, which stand for the members' until those are known */
+    public record Settings(boolean isOn, List<String> initialUrls) {
+        public static final Settings OFF = new Settings(false, List.of());
     }
 
     private final Settings settings;
     private final String ownUrl;
     private final PeerRejections rejections;
     private final Map<Long, List<String>> urlsByMember = new ConcurrentHashMap<>();
-    private volatile Supplier<Stream<String>> successorUrls = Stream::empty;
 
     public AddressCheck(Settings settings, String ownUrl, PeerRejections rejections) {
         this.settings = settings;
@@ -41,11 +36,6 @@ public final class AddressCheck {
         urlsByMember.put(memberId, peerUrls);
     }
 
-    /** Autopilot removes a member that has lost its data before it adds the successor, which must still get in. */
-    public void expect(Supplier<Stream<String>> peerUrls) {
-        successorUrls = peerUrls;
-    }
-
     /** Whether this peer may come from any address. Does not block. */
     public boolean isExempt(SSLSession session) {
         return !settings.isOn()
@@ -55,10 +45,10 @@ public final class AddressCheck {
     }
 
     private Stream<String> memberUrls() {
-        List<String> initial = settings.hasAutopilot() || urlsByMember.isEmpty() ? settings.initialUrls() : List.of();
-        Stream<String> peers = urlsByMember.values().stream().flatMap(List::stream);
-        return Stream.of(peers, Stream.of(ownUrl), successorUrls.get(), initial.stream())
-                .flatMap(urls -> urls);
+        Stream<String> peers = urlsByMember.isEmpty()
+                ? settings.initialUrls().stream()
+                : urlsByMember.values().stream().flatMap(List::stream);
+        return Stream.concat(peers, Stream.of(ownUrl));
     }
 
     /** Whether the connection may go on; logs why not. Blocks while the certificate's names are looked up. */

@@ -15,7 +15,7 @@ record GuardRules(ClusterView seen) {
                         Kind.PEER_PORT_OPEN,
                         Guard.PEER_URLS.bit(),
                         "Anybody who reaches the peer port of %s can act as a member.",
-                        "%s has TLS settings for that port, but no https URL.",
+                        "%s has TLS settings for that port, but also listens without TLS.",
                         "Finish turning TLS on, as docs/deploy/tls.md says, or remove those settings."),
                 finding(
                         Kind.TLS_NOT_RELOADED,
@@ -48,7 +48,8 @@ record GuardRules(ClusterView seen) {
                         seen.command("user add root --no-password"),
                         seen.command("user grant-role root root"),
                         seen.command("auth enable")),
-                Advice.of("If the cluster is meant to be open, say so with akkadctl auth disable."));
+                Advice.of(
+                        "If the cluster is meant to be open, run akkadctl auth disable as root, or remove that setting."));
     }
 
     private List<MemberView> failing(long guards) {

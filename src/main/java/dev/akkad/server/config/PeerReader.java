@@ -78,9 +78,7 @@ final class PeerReader {
                 isExisting(),
                 values.text(values.text("discovery-endpoints").isEmpty() ? "initial-cluster-token" : "discovery-token"),
                 new AddressCheck.Settings(
-                        !values.bool("peer-skip-client-san-verification"),
-                        EtcdUrl.texts(cluster.peerUrls()),
-                        values.bool("autopilot")));
+                        !values.bool("peer-skip-client-san-verification"), EtcdUrl.texts(cluster.peerUrls())));
     }
 
     static boolean hasData(Path dataDir) {

@@ -22,21 +22,21 @@ record PeerSecurityReader(SecurityReader common, FlagValues values, PeerSettings
                 url -> "cannot listen on TLS for " + url.address() + ": KeyFile and CertFile are not presented");
         TransportSecurity.Side side = hasTls(listen) ? forListening(protocols) : forDialling(protocols);
         common.requireAuthority(PEER);
-        if (isPending() && isFounding()) {
+        // A running cluster turns TLS on by giving all members their flags before any URL changes.
+        if (!hasTls(listen) && !peer.existing() && !PeerReader.hasData(dataDir)) {
             SecurityReader.requireNone(common.callerFlag(PEER), PEER);
         }
         return side;
     }
 
-    /** A running cluster turns TLS on by giving all members their certificates before any URL changes. */
-    boolean isPending() {
-        return common.tlsFlag(PEER).isPresent() && !hasTls(peer.listenUrls()) && !hasTls(peer.advertiseUrls());
-    }
-
-    private boolean isFounding() {
-        return !peer.existing()
-                && !PeerReader.hasData(dataDir)
-                && !hasTls(peer.initialCluster().peerUrls());
+    /** Behind a proxy that terminates TLS, a member needs the flags only to dial, unless it is to check its callers. */
+    boolean isOpen() {
+        boolean isBehindProxy = peer.advertiseUrls().stream().allMatch(EtcdUrl::isTls)
+                && !hasTls(peer.listenUrls())
+                && common.callerFlag(PEER).isEmpty();
+        return common.tlsFlag(PEER).isPresent()
+                && !peer.listenUrls().stream().allMatch(EtcdUrl::isTls)
+                && !isBehindProxy;
     }
 
     private TransportSecurity.Side forListening(Protocols protocols) {

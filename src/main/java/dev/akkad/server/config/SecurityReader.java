@@ -60,7 +60,7 @@ final class SecurityReader {
         TransportSecurity security = new TransportSecurity(
                 client(protocols),
                 peers.read(protocols),
-                peers.isPending(),
+                peers.isOpen(),
                 Math.min(values.number("self-signed-cert-validity"), VALIDITY_YEARS_MAX));
         require(
                 !isGiven("crl-file") || isGiven("trusted-ca-file") || isGiven("peer-trusted-ca-file"),
@@ -84,6 +84,7 @@ final class SecurityReader {
         List<EtcdUrl> listen = new ArrayList<>(values.urls("listen-client-urls"));
         listen.addAll(values.urls("listen-client-http-urls"));
         FrontUrl.of(values).forEach(front -> listen.add(front.listen()));
+        boolean hasTlsApi = listen.stream().anyMatch(EtcdUrl::isTls);
         listen.addAll(values.urls("listen-page-url"));
         boolean hasTlsMetrics = values.urls("listen-metrics-urls").stream().anyMatch(EtcdUrl::isTls);
         checkUrls(
@@ -101,6 +102,9 @@ final class SecurityReader {
         TransportSecurity.Side side =
                 side(CLIENT, listen, isGiven("trusted-ca-file"), values.bool("client-cert-auth"), protocols);
         requireAuthority(CLIENT);
+        if (!hasTlsApi) { // an https console or metrics URL guards no key
+            requireNone(callerFlag(CLIENT), CLIENT);
+        }
         return side;
     }
 

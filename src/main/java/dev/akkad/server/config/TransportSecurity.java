@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param client of the client and metrics listeners; null = none of them has TLS
  * @param peer between members; null = none
- * @param isPeerTlsPending whether the peer port has TLS flags and no TLS URL, as while a running cluster turns TLS on
+ * @param isPeerPortOpen whether the peer port has TLS flags and a plain listener, as while a running cluster turns TLS on
  * @param selfSignedYears how long a self-signed certificate is valid
  */
 public record TransportSecurity(
-        @Nullable Side client, @Nullable Side peer, boolean isPeerTlsPending, long selfSignedYears) {
+        @Nullable Side client, @Nullable Side peer, boolean isPeerPortOpen, long selfSignedYears) {
     static final TransportSecurity NONE = new TransportSecurity(null, null, false, 1);
 
     /**

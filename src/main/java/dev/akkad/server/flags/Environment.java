@@ -1,7 +1,6 @@
 package dev.akkad.server.flags;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -33,20 +32,12 @@ public final class Environment {
             }
             String spelling = spellingByVariable.get(variable);
             if (spelling == null) {
-                requireNoProtection(variable);
+                Protections.requireSpelt(variable, value);
                 warnings.add("unrecognized environment variable " + variable);
             } else {
                 set(commandLine.values(), spelling, variable, value, warnings);
             }
         });
-    }
-
-    private static void requireNoProtection(String unknown) {
-        Protections.meantBy(unknown.substring("ETCD_".length()).toLowerCase(Locale.ROOT))
-                .ifPresent(meant -> {
-                    throw StartupException.settings("unrecognized environment variable " + unknown
-                            + " among the security settings; did you mean " + Flag.variable(meant) + "?");
-                });
     }
 
     private static void set(FlagValues values, String spelling, String variable, String value, List<String> warnings) {

@@ -2,6 +2,7 @@ package dev.akkad.server.flags;
 
 import dev.akkad.input.Suggestions;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,12 +31,27 @@ public final class Protections {
                 .findFirst();
     }
 
+    /** @throws StartupException if the variable is unknown, and was probably meant to be a protection */
+    static void requireSpelt(String variable, String value) {
+        if (!variable.startsWith("ETCD_") || value.isEmpty()) {
+            return;
+        }
+        String name =
+                variable.substring("ETCD_".length()).toLowerCase(Locale.ROOT).replace('_', '-');
+        Optional<String> meant = Flags.find(name).isPresent() ? Optional.empty() : meantBy(name);
+        if (meant.isPresent()) {
+            throw StartupException.settings("unrecognized environment variable " + variable
+                    + " among the security settings; did you mean " + Flag.variable(meant.get()) + "?");
+        }
+    }
+
     private static boolean isMisspelling(String name, String known) {
         return name.replace("-", "").equals(known.replace("-", "")) || Suggestions.distance(name, known) <= 1;
     }
 
     /** @throws StartupException if a flag or variable asks for a protection that the file, which replaces it, lacks */
     public static void requireInFile(CommandLine commandLine, Map<String, String> environment, FlagValues file) {
+        environment.forEach(Protections::requireSpelt);
         for (String name : NAMES) {
             String variable = Flag.variable(name);
             Optional<String> ofVariable =
@@ -46,7 +62,9 @@ public final class Protections {
     }
 
     private static void require(FlagValues file, String name, String value, String source) {
-        if (!agrees(file, name, value)) {
+        // A default asks for nothing, except for the one flag that takes a protection away.
+        boolean isIdle = agrees(new FlagValues(), name, value) && !name.equals("peer-skip-client-san-verification");
+        if (!isIdle && !agrees(file, name, value)) {
             throw StartupException.settings(source + " would be ignored, because " + file.text(Flags.CONFIG_FILE)
                     + " replaces all flags and variables; move it into that file, or remove it");
         }

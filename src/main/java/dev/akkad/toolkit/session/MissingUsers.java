@@ -5,6 +5,8 @@ import dev.akkad.wire.pb.clientspb.TopResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the clients that a standby would lock out by turning authentication on. */
 public final class MissingUsers {
@@ -16,6 +18,12 @@ public final class MissingUsers {
     private static final String ROOT = "root";
 
     private MissingUsers() {}
+
+    /** A sentence for the operator, who may know of clients that no member has seen. */
+    public static String admitted(List<String> users) {
+        return "the standby turns authentication on, and admits only these users: "
+                + Stream.concat(Stream.of(ROOT), users.stream()).distinct().collect(Collectors.joining(", "));
+    }
 
     /**
      * A sentence that says who would be refused; empty if nobody is known to be.

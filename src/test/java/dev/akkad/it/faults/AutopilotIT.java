@@ -99,6 +99,11 @@ final class AutopilotIT {
 
         ClusterMember added =
                 cluster.enlarge().peersOverTls().flags(flags).flags("--autopilot", "--initial-cluster-state=new");
+        if (isVerified) { // its connections come from 127.0.0.1, as if through a NAT
+            Pki.Pair own = authority.issue("added", "IP:127.0.0.2", "serverAuth,clientAuth");
+            added.livesAt("127.0.0.2", directory.resolve("socket"))
+                    .flags("--peer-cert-file=" + own.certificate(), "--peer-key-file=" + own.key());
+        }
         added.start(founders);
         if (isVerified) {
             awaitPromotion(added);

@@ -145,7 +145,7 @@ final class ReleasedDataTest {
                 "--client-cert-auth",
                 "--auto-tls",
                 "--trusted-ca-file=" + new Pki(root, "ca").certificate(),
-                "--listen-metrics-urls=https://127.0.0.1:0");
+                "--listen-client-http-urls=https://127.0.0.1:0");
 
         long failedGuards = ask(data, flags, node -> node.meters().ports().failedGuards());
 

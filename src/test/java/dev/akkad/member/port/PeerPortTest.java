@@ -99,7 +99,7 @@ final class PeerPortTest {
     }
 
     private RemoteSettings settings(int id) throws Exception {
-        return settings(id, "IP:127.0.0.1", new AddressCheck.Settings(true, List.of(), false));
+        return settings(id, "IP:127.0.0.1", new AddressCheck.Settings(true, List.of()));
     }
 
     /** @param names those in the certificate that it dials with */

@@ -69,7 +69,7 @@ final class PeerSchemesTest {
                 CLUSTER,
                 2,
                 RemoteSettings.ofUrls(https, http, https)
-                        .withTls(tls(pair), new AddressCheck.Settings(true, List.of(), false)));
+                        .withTls(tls(pair), new AddressCheck.Settings(true, List.of())));
         both.port.show(() -> MEMBERS, () -> "3.7.0");
     }
 

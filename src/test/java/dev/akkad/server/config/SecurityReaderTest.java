@@ -52,6 +52,8 @@ final class SecurityReaderTest {
                         + " | --client-cert-auth would have no effect, because no client URL is https",
                 "--trusted-ca-file=a | --trusted-ca-file would have no effect",
                 "--cert-file=c --key-file=k | --cert-file would have no effect",
+                "--listen-page-url=https://127.0.0.1:3 --auto-tls --trusted-ca-file=a --client-cert-auth"
+                        + " | --client-cert-auth would have no effect",
                 "--auto-tls | --auto-tls would have no effect",
                 CLIENT + "--auto-tls --client-cert-auth | --client-cert-auth needs --trusted-ca-file",
                 CLIENT + "--auto-tls --client-cert-allowed-cn=a | --client-cert-allowed-cn needs --trusted-ca-file",
@@ -87,8 +89,12 @@ final class SecurityReaderTest {
     void aMemberOfARunningClusterMayGetItsPeerFlagsBeforeItsUrl() {
         String flags = PEER_FILES + "--peer-client-cert-auth --initial-cluster-state=existing";
 
-        assertThat(of(flags).security().isPeerTlsPending()).isTrue();
-        assertThat(of(PEER + flags).security().isPeerTlsPending()).isFalse();
+        assertThat(of(flags).security().isPeerPortOpen()).isTrue();
+        assertThat(of(PEER + flags).security().isPeerPortOpen()).isFalse();
+        assertThat(of(PEER + flags + " --listen-peer-urls=https://127.0.0.1:2,http://127.0.0.1:3")
+                        .security()
+                        .isPeerPortOpen())
+                .isTrue();
     }
 
     @Test

@@ -62,8 +62,9 @@ final class ProtectionsTest {
     @Test
     void aFlagThatTheFileRepeatsOrThatProtectsNothingIsNoMistake() throws IOException {
         Map<String, String> environment = Map.of("ETCD_CLIENT_CERT_AUTH", "0", "ETCD_TRUSTED_CA_FILE", "");
+        String stricter = SECURE + "  trusted-ca-file: a\n  client-cert-auth: true";
 
-        assertThat(read(SECURE, environment, "--cert-file=c", "--name=n1").warnings())
+        assertThat(read(stricter, environment, "--cert-file=c", "--name=n1").warnings())
                 .singleElement()
                 .asString()
                 .contains("other command line flags and environment variables are ignored");
@@ -98,6 +99,8 @@ final class ProtectionsTest {
     @Test
     void aMisspeltVariableIsRefused() {
         assertThatThrownBy(() -> ServerSettings.of(List.of(), Map.of("ETCD_TRUSTED_CAFILE", "a")))
+                .hasMessageEndingWith("did you mean ETCD_TRUSTED_CA_FILE?");
+        assertThatThrownBy(() -> read(SECURE, Map.of("ETCD_TRUSTED_CAFILE", "a")))
                 .hasMessageEndingWith("did you mean ETCD_TRUSTED_CA_FILE?");
         assertThat(ServerSettings.of(List.of(), Map.of("ETCD_PORT", "tcp://127.0.0.1:2379"))
                         .warnings())
