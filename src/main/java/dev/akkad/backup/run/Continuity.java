@@ -75,6 +75,7 @@ record Continuity(Run run, Source source, Succession succession, Runnable onShar
             return Optional.empty();
         }
         if (generation == 0) {
+            run.requireChoiceOfEncryption();
             return begin(found, "the target holds no backup", false);
         }
         Comparison stored;

@@ -64,6 +64,17 @@ final class Run implements AutoCloseable {
         }
     }
 
+    /** For a target that holds no backup. A process that has written to it goes on, even if it has been emptied. */
+    void requireChoiceOfEncryption() throws Failure {
+        boolean hasChosen = settings.unencrypted() || !repository.recipients().isEmpty();
+        if (repository.storage().isBucket() && !hasChosen && !tenure.wasGranted()) {
+            throw Failure.arguments("a new backup in " + repository.storage()
+                            + " needs a recipient, or whoever reads the bucket gets every secret")
+                    .withHint("akkadctl: pass --encrypt-to \"$(akkadutl backup keygen backup.key)\" and keep that file,"
+                            + " or choose --unencrypted");
+        }
+    }
+
     Task task(String name, Duration pauseMax) {
         Task task = settings.once()
                 ? new Task(name, PAUSE_MAX_ONCE, ATTEMPTS, workspace)

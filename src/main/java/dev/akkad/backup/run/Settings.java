@@ -11,6 +11,7 @@ import java.util.List;
  * The flags of {@code backup run}.
  *
  * @param deletes false if another program applies the retention
+ * @param unencrypted whether the operator has chosen to have no recipient
  * @param takesOverFrom the id of an owner that may be displaced; empty = none
  */
 record Settings(
@@ -23,6 +24,7 @@ record Settings(
         Duration staleAfter,
         boolean once,
         boolean hasTwoRecipientFlags,
+        boolean unencrypted,
         String takesOverFrom) {
     /** Suits a daily job. */
     private static final Duration STALE_AFTER_ONCE = Duration.ofHours(25);
@@ -30,6 +32,9 @@ record Settings(
     static Settings of(Values flags) throws Failure {
         if (flags.isSet("no-delete") && (flags.isGiven("keep-changes") || flags.isGiven("keep-daily"))) {
             throw Failure.arguments("with --no-delete, pass --keep-changes and --keep-daily to akkadutl backup prune");
+        }
+        if (flags.isSet("unencrypted") && (flags.isGiven("encrypt-to") || flags.isGiven("recipients-file"))) {
+            throw Failure.arguments("--unencrypted contradicts --encrypt-to and --recipients-file; leave it out");
         }
         return new Settings(
                 positive(flags, "changes-interval"),
@@ -41,6 +46,7 @@ record Settings(
                 staleAfter(flags),
                 flags.isSet("once"),
                 flags.isGiven("encrypt-to") && flags.isGiven("recipients-file"),
+                flags.isSet("unencrypted"),
                 flags.text("take-over-from"));
     }
 

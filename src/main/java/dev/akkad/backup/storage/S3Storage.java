@@ -196,6 +196,11 @@ final class S3Storage implements Storage {
     }
 
     @Override
+    public boolean isBucket() {
+        return true;
+    }
+
+    @Override
     public String toString() {
         return "s3://" + bucket + "/" + prefix;
     }

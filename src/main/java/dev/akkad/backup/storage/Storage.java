@@ -23,6 +23,11 @@ public interface Storage extends Closeable {
         void writeTo(OutputStream out) throws IOException;
     }
 
+    /** Whether the objects go to an object store, which others operate or can reach. */
+    default boolean isBucket() {
+        return false;
+    }
+
     /** The names of all objects, with their lengths. */
     Map<String, Long> list() throws IOException;
 

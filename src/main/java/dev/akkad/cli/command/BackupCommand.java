@@ -34,6 +34,7 @@ final class BackupCommand {
                                             "",
                                             "age recipients (age1...), each of whose private keys can restore"),
                                     Flag.list("recipients-file", "", "files with further recipients, as for age -R"),
+                                    Flag.bool("unencrypted", "begin a backup in a bucket without any recipient"),
                                     Flag.text(
                                             "take-over-from",
                                             "",
@@ -48,7 +49,7 @@ final class BackupCommand {
                             .with(BackupFlags.RETENTION)
                             .with(BackupFlags.STORAGE)
                             .examples(
-                                    "backup run s3://bucket/prod",
+                                    "backup run s3://bucket/prod --encrypt-to age1...",
                                     "credentials as for the AWS CLI",
                                     "backup run /mnt/backup --once",
                                     "for a cron job"),

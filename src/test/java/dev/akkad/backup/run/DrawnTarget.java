@@ -97,7 +97,7 @@ record DrawnTarget(
     static Settings flags(boolean once, String takesOverFrom) {
         Duration any = Duration.ofSeconds(5);
         Retention.Given retention = new Retention.Given(Optional.empty(), Optional.empty());
-        return new Settings(any, any, any, retention, true, any, any, once, false, takesOverFrom);
+        return new Settings(any, any, any, retention, true, any, any, once, false, false, takesOverFrom);
     }
 
     /** The three durations are in seconds. */

@@ -65,6 +65,7 @@ public final class RunningBackup implements AutoCloseable {
                 Duration.ofMinutes(15),
                 false,
                 false,
+                false,
                 "");
         this.subject = subject;
         this.workspace = new TestWorkspace(subject.cluster().directory());

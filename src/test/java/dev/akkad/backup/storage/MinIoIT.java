@@ -77,7 +77,7 @@ final class MinIoIT {
 
         assertThat(backUp(server.environment("blind"), "PREFIX", "--no-delete").stderr())
                 .contains("Error: the credentials for s3://backups/PREFIX/ lack s3:ListBucket, s3:GetObject");
-        assertThat(backUp(writer, "PREFIX").stderr()).contains("lack s3:DeleteObject", "--no-delete");
+        assertThat(backUp(writer, "PREFIX", "--unencrypted").stderr()).contains("lack s3:DeleteObject", "--no-delete");
         subject.put("k", "");
         Shell.Result second = backUp(writer, "PREFIX", "--no-delete", "--full-interval=1ms", "--verify-interval=1ms");
         second.ok();
@@ -91,6 +91,27 @@ final class MinIoIT {
     }
 
     @Test
+    void onlyANewBackupNeedsARecipientOrTheChoiceOfNone() throws IOException {
+        Map<String, String> admin = server.environment(MinIo.ADMIN);
+        Path file = subject.cluster().directory().resolve("backup.yml");
+        Files.writeString(file, "target: s3://backups/new\nunencrypted: true\n");
+        Object[] runFile = {"backup", "run", file, "--once", "--endpoints=" + subject.cluster().endpoints()};
+
+        Shell.Result refused = backUp(admin, "new");
+        assertThat(refused.exit()).isNotZero();
+        assertThat(refused.stderr()).contains("needs a recipient", "--encrypt-to", "--unencrypted");
+        assertThat(server.mc("ls", "--recursive", "test/backups/new/").lines())
+                .singleElement()
+                .asString()
+                .endsWith("akkad-backup");
+
+        server.run(admin, "akkadctl", runFile).ok();
+        subject.put("later", "");
+        backUp(admin, "new").ok();
+        assertRestorable(admin, "new");
+    }
+
+    @Test
     void aPrivateAuthorityComesFromAFlagOrAVariable() {
         Map<String, String> environment = server.environment(MinIo.ADMIN);
         environment.put("AWS_CA_BUNDLE", "");
@@ -98,7 +119,7 @@ final class MinIoIT {
         assertThat(server.run(environment, "akkadutl", "backup", "list", "s3://backups/flag")
                         .stderr())
                 .contains("--s3-cacert or AWS_CA_BUNDLE");
-        backUp(environment, "flag", "--s3-cacert=" + server.authority()).ok();
+        backUp(environment, "flag", "--unencrypted", "--s3-cacert=" + server.authority()).ok();
 
         assertRestorable(server.environment(MinIo.ADMIN), "flag");
     }
@@ -112,7 +133,7 @@ final class MinIoIT {
             subject.put("k" + i, Base64.getEncoder().encodeToString(value));
         }
 
-        backUp(server.environment(MinIo.ADMIN), "kms", "--s3-kms-key-id=" + MinIo.KMS_KEY)
+        backUp(server.environment(MinIo.ADMIN), "kms", "--unencrypted", "--s3-kms-key-id=" + MinIo.KMS_KEY)
                 .ok();
 
         assertThat(server.mc("stat", "--recursive", "--json", "test/backups/kms/")
@@ -134,6 +155,7 @@ final class MinIoIT {
             backUp(
                             environment,
                             style,
+                            "--unencrypted",
                             "--s3-endpoint=https://" + MinIo.DOMAIN + ":" + server.port(),
                             "--s3-addressing=" + style)
                     .ok();

@@ -220,6 +220,7 @@ final class S3StorageIT extends StorageContract {
                 "--s3-endpoint",
                 link.endpoint(),
                 "--changes-interval=100ms",
+                "--unencrypted",
                 flag);
         builder.environment()
                 .putAll(Map.of(
