@@ -9,6 +9,7 @@ import dev.akkad.SharesTheMachine;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.Etcdctl;
+import dev.akkad.it.cluster.Leftovers;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -73,16 +75,11 @@ final class LockCommandIT {
     }
 
     /** Its command runs until {@link #finish}, and ends with 7. */
-    private Etcdctl.Running hold(String name, String flag) {
-        Etcdctl.Running holder = akkadctl.start(
-                "lock",
-                flag,
-                name,
-                "--",
-                "sh",
-                "-c",
-                "echo running; while [ -d $0 -a ! -e $0/end ]; do sleep 0.1; done; exit 7",
-                directory.toString());
+    private Etcdctl.Running hold(String name, String... flags) {
+        String command = "echo running; while [ -d $0 -a ! -e $0/end ]; do sleep 0.1; done; exit 7";
+        List<String> line = new ArrayList<>(List.of("lock", name, "--", "sh", "-c", command, directory.toString()));
+        line.addAll(1, List.of(flags));
+        Etcdctl.Running holder = akkadctl.start(line.toArray(String[]::new));
         awaitOutput(holder, "running");
         return holder;
     }
@@ -138,20 +135,91 @@ final class LockCommandIT {
     }
 
     @Test
-    void theExitCodeOutlivesTheLease() throws IOException {
-        try (Etcdctl.Running holder = hold("c", "--ttl=60")) {
-            etcdctl.run("lease", "revoke", seats("c").get(0)).ok();
-            finish();
-            assertThat(exit(holder)).isEqualTo(7);
+    void aCommandThatEndsJustAfterItsLockFails() {
+        String revoke = "$0 --endpoints=$1 lease revoke ${ETCD_LOCK_KEY#c/}; exit 0";
+        Shell.Result ran = akkadctl.run(
+                "lock",
+                "--ttl=60",
+                "c",
+                "--",
+                "sh",
+                "-c",
+                revoke,
+                etcdctl.program().toString(),
+                cluster.endpoints());
+        assertThat(ran.exit()).isOne();
+        assertThat(ran.stderr()).contains("Error: the lock may have been lost");
+    }
+
+    @Test
+    void aDeletedKeyStopsTheCommand() {
+        try (Etcdctl.Running holder = hold("d", "--ttl=60")) {
+            etcdctl.run("del", "--prefix", "d/").ok();
+            assertThat(exit(holder)).isOne();
+            assertThat(holder.output()).contains("the lock may be lost; stopping the command", "exited with 143");
         }
     }
 
     @Test
-    void stopOnLossStopsTheCommandWhenTheLockIsLost() {
-        try (Etcdctl.Running holder = hold("d", "--stop-on-loss")) {
-            etcdctl.run("del", "--prefix", "d/").ok();
-            assertThat(exit(holder)).isEqualTo(143);
-            assertThat(holder.output()).contains("the lock may be lost; stopping the command");
+    void aCommandThatMayRunOnStillFails() throws IOException {
+        try (Etcdctl.Running holder = hold("on", "--ttl=60", "--stop-on-loss=false")) {
+            etcdctl.run("del", "--prefix", "on/").ok();
+            awaitOutput(holder, "the command keeps running");
+            finish();
+            assertThat(exit(holder)).isOne();
+            assertThat(holder.output()).contains("exited with 7");
+        }
+    }
+
+    /**
+     * Its command answers SIGTERM with success. It has two workers that ignore that signal: a child without variables,
+     * and an orphan. All three keep the pipe open, so the shell around them ends only after the last.
+     */
+    private Etcdctl.Running holdWithWorkers(String name, String ttl) throws IOException {
+        String command = """
+                work='trap "" TERM; touch $0/$1; while [ -d $0 ]; do sleep 0.1; done'
+                trap 'echo terminated; exit 0' TERM
+                env -i PATH="$PATH" sh -c "$work" $0 child &
+                (sh -c "$work" $0 orphan &)
+                until [ -e $0/child -a -e $0/orphan ]; do sleep 0.1; done
+                echo $PPID >$0/akkadctl; echo running; wait""";
+        String around = "{ \"$@\"; echo \"exit $?\"; } 2>&1 | cat";
+        List<String> line = new ArrayList<>(List.of("sh", "-c", around, "sh"));
+        line.addAll(akkadctl.command("lock", ttl, name, "--", "sh", "-c", command, directory.toString()));
+        Path output = directory.resolve("output");
+        Etcdctl.Running holder = new Etcdctl.Running(
+                Leftovers.launch(
+                        new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(output.toFile())),
+                output);
+        awaitOutput(holder, "running");
+        return holder;
+    }
+
+    private long holdersPid() throws IOException {
+        return Long.parseLong(Files.readString(directory.resolve("akkadctl")).strip());
+    }
+
+    @Test
+    void aLeaseThatIsNotRenewedEndsTheCommandAndAllItsWorkersEvenAfterASignal() throws IOException {
+        try (Etcdctl.Running holder = holdWithWorkers("cut", "--ttl=15")) {
+            Shell.signal("TERM", holdersPid());
+            cluster.member(0).pause();
+            try {
+                assertThat(exit(holder)).isZero();
+            } finally {
+                cluster.member(0).resume();
+            }
+            assertThat(holder.output()).containsSubsequence("terminated", "which exited with 0", "exit 1\n");
+        }
+    }
+
+    @Test
+    void aKilledHolderTakesItsCommandAlong() throws IOException {
+        try (Etcdctl.Running holder = holdWithWorkers("killed", "--ttl=600")) {
+            Shell.signal("KILL", holdersPid());
+            assertThat(exit(holder)).isZero();
+            assertThat(holder.output()).contains("exit 137");
+            assertThat(seats("killed")).hasSize(1);
         }
     }
 
@@ -166,7 +234,7 @@ final class LockCommandIT {
         String lease = etcdctl.run("lease", "grant", "60").ok().split(" ", -1)[1];
         try (Etcdctl.Running keeper = akkadctl.start("lease", "keep-alive", "--command-timeout=3s", lease);
                 Etcdctl.Running elected = akkadctl.start("elect", "office", "chosen");
-                Etcdctl.Running holder = hold("f", "--ttl=21");
+                Etcdctl.Running holder = hold("f", "--ttl=21", "--stop-on-loss=false");
                 Etcdctl.Running waiter = akkadctl.start("lock", "--ttl=60", "f", "echo", "ran")) {
             awaitSeats("f", 2);
             awaitOutput(elected, "chosen");

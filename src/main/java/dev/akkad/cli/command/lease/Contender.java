@@ -146,12 +146,16 @@ final class Contender implements AutoCloseable {
     }
 
     /** Waits until the lease may have expired. */
-    void awaitLoss() throws InterruptedException {
+    void awaitExpiry() throws InterruptedException {
         held.awaitPossibleExpiry(false);
     }
 
-    /** Like {@link #awaitLoss}, but returns early enough to stop the command, and also if the key is deleted. */
-    void awaitImminentLoss() throws InterruptedException {
+    /**
+     * Like {@link #awaitExpiry}, but also returns if the key is deleted.
+     *
+     * @param early whether to return early enough to stop a command
+     */
+    void awaitLoss(boolean early) throws InterruptedException {
         Consumer<WatchResponse> onDeletion = response -> {
             if (response.getEventsCount() > 0) {
                 held.close();
@@ -164,7 +168,27 @@ final class Contender implements AutoCloseable {
                     .setProgressNotify(true)
                     .addFilters(WatchCreateRequest.FilterType.NOPUT)
                     .build());
-            held.awaitPossibleExpiry(true);
+            held.awaitPossibleExpiry(early);
+        }
+    }
+
+    /** See {@link HeldLease#graceNanos}. */
+    long graceNanos() {
+        return held.graceNanos();
+    }
+
+    /** Whether the lock has been held until now. A watch may not have reported the key's deletion yet. */
+    boolean stillHolds() throws InterruptedException {
+        if (held.leftNanos() <= 0) {
+            return false;
+        }
+        try {
+            RangeRequest own = RangeRequest.newBuilder().setKey(key).build();
+            return client.callIdempotent(KvCalls.RANGE, own, Deadline.after(TIMEOUT))
+                            .getKvsCount()
+                    > 0;
+        } catch (RpcException e) {
+            return true; // the lease was guaranteed when the question was asked
         }
     }
 

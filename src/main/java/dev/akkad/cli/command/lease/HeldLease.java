@@ -9,11 +9,16 @@ import java.util.concurrent.TimeUnit;
 
 /** Keeps a lease alive on its own thread until the server reports it gone, even while no member responds. */
 final class HeldLease implements AutoCloseable {
+    /** What a command gets between SIGTERM and SIGKILL when its lock ends without notice. */
+    static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final CompletableFuture<Boolean> gone = new CompletableFuture<>();
     private final Thread keeper;
     private final long ttlNanos;
     /** When the last acknowledged renewal was sent. The lease lasts at least its TTL from then. */
     private long renewedNanos;
+
+    private long goneNanos;
 
     /** @param sentNanos when the grant request was sent */
     HeldLease(Client client, long id, long ttlSeconds, long sentNanos) {
@@ -36,6 +41,7 @@ final class HeldLease implements AutoCloseable {
             // Renewal failed for good or was stopped; the lease will expire.
         } finally {
             synchronized (this) {
+                goneNanos = System.nanoTime();
                 gone.complete(true);
                 notifyAll();
             }
@@ -64,6 +70,12 @@ final class HeldLease implements AutoCloseable {
     /** How long the lease is guaranteed to last; 0 or less if it may have expired. */
     synchronized long leftNanos() {
         return gone.isDone() ? 0 : ttlNanos - (System.nanoTime() - renewedNanos);
+    }
+
+    /** How long a command that was told to stop may still run: never beyond the TTL, and briefly after a revocation. */
+    synchronized long graceNanos() {
+        long now = System.nanoTime();
+        return Math.min(ttlNanos - (now - renewedNanos), gone.isDone() ? GRACE_NANOS - (now - goneNanos) : ttlNanos);
     }
 
     /** Waits until half the TTL is guaranteed, which a pause of this process can undo; false if the lease is gone. */

@@ -1,7 +1,6 @@
 package dev.akkad.cli.command.lease;
 
 import com.google.protobuf.ByteString;
-import dev.akkad.base.DaemonThreads;
 import dev.akkad.client.Rpcs.KvCalls;
 import dev.akkad.client.WatchStream;
 import dev.akkad.toolkit.parser.Command;
@@ -9,7 +8,6 @@ import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.toolkit.parser.Flag;
 import dev.akkad.toolkit.print.Prefixes;
 import dev.akkad.toolkit.session.Arguments;
-import dev.akkad.toolkit.session.ChildProcesses;
 import dev.akkad.toolkit.session.Interrupts;
 import dev.akkad.toolkit.session.Session;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
@@ -17,12 +15,8 @@ import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import dev.akkad.wire.pb.etcdserverpb.WatchCreateRequest;
 import dev.akkad.wire.pb.etcdserverpb.WatchResponse;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** lock, elect. */
 public final class LockCommands {
@@ -35,7 +29,7 @@ public final class LockCommands {
                     "Acquires a named lock",
                     LockCommands::lock,
                     Flag.integer("ttl", 10, "timeout for session"),
-                    Flag.bool("stop-on-loss", "send SIGTERM to the command and its children if the lock may be lost"))
+                    Flag.on("stop-on-loss", "stop the command and its children before the lock can be lost"))
             .examples(
                     "lock mutex", "held until Ctrl-C",
                     "lock mutex -- tar -xf file.tar", "held while the command runs");
@@ -65,7 +59,7 @@ public final class LockCommands {
             } else if (interrupts.ignoreFromNow()) {
                 throw new InterruptedException();
             } else {
-                run(session, contender, command);
+                new GuardedCommand(session, contender).run(command);
             }
         } catch (InterruptedException e) {
             throw Failure.error(CANCELLED);
@@ -80,48 +74,11 @@ public final class LockCommands {
         }
         show(session, held);
         try {
-            contender.awaitLoss();
+            contender.awaitExpiry();
         } catch (InterruptedException e) {
             return;
         }
         throw Failure.error(loss);
-    }
-
-    private static void run(Session session, Contender contender, List<String> command)
-            throws Failure, InterruptedException {
-        Map<String, String> variables = Map.of(
-                "ETCD_LOCK_KEY", Arguments.text(contender.key()), "ETCD_LOCK_REV", Long.toString(contender.revision()));
-        Process process = ChildProcesses.start(session.io(), command, variables);
-        Thread guard = DaemonThreads.start("lock", () -> guard(session, contender, process));
-        int exit = ChildProcesses.await(session.io(), process);
-        guard.interrupt();
-        guard.join();
-        if (exit != 0) {
-            throw Failure.silent(exit);
-        }
-    }
-
-    private static void guard(Session session, Contender contender, Process command) {
-        boolean stops = session.flags().isSet("stop-on-loss");
-        try {
-            if (stops) {
-                contender.awaitImminentLoss();
-            } else {
-                contender.awaitLoss();
-            }
-        } catch (InterruptedException e) {
-            return; // the command has ended
-        }
-        session.warn("the lock may be lost; " + (stops ? "stopping the command" : "the command keeps running"));
-        if (stops) {
-            List<ProcessHandle> all = Stream.concat(Stream.of(command.toHandle()), command.descendants())
-                    .toList();
-            all.forEach(ProcessHandle::destroy);
-            // We may still hold the lock: do not release it before these processes have exited.
-            CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
-                    .completeOnTimeout(null, session.flags().number("ttl"), TimeUnit.SECONDS)
-                    .join();
-        }
     }
 
     private static void elect(Session session) throws Failure, InterruptedException {
