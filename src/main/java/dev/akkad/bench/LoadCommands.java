@@ -82,12 +82,13 @@ public final class LoadCommands {
             Command.<Invocation>of(
                             "apiserver",
                             "",
-                            "Make the calls of a Kubernetes API server; this compacts the whole store every 5 seconds",
+                            "Make the calls of a Kubernetes API server, which compacts the whole store every 5 seconds",
                             call -> new LoadCommands(call).apiServer(),
                             Flag.integer(
                                     "objects",
                                     MixLoad.OBJECTS,
-                                    "objects under bench-registry/, of 2048 bytes unless --value-size is given"))
+                                    "objects under bench-registry/, of 2048 bytes unless --value-size is given"),
+                            Flag.bool("erase-history", "also run on a store that others use, and erase their history"))
                     .examples("bench apiserver --rate 200 --seconds 60", "a busy small cluster")
                     .with(LoadOptions.FLAGS),
             Command.<Invocation>of(
@@ -191,7 +192,7 @@ public final class LoadCommands {
             throw new IllegalArgumentException("apiserver names its keys itself: use --objects");
         }
         int valueLength = flags.isGiven("value-size") ? load.valueLength(0) : MixLoad.OBJECT_BYTES;
-        run(new MixLoad(flags.count("objects"), valueLength), load.clients(), false);
+        run(new MixLoad(flags.count("objects"), valueLength, flags.isSet("erase-history")), load.clients(), false);
     }
 
     /**

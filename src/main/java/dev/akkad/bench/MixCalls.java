@@ -9,12 +9,14 @@ import dev.akkad.client.Rpcs.LeaseCalls;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.CompactionRequest;
+import dev.akkad.wire.pb.etcdserverpb.Compare;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RequestOp;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.TxnResponse;
 import dev.akkad.wire.pb.mvccpb.KeyValue;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -33,6 +35,7 @@ final class MixCalls {
     private static final long COMPACTION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Values values;
+    private final List<Compare> mayCompact;
     private final SplittableRandom random;
     private final MixWatches watches;
     /** When each object was last changed; 0 while it is deleted. */
@@ -47,8 +50,10 @@ final class MixCalls {
     private long compactionRevision;
     private long compactionVersion;
 
-    MixCalls(int objects, int valueLength, SplittableRandom random, MixWatches watches) {
+    /** @param mayCompact what must hold at each compaction */
+    MixCalls(int objects, int valueLength, List<Compare> mayCompact, SplittableRandom random, MixWatches watches) {
         this.values = Values.of(valueLength);
+        this.mayCompact = mayCompact;
         this.random = random;
         this.watches = watches;
         this.revisions = new long[objects];
@@ -175,11 +180,11 @@ final class MixCalls {
                         : CompletableFuture.failedFuture(failure));
     }
 
-    /** Compacts at the revision of the time before, unless another has claimed this turn. */
+    /** Compacts at the revision of the time before, unless another has claimed this turn or begun to use the store. */
     private CompletableFuture<Void> compact(Connection connection) {
         long at = compactionRevision;
         compactionRevision = revision;
-        return OneCall.make(connection, KvCalls.TXN, MixRequests.claimCompaction(compactionVersion, at))
+        return OneCall.make(connection, KvCalls.TXN, MixRequests.claimCompaction(compactionVersion, at, mayCompact))
                 .thenCompose(claim -> {
                     if (!claim.getSucceeded()) {
                         compactionVersion = found(claim).getVersion();

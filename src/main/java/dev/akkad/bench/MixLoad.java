@@ -19,11 +19,14 @@ public final class MixLoad implements Workload {
 
     private final int objects;
     private final int valueLength;
+    private final boolean mayEraseOthers;
     private @Nullable MixCalls calls;
 
-    public MixLoad(int objects, int valueLength) {
+    /** @param mayEraseOthers whether it may compact a store in which not only benchmarks have written */
+    public MixLoad(int objects, int valueLength, boolean mayEraseOthers) {
         this.objects = checkObjects(objects);
         this.valueLength = valueLength;
+        this.mayEraseOthers = mayEraseOthers;
     }
 
     public static int checkObjects(int objects) {
@@ -50,7 +53,15 @@ public final class MixLoad implements Workload {
             throw new IllegalArgumentException("--threads: apiserver supports only one thread");
         }
         Connection first = connections.get(0);
-        MixCalls mix = new MixCalls(objects, valueLength, lanes.get(0).random, new MixWatches(first, lanes.get(0)));
+        if (!mayEraseOthers) {
+            OtherKeys.requireNone(first, TIMEOUT_SECONDS);
+        }
+        MixCalls mix = new MixCalls(
+                objects,
+                valueLength,
+                mayEraseOthers ? List.of() : OtherKeys.absent(),
+                lanes.get(0).random,
+                new MixWatches(first, lanes.get(0)));
         for (int from = 0; from < objects; from += CREATES_AT_ONCE) {
             IntStream some = IntStream.range(from, Math.min(objects, from + CREATES_AT_ONCE));
             onLoop(

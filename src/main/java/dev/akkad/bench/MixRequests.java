@@ -16,7 +16,7 @@ final class MixRequests {
     static final List<String> RESOURCES = List.of("pods", "configmaps", "secrets");
     static final String EVENTS = "events";
 
-    private static final String ROOT = "bench-registry/";
+    static final String ROOT = "bench-registry/";
     private static final int NAMESPACES = 20;
 
     static final ByteString HEALTH = ByteString.copyFromUtf8(ROOT + "health");
@@ -68,13 +68,16 @@ final class MixRequests {
     }
 
     /** How API servers agree on which of them compacts. */
-    static TxnRequest claimCompaction(long version, long revision) {
+    static TxnRequest claimCompaction(long version, long revision, List<Compare> conditions) {
         return guarded(
-                Compare.newBuilder()
-                        .setKey(COMPACTED)
-                        .setTarget(Compare.CompareTarget.VERSION)
-                        .setVersion(version),
-                put(COMPACTED, ByteString.copyFromUtf8(Long.toString(revision)), 0));
+                        Compare.newBuilder()
+                                .setKey(COMPACTED)
+                                .setTarget(Compare.CompareTarget.VERSION)
+                                .setVersion(version),
+                        put(COMPACTED, ByteString.copyFromUtf8(Long.toString(revision)), 0))
+                .toBuilder()
+                .addAllCompare(conditions)
+                .build();
     }
 
     private static TxnRequest guarded(Compare.Builder equal, RequestOp change) {

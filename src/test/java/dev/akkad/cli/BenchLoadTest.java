@@ -9,6 +9,7 @@ import dev.akkad.Ports;
 import dev.akkad.Slow;
 import dev.akkad.Tier;
 import dev.akkad.cli.bench.BenchProgram;
+import dev.akkad.it.cluster.LocalAkkadctl;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ServerSettings;
 import java.io.IOException;
@@ -206,6 +207,7 @@ class BenchLoadTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void anApiServersCallsSucceedAndCompact() throws Exception {
+        report("put --total 1"); // another benchmark's key is no obstacle
         long before = revision();
 
         // More than a page of each resource.
@@ -213,6 +215,28 @@ class BenchLoadTest {
 
         assertThat(report.get("count").asLong()).isEqualTo(500);
         assertThat(member.system().node().status().store().compactRevision()).isGreaterThanOrEqualTo(before + 1600);
+    }
+
+    /** Neither a key beside the benchmark's own nor one that was deleted by mistake may lose its history. */
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void anApiServerRefusesAStoreThatOthersUse() throws Exception {
+        String apiServer = "apiserver --objects 3 --value-size 20 --total 5";
+        for (String change : List.of("put app v", "put bench-results v", "put bench/notes v", "del --prefix ")) {
+            LocalAkkadctl.run(endpoint, false, "del --prefix ").ok();
+            LocalAkkadctl.run(endpoint, false, change).ok();
+            long before = revision();
+
+            Ran refused = run(apiServer);
+
+            assertThat(refused.exitCode()).as(change).isEqualTo(BenchProgram.FAILED);
+            assertThat(refused.err()).contains("would erase the history", "--erase-history");
+            assertThat(revision()).isEqualTo(before);
+        }
+        assertThat(member.system().node().status().store().compactRevision()).isNotPositive();
+        report(apiServer + " --erase-history");
+        assertThat(member.system().node().status().store().compactRevision()).isPositive();
+        LocalAkkadctl.run(endpoint, false, "del --prefix ").ok();
     }
 
     @Test

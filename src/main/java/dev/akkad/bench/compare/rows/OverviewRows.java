@@ -87,7 +87,7 @@ final class OverviewRows {
                 options.count("objects") + " objects, " + Figure.text(options.number("apiserver-rate"))
                         + " operations/s: ",
                 even(cluster.endpoints(), options.number("apiserver-seconds"), options.number("apiserver-rate")),
-                new MixLoad(options.count("objects"), MixLoad.OBJECT_BYTES));
+                new MixLoad(options.count("objects"), MixLoad.OBJECT_BYTES, true));
     }
 
     private static LoadSettings even(List<Target> targets, double seconds, double rate) {
