@@ -235,7 +235,8 @@ final class RestoreIT {
 
     @Test
     void anImportIsResumedWithItsOwnFileAndClusterOnly() throws IOException {
-        assertThat(akkadctl.run("import", fileOf("b", 1_600_000)).stderr()).contains("request is too large");
+        assertThat(akkadctl.run("import", fileOf("b", 1_600_000)).stderr())
+                .contains("request is too large", "2 keys were imported before that, of 3 in the file", "--resume");
         assertThat(akkadctl.run("import", "--resume", fileOf("c", 1)).stderr()).contains("with a different file");
         source.etcdctl().run("del", "b/1").ok();
         assertThat(akkadctl.run("import", "--resume", fileOf("b", 1)).stderr()).contains("with a different cluster");

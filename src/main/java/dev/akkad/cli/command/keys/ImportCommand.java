@@ -89,12 +89,20 @@ public final class ImportCommand {
         if (Files.isRegularFile(file)) { // a pipe is read only once
             read((line, put, isLeased) -> total++);
         }
-        boolean isCounted = read(this::take);
-        if (!isResumed) {
-            throw otherImport("file");
+        boolean isCounted;
+        try {
+            isCounted = read(this::take);
+            if (!isResumed) {
+                throw otherImport("file");
+            }
+            commit();
+        } catch (Failure e) {
+            throw withProgress(e);
+        } catch (IOException e) {
+            throw withProgress(Failure.error(FileText.of(e)));
+        } finally {
+            progress.end();
         }
-        commit();
-        progress.end();
         if (writesCheckpoint && Files.exists(checkpointFile)) {
             Files.delete(checkpointFile);
         }
@@ -107,6 +115,18 @@ public final class ImportCommand {
         if (!isCounted) {
             session.warn(file + " does not end with a key count and may be incomplete");
         }
+    }
+
+    /** An import is not atomic, so its failure must say what it has left in the store. */
+    private Failure withProgress(Failure failure) {
+        boolean continues = checkpoint.line() > 0;
+        if (isDryRun || !isResumed || (imported == 0 && !continues)) {
+            return failure;
+        }
+        String written = "akkadctl: " + imported + (continues ? " more" : "") + " keys were imported before that"
+                + (total > 0 ? ", of " + total + " in the file" : "") + ", and they stay. Remove the cause, and "
+                + (writesCheckpoint ? "continue with the same command and --resume" : "import the whole file again");
+        return failure.withHint((failure.hint() + "\n" + written).strip());
     }
 
     /** @return whether it ends with a count */
