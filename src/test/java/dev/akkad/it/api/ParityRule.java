@@ -125,7 +125,7 @@ enum ParityRule {
             judge -> judge.withStdout(hexIds(judge.stdout())),
             ours -> ours.withStdout(hexIds(ours.stdout()))),
     RANGE_WARNING(
-            "`del` with two keys warns that it deletes a range, but does not pause",
+            "`del` with two keys words its warning differently",
             (line, judge) -> line.isOf("del p/1 p/3"),
             judge -> judge.withStderr(withoutLines(judge.stderr(), "(In etcd v3\\.6, |Warning: ).*")),
             ours -> ours.withStderr(withoutLines(ours.stderr(), "Warning: .*")));

@@ -1,6 +1,7 @@
 package dev.akkad.cli.command.keys;
 
 import com.google.protobuf.ByteString;
+import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.KvCalls;
 import dev.akkad.input.GoParse;
@@ -20,6 +21,7 @@ import dev.akkad.wire.pb.etcdserverpb.PutRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.RangeResponse;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
@@ -30,6 +32,7 @@ public final class KeyCommands {
     private static final String BOTH = "`--prefix` and `--from-key` cannot be set at the same time, choose one";
     private static final String TOO_MANY =
             "too many arguments, only accept one argument when `--prefix` or `--from-key` is set";
+    private static final Duration RANGE_PAUSE = Duration.ofSeconds(2);
 
     public static final Command<Session> GET = Command.<Session>of(
                     "get",
@@ -83,7 +86,7 @@ public final class KeyCommands {
                             "from-key",
                             "delete keys that are greater than or equal to the given key using byte compare"),
                     Flag.bool("prev-kv", "return deleted key-value pairs"),
-                    Flag.bool("range", "delete range of keys without a warning"))
+                    Flag.bool("range", "delete range of keys without a warning and a delay"))
             .examples("del foo", "one key", "del --prefix foo/", "all keys with this prefix");
 
     public static final Command<Session> COMPACTION = Command.<Session>of(
@@ -248,19 +251,12 @@ public final class KeyCommands {
     }
 
     private static void delete(Session session) throws Failure, InterruptedException {
-        DeleteRangeRequest request = delete(session.words(), session.flags());
-        boolean isImplicitRange = session.words().size() > 1 && !session.flags().isSet("range");
-        if (isImplicitRange) {
-            session.io()
-                    .err()
-                    .println("Warning: a second argument is the end of a range: all keys from "
-                            + GoText.quote(session.word(0)) + " up to " + GoText.quote(session.word(1))
-                            + " are deleted. Pass --range if this is intended.");
-        }
+        DeleteRangeRequest request = delete(session.words(), session.flags(), session.io());
         session.printer().delete(session.call(KvCalls.DELETE, request));
     }
 
-    static DeleteRangeRequest delete(List<String> words, Values flags) throws Failure {
+    /** Pauses if two words may have been meant as two keys, so that whoever reads the warning can interrupt. */
+    static DeleteRangeRequest delete(List<String> words, Values flags, Io io) throws Failure, InterruptedException {
         if (words.isEmpty() || words.size() > 2) {
             throw Failure.arguments("del command needs one argument as key and an optional argument as range_end");
         }
@@ -271,6 +267,14 @@ public final class KeyCommands {
         }
         if (words.size() > 1 && (isPrefix || isFromKey)) {
             throw Failure.arguments(TOO_MANY);
+        }
+        if (words.size() > 1 && !flags.isSet("range")) {
+            io.err()
+                    .println("Warning: a second argument is the end of a range: all keys from "
+                            + GoText.quote(words.get(0)) + " up to " + GoText.quote(words.get(1))
+                            + " will be deleted in " + RANGE_PAUSE.toSeconds()
+                            + " seconds. Press Ctrl-C to cancel, or pass --range if this is intended.");
+            Deadline.after(RANGE_PAUSE).await();
         }
         ByteString end = words.size() > 1 ? Arguments.bytes(words.get(1)) : ByteString.EMPTY;
         Arguments.Keys keys = Arguments.Keys.of(Arguments.bytes(words.get(0)), end, isPrefix, isFromKey);

@@ -51,7 +51,8 @@ public final class TxnCommand {
         session.printer().txn(session.call(KvCalls.TXN, request.build()));
     }
 
-    private static List<RequestOp> requests(BufferedReader in, Io io) throws Failure, IOException {
+    private static List<RequestOp> requests(BufferedReader in, Io io)
+            throws Failure, IOException, InterruptedException {
         List<RequestOp> requests = new ArrayList<>();
         for (String line : block(in)) {
             requests.add(TxnGrammar.request(line, io));

@@ -104,7 +104,7 @@ final class TxnGrammar {
         };
     }
 
-    static RequestOp request(String line, Io io) throws Failure, IOException {
+    static RequestOp request(String line, Io io) throws Failure, IOException, InterruptedException {
         List<String> words = words(line);
         if (words.size() < 2) {
             throw invalid("invalid txn compare request: " + line);
@@ -126,7 +126,7 @@ final class TxnGrammar {
                         .build();
             case "del" ->
                 RequestOp.newBuilder()
-                        .setRequestDeleteRange(KeyCommands.delete(parsed.words(), parsed.values()))
+                        .setRequestDeleteRange(KeyCommands.delete(parsed.words(), parsed.values(), io))
                         .build();
             default -> throw invalid("invalid txn request: " + line);
         };

@@ -66,7 +66,7 @@ final class TxnGrammarTest {
     }
 
     @Test
-    void requestsHaveTheFlagsOfTheirCommands() throws Failure, IOException {
+    void requestsHaveTheFlagsOfTheirCommands() throws Failure, IOException, InterruptedException {
         assertThat(TxnGrammar.request("get --prefix a --limit=3", IO)
                         .getRequestRange()
                         .getLimit())
