@@ -1,5 +1,6 @@
 package dev.akkad.cli.command.auth;
 
+import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.AuthCalls;
 import dev.akkad.toolkit.parser.Command;
 import dev.akkad.toolkit.parser.Failure;
@@ -10,16 +11,19 @@ import dev.akkad.wire.pb.authpb.UserAddOptions;
 import dev.akkad.wire.pb.etcdserverpb.AuthRoleGetRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserAddRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserChangePasswordRequest;
+import dev.akkad.wire.pb.etcdserverpb.AuthUserChangePasswordResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserDeleteRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserGetRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserGetResponse;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserGrantRoleRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserListRequest;
 import dev.akkad.wire.pb.etcdserverpb.AuthUserRevokeRoleRequest;
+import dev.akkad.wire.pb.etcdserverpb.AuthenticateRequest;
 import java.util.List;
 
 /** user add, delete, get, list, passwd, grant-role, revoke-role. */
 public final class UserCommands {
+    private static final String TAKES_NO_PASSWORD = "password was given for no password user";
     private static final Flag INTERACTIVE =
             Flag.on("interactive", "read password from stdin instead of interactive terminal");
 
@@ -137,7 +141,36 @@ public final class UserCommands {
                 .setName(session.word(0))
                 .setPassword(askPassword(session, session.word(0)))
                 .build();
-        session.printer().done("Password updated", session.call(AuthCalls.USER_CHANGE_PASSWORD, request));
+        AuthUserChangePasswordResponse response;
+        try {
+            response = session.call(AuthCalls.USER_CHANGE_PASSWORD, request);
+        } catch (Failure e) {
+            throw e.text().endsWith(TAKES_NO_PASSWORD) ? takesNoPassword(request.getName()) : e;
+        }
+        if (isIgnored(session, request)) {
+            throw takesNoPassword(request.getName());
+        }
+        session.printer().done("Password updated", response);
+    }
+
+    /** etcd acknowledges a password for a user who takes none, and only a login tells that it has dropped it. */
+    private static boolean isIgnored(Session session, AuthUserChangePasswordRequest change)
+            throws Failure, InterruptedException {
+        AuthenticateRequest login = AuthenticateRequest.newBuilder()
+                .setName(change.getName())
+                .setPassword(change.getPassword())
+                .build();
+        try {
+            session.client().call(AuthCalls.AUTHENTICATE, login, session.deadline());
+            return false;
+        } catch (RpcException e) {
+            return e.text().endsWith(TAKES_NO_PASSWORD);
+        }
+    }
+
+    private static Failure takesNoPassword(String user) {
+        return Failure.error("user " + user + " was added with --no-password, and cannot get a password")
+                .withHint("akkadctl: delete the user, add it again with a password, and grant its roles again");
     }
 
     private static void grant(Session session) throws Failure, InterruptedException {
