@@ -2,29 +2,36 @@ package dev.akkad.it.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.cli.Akkadctl;
 import dev.akkad.cli.Akkadutl;
 import dev.akkad.it.cluster.LocalAkkadctl;
 import dev.akkad.it.cluster.Program;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.toolkit.session.Io;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** What akkadctl does beyond etcdctl, run in this JVM. */
 @Timeout(120)
@@ -180,7 +187,7 @@ final class OperatorCommandsIT {
 
     @Test
     @Group.CommandLine
-    void withoutAMajorityTopWorksAndASnapshotWarns() {
+    void withoutAMajorityTopWorksAndASnapshotTakesAFlag() throws IOException {
         try (TestCluster two = TestCluster.of(2)) {
             String left = two.member(0).clientUrl();
             LocalAkkadctl.run(left, false, "put app/a 1").ok();
@@ -196,9 +203,97 @@ final class OperatorCommandsIT {
             assertThat(LocalAkkadctl.run(left, false, "top --user=root:pw --command-timeout=3s")
                             .stderr())
                     .contains("needs a majority");
-            Shell.Result saved = LocalAkkadctl.run(left, false, "snapshot save " + directory.resolve("b.db"));
-            assertThat(saved.exit()).isZero();
-            assertThat(saved.stderr()).contains("at revision 2", "has no leader");
+            assertSavedOnlyIfStaleIsAllowed(left);
+        }
+    }
+
+    private void assertSavedOnlyIfStaleIsAllowed(String member) throws IOException {
+        Path file = Files.writeString(directory.resolve("b.db"), "newer");
+        Shell.Result refused = LocalAkkadctl.run(member, false, "snapshot save --command-timeout=3s " + file);
+        assertThat(refused.exit()).isEqualTo(5);
+        assertThat(refused.stderr()).contains("not known to be current", "--allow-stale", "akkadutl snapshot save");
+        assertThat(file).hasContent("newer");
+        assertThat(directory.resolve("b.db.part")).doesNotExist();
+
+        Shell.Result saved = LocalAkkadctl.run(member, false, "snapshot save --allow-stale " + file);
+        assertThat(saved.ok()).contains("Snapshot saved");
+        assertThat(saved.stderr()).contains("at revision 2", "may be stale");
+    }
+
+    private void assertSaved(String member) {
+        Shell.Result saved = LocalAkkadctl.run(member, false, "snapshot save " + directory.resolve("b.db"));
+        assertThat(saved.ok()).contains("Snapshot saved");
+        assertThat(saved.stderr()).isEqualTo("akkadctl: the snapshot is at revision 2\n");
+    }
+
+    /** A learner never campaigns, so etcd's still names its leader when that has long been gone. */
+    @ParameterizedTest
+    @EnumSource(names = {"AKKAD", "ETCD"})
+    @Group.CommandLine
+    void aLearnerOrAnAlarmedMemberIsSavedWhileItIsCurrent(Program program) throws IOException {
+        try (TestCluster own = TestCluster.of(program, 1, "--quota-backend-bytes=1000000")) {
+            String voter = own.member(0).clientUrl();
+            LocalAkkadctl.run(voter, false, "put a 1").ok();
+            String learner = own.addLearner().clientUrl();
+            Eventually.holds(
+                    "the learner has started",
+                    LIMIT,
+                    () -> LocalAkkadctl.run(learner, false, "get a --consistency=s")
+                            .stdout()
+                            .equals("a\n1\n"));
+            assertThat(LocalAkkadctl.run(voter, false, "put b " + "x".repeat(1_100_000))
+                            .stderr())
+                    .contains("database space exceeded");
+            assertThat(LocalAkkadctl.run(voter, false, "alarm list").ok()).contains("NOSPACE");
+
+            assertSaved(voter);
+            assertSaved(learner);
+            own.member(0).kill();
+            assertSavedOnlyIfStaleIsAllowed(learner);
+        }
+    }
+
+    @Test
+    void twoKeysAreARangeOnlyAfterAPauseThatCanBeInterrupted() {
+        run("put range/b 1").ok();
+        for (String line : List.of("del range/a range/z", "txn")) {
+            Thread caller = Thread.currentThread();
+            OutputStream reader = new OutputStream() {
+                @Override
+                public void write(int ofTheWarning) {
+                    caller.interrupt();
+                }
+            };
+            Io io = new Io(
+                    input("\ndel range/a range/z\n\n\n"), System.out, new PrintStream(reader, true, UTF_8), false);
+            assertThatThrownBy(() -> Akkadctl.run(
+                            "akkadctl", List.of(line.split(" ")), Map.of("ETCDCTL_ENDPOINTS", cluster.endpoints()), io))
+                    .isInstanceOf(InterruptedException.class);
+        }
+        Shell.Result meant = run("del range/a range/z --range");
+        assertThat(List.of(meant.ok(), meant.stderr())).containsExactly("1", "");
+    }
+
+    private static InputStream input(String text) {
+        return new ByteArrayInputStream(text.getBytes(UTF_8));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"AKKAD", "ETCD"})
+    @Group.CommandLine
+    void aUserWhoTakesNoPasswordIsNotSaidToHaveGotOne(Program program) {
+        try (TestCluster own = TestCluster.of(program, 1)) {
+            Stream.of("user add root:pw", "user add app --no-password", "auth enable")
+                    .forEach(line ->
+                            LocalAkkadctl.run(own.endpoints(), false, line).ok());
+
+            Shell.Result refused = own.etcdctl()
+                    .akkadctl()
+                    .runWithInput("new\n", "user", "passwd", "app", "--interactive=false", "--user=root:pw");
+
+            assertThat(refused.exit()).isOne();
+            assertThat(refused.stdout()).isEmpty();
+            assertThat(refused.stderr()).contains("was added with --no-password", "add it again");
         }
     }
 

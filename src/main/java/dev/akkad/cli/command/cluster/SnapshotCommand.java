@@ -1,12 +1,14 @@
 package dev.akkad.cli.command.cluster;
 
 import dev.akkad.client.Address;
+import dev.akkad.client.Client;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.input.FileText;
 import dev.akkad.toolkit.parser.Command;
 import dev.akkad.toolkit.parser.Failure;
+import dev.akkad.toolkit.parser.Flag;
 import dev.akkad.toolkit.session.LazyAction;
 import dev.akkad.toolkit.session.Progress;
 import dev.akkad.toolkit.session.Session;
@@ -26,11 +28,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** snapshot save: the file appears under its name only once it is complete and synced. */
+/** snapshot save: the file appears under its name only once it is known to be current, complete and synced. */
 public final class SnapshotCommand {
     private static final int PAGE_BYTES = 512;
     private static final int HASH_BYTES = 32;
     private static final Duration LAST_STATUS_TIMEOUT = Duration.ofSeconds(5);
+    private static final String FROM_DIRECTORY =
+            "If the member does not answer, stop it and run: akkadutl snapshot save DATA_DIR FILE";
 
     public static final Command<Session> SNAPSHOT = Command.group(
             "snapshot",
@@ -40,13 +44,16 @@ public final class SnapshotCommand {
                                     "save",
                                     "<filename or ->",
                                     "Stores an etcd node backend snapshot to a given file",
-                                    SnapshotCommand::save)
+                                    SnapshotCommand::save,
+                                    Flag.bool("allow-stale", "also save a member that is not known to be current"))
                             .or("s") // unambiguous in etcdctl, which has no status
                             .examples(
                                     "snapshot save backup.db",
                                     "of one endpoint",
                                     "snapshot save - | gzip > backup.db.gz",
-                                    "to standard output"),
+                                    "to standard output",
+                                    "snapshot save rescued.db --allow-stale",
+                                    "of a member that has lost its majority"),
                     Command.<Session>of(
                                     "status",
                                     "<filename>",
@@ -75,9 +82,10 @@ public final class SnapshotCommand {
                                     " ", addresses.stream().map(Address::text).toList()) + "]");
         }
         try (SnapshotTarget target = new SnapshotTarget(session.word(0), session.io())) {
-            Optional<StatusResponse> before = status(session, session.deadline());
+            Client member = connect(session);
+            Optional<StatusResponse> before = status(member, session.deadline());
             Receiver receiver = new Receiver(target, new Progress(session.io(), "snapshot"));
-            receiver.receive(session);
+            receiver.receive(session, member);
             if (target.size() % PAGE_BYTES != HASH_BYTES) {
                 throw new Failure(Failure.INTERRUPTED, "sha256 checksum not found [bytes: " + target.size() + "]");
             }
@@ -86,46 +94,54 @@ public final class SnapshotCommand {
                 target.messages().println("Server version " + receiver.version);
             }
             target.messages().flush();
-            describe(before, statusAfterwards(session)).forEach(session::warn);
+            describe(before, status(member, session.deadline().within(LAST_STATUS_TIMEOUT)))
+                    .ifPresent(session::warn);
+            if (session.flags().isSet("allow-stale")) {
+                session.warn("warning: the member was not asked whether it is current; the snapshot may be stale");
+            }
         } catch (IOException e) {
             throw new Failure(
                     Failure.INTERRUPTED, "could not open " + session.word(0) + ".part (" + FileText.of(e) + ")");
         }
     }
 
-    /** Empty if the member gives none: it may still give a snapshot. */
-    private static Optional<StatusResponse> status(Session session, Deadline deadline)
-            throws Failure, InterruptedException {
+    /** Keeps to one connection, so that the snapshot comes from the very process that has proved to be current. */
+    private static Client connect(Session session) throws Failure, InterruptedException {
         try {
-            return Optional.of(
-                    session.client().call(MaintenanceCalls.STATUS, StatusRequest.getDefaultInstance(), deadline));
-        } catch (RpcException e) {
-            if (e.isUnconnected()) {
-                throw Session.failure(Failure.INTERRUPTED, e);
+            Client member = session.client().pinned(session.deadline());
+            if (!session.flags().isSet("allow-stale")) {
+                Currency.confirm(member, session.deadline());
             }
+            return member;
+        } catch (RpcException e) {
+            Failure failure = Session.failure(Failure.INTERRUPTED, e);
+            if (!e.isTransient() || !e.tried().isEmpty()) {
+                throw failure;
+            } else if (e.isLoginFailure()) {
+                throw failure.withHint(failure.hint() + ". " + FROM_DIRECTORY);
+            }
+            throw new Failure(Failure.INTERRUPTED, "the member is not known to be current: " + e.getMessage())
+                    .withHint("akkadctl: it has no majority, lags behind or is still starting, so nothing was saved."
+                            + " Ask another member, or rescue what this one has with --allow-stale.\n"
+                            + FROM_DIRECTORY);
+        }
+    }
+
+    /** Empty if the member gives none: it may still give a snapshot, or have given it. */
+    private static Optional<StatusResponse> status(Client member, Deadline deadline) throws InterruptedException {
+        try {
+            return Optional.of(member.call(MaintenanceCalls.STATUS, StatusRequest.getDefaultInstance(), deadline));
+        } catch (RpcException e) {
             return Optional.empty();
         }
     }
 
-    private static Optional<StatusResponse> statusAfterwards(Session session) throws InterruptedException {
-        try {
-            return status(session, session.deadline().within(LAST_STATUS_TIMEOUT));
-        } catch (Failure e) {
-            return Optional.empty(); // the snapshot is saved, whatever has become of the member
-        }
-    }
-
     /** The stream carries no revision, so the member's status before and after it gives the bounds. */
-    static List<String> describe(Optional<StatusResponse> before, Optional<StatusResponse> after) {
-        if (before.isEmpty()) {
-            return List.of("warning: the member gave no status; the snapshot may be stale");
-        }
-        long first = before.get().getHeader().getRevision();
-        boolean isExact = after.isPresent() && after.get().getHeader().getRevision() == first;
-        String revision = "the snapshot is at revision " + first + (isExact ? "" : " or later");
-        return before.get().getLeader() == 0 || after.orElseGet(before::get).getLeader() == 0
-                ? List.of(revision, "warning: the member has no leader; the snapshot may be stale")
-                : List.of(revision);
+    static Optional<String> describe(Optional<StatusResponse> before, Optional<StatusResponse> after) {
+        return before.map(status -> status.getHeader().getRevision()).map(first -> {
+            boolean isExact = after.isPresent() && after.get().getHeader().getRevision() == first;
+            return "the snapshot is at revision " + first + (isExact ? "" : " or later");
+        });
     }
 
     /** Writes on the event loop, so that a slow disk slows the server instead of filling memory. */
@@ -140,20 +156,19 @@ public final class SnapshotCommand {
             this.progress = progress;
         }
 
-        private void receive(Session session) throws Failure, InterruptedException {
+        private void receive(Session session, Client member) throws Failure, InterruptedException {
             boolean isBounded = session.flags().isGiven("command-timeout");
             Deadline deadline = isBounded ? session.deadline() : Deadline.NEVER;
             try {
-                session.client()
-                        .open(
-                                MaintenanceCalls.SNAPSHOT,
-                                SnapshotRequest.getDefaultInstance(),
-                                true,
-                                List.of(),
-                                Runnable::run,
-                                this::piece,
-                                this::end,
-                                session.deadline());
+                member.open(
+                        MaintenanceCalls.SNAPSHOT,
+                        SnapshotRequest.getDefaultInstance(),
+                        true,
+                        List.of(),
+                        Runnable::run,
+                        this::piece,
+                        this::end,
+                        session.deadline());
                 ended.get(deadline.atMost(Long.MAX_VALUE), TimeUnit.MILLISECONDS);
             } catch (RpcException e) {
                 throw Session.failure(Failure.INTERRUPTED, e);
