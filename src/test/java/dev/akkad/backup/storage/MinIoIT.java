@@ -95,7 +95,9 @@ final class MinIoIT {
         Map<String, String> admin = server.environment(MinIo.ADMIN);
         Path file = subject.cluster().directory().resolve("backup.yml");
         Files.writeString(file, "target: s3://backups/new\nunencrypted: true\n");
-        Object[] runFile = {"backup", "run", file, "--once", "--endpoints=" + subject.cluster().endpoints()};
+        Object[] runFile = {
+            "backup", "run", file, "--once", "--endpoints=" + subject.cluster().endpoints()
+        };
 
         Shell.Result refused = backUp(admin, "new");
         assertThat(refused.exit()).isNotZero();
@@ -119,7 +121,8 @@ final class MinIoIT {
         assertThat(server.run(environment, "akkadutl", "backup", "list", "s3://backups/flag")
                         .stderr())
                 .contains("--s3-cacert or AWS_CA_BUNDLE");
-        backUp(environment, "flag", "--unencrypted", "--s3-cacert=" + server.authority()).ok();
+        backUp(environment, "flag", "--unencrypted", "--s3-cacert=" + server.authority())
+                .ok();
 
         assertRestorable(server.environment(MinIo.ADMIN), "flag");
     }
