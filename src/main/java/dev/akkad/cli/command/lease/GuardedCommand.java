@@ -46,7 +46,7 @@ final class GuardedCommand {
             if (stops) {
                 watchdog.watch(process);
             } else {
-                watchdog.close();
+                watchdog.dismiss();
             }
             Thread guard = DaemonThreads.start("lock", () -> guard(process));
             exit = ChildProcesses.await(session.io(), process);

@@ -47,10 +47,13 @@ public final class Watchdog implements AutoCloseable {
         tell(Long.toString(command.pid()));
     }
 
-    /** Dismisses it. */
+    void dismiss() {
+        tell("");
+    }
+
     @Override
     public void close() {
-        tell("");
+        dismiss();
     }
 
     private void tell(String line) {
