@@ -79,8 +79,23 @@ final class Authenticator {
         }
     }
 
+    /** The state machine would acknowledge a password for a user who takes none, and drop it. */
     void changePassword(Credentials caller, String name, String password, Reply<Outcome> reply) {
-        hash(password, reply, hash -> node.submit(caller, new AuthRequest.UserChangePassword(name, hash), reply));
+        // The user may just have been added through another member.
+        node.linearize(outcome -> {
+            Machine machine = node.machine();
+            User user = machine == null ? null : machine.accounts().user(name);
+            if (!(outcome instanceof Outcome.Done)) {
+                reply.complete(outcome);
+            } else if (user != null && user.noPassword() && !password.isEmpty()) {
+                reply.complete(new Outcome.Refused(EtcdError.NO_PASSWORD_USER));
+            } else {
+                hash(
+                        password,
+                        reply,
+                        hash -> node.submit(caller, new AuthRequest.UserChangePassword(name, hash), reply));
+            }
+        });
     }
 
     private void hash(String password, Reply<Outcome> reply, Reply<Bytes> then) {

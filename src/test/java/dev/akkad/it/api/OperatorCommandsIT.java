@@ -274,6 +274,17 @@ final class OperatorCommandsIT {
         assertThat(List.of(meant.ok(), meant.stderr())).containsExactly("1", "");
     }
 
+    /** No login can tell while authentication is off, so the member itself refuses. */
+    @Test
+    void aUserWhoTakesNoPasswordGetsNoneBeforeAuthenticationIsOn() {
+        run("user add certified --no-password").ok();
+        Shell.Result refused = cluster.etcdctl()
+                .akkadctl()
+                .runWithInput("new\n", "user", "passwd", "certified", "--interactive=false");
+        assertThat(refused.exit()).isOne();
+        assertThat(refused.stderr()).contains("was added with --no-password");
+    }
+
     private static InputStream input(String text) {
         return new ByteArrayInputStream(text.getBytes(UTF_8));
     }
