@@ -3,6 +3,7 @@ package dev.akkad.page;
 import dev.akkad.net.http.HttpExchange;
 import dev.akkad.net.http.OriginRule;
 import dev.akkad.net.http.RequestHead;
+import dev.akkad.tls.TlsContext;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ public final class Gate {
 
     /** @param hosts the names of {@code --host-whitelist} */
     public Gate(Collection<String> hosts) {
-        this.origins = new OriginRule(List.of(), hosts);
+        this.origins = new OriginRule(List.of(), hosts, TlsContext::isOwnName);
     }
 
     /** Answers a request that may not pass. */

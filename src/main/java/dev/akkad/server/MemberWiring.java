@@ -87,7 +87,8 @@ public final class MemberWiring {
         Stream<String> advertised = client.advertiseUrls().stream().map(EtcdUrl::host);
         return new OriginRule(
                 client.corsOrigins(),
-                Stream.concat(advertised, client.hostWhitelist().stream()).toList());
+                Stream.concat(advertised, client.hostWhitelist().stream()).toList(),
+                TlsContext::isOwnName);
     }
 
     public static MemberSettings settings(ServerSettings settings, Identity identity) {

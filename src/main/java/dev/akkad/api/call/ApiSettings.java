@@ -5,6 +5,7 @@ import static dev.akkad.base.Checks.require;
 import dev.akkad.api.metrics.ServerVersion;
 import dev.akkad.base.SizeLimits;
 import dev.akkad.net.http.OriginRule;
+import dev.akkad.tls.TlsContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -75,7 +76,8 @@ public record ApiSettings(
      * @param hosts host names allowed without TLS, {@code --host-whitelist}; none or {@code *} = all
      */
     public record Http(boolean gateway, OriginRule origins, Set<String> hosts) {
-        public static final Http DEFAULT = new Http(true, new OriginRule(List.of(), List.of()), Set.of("*"));
+        public static final Http DEFAULT =
+                new Http(true, new OriginRule(List.of(), List.of(), TlsContext::isOwnName), Set.of("*"));
 
         public Http {
             hosts = Set.copyOf(hosts);

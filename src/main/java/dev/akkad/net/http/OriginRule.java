@@ -1,9 +1,9 @@
 package dev.akkad.net.http;
 
-import dev.akkad.tls.TlsContext;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,12 +20,16 @@ public final class OriginRule {
 
     private final Set<String> listed;
     private final Set<String> names;
+    private final BiPredicate<SSLSession, String> isCertified;
 
     /**
      * @param listed the origins that may always ask; {@code *} = all
      * @param names the server's host names; {@code *} names none, as it is the default of {@code --host-whitelist}
+     * @param isCertified whether the server's certificate in that session names that host
      */
-    public OriginRule(Collection<String> listed, Collection<String> names) {
+    public OriginRule(
+            Collection<String> listed, Collection<String> names, BiPredicate<SSLSession, String> isCertified) {
+        this.isCertified = isCertified;
         this.listed = listed.stream().map(OriginRule::lower).collect(Collectors.toUnmodifiableSet());
         this.names = names.stream()
                 .map(OriginRule::lower)
@@ -52,7 +56,7 @@ public final class OriginRule {
     public boolean isOwnHost(RequestHead request) {
         String host = lower(request.host());
         SSLSession tls = request.tls();
-        return request.hasLiteralHost() || names.contains(host) || (tls != null && TlsContext.isOwnName(tls, host));
+        return request.hasLiteralHost() || names.contains(host) || (tls != null && isCertified.test(tls, host));
     }
 
     /** The scheme need not be the connection's, because a proxy may have ended the TLS. */

@@ -16,6 +16,7 @@ import dev.akkad.member.MemberStatus;
 import dev.akkad.member.meter.PeerMeters;
 import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.net.http.OriginRule;
+import dev.akkad.tls.TlsContext;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
@@ -306,7 +307,9 @@ final class HttpPagesTest {
     @Test
     void originsAndHostsCanBeNarrowed() {
         try (PortFixture other = new PortFixture(settings -> settings.withHttp(new ApiSettings.Http(
-                        true, new OriginRule(List.of("https://a.example"), List.of()), Set.of("localhost"))));
+                        true,
+                        new OriginRule(List.of("https://a.example"), List.of(), TlsContext::isOwnName),
+                        Set.of("localhost"))));
                 RawHttp http = new RawHttp(other.number())) {
             RawHttp.Head head = http.send(
                             "GET /version HTTP/1.1\r\nHost: localhost:1\r\nOrigin: https://a.example\r\n\r\n")

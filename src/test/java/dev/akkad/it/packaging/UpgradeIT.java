@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A cluster changes from the last release to this one member by member, under load: nothing is lost, and no read is wrong.
+ * A cluster rolls from the last release to this one and back, under load: nothing is lost, and no read is wrong.
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @SharesTheMachine
