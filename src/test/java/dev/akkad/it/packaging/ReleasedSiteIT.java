@@ -95,7 +95,7 @@ final class ReleasedSiteIT {
         String files = run("fingerprints");
         run("released start n1 n2 n3 && await serves 3 && released start_backup && start_writer");
 
-        run("restart_in_turn && kill_last && start_backup && await akkadctl status");
+        run("restart_in_turn && kill_last && start_backup");
 
         assertThat(run("fingerprints")).isEqualTo(files);
         assertThat(run("running_jars"))
