@@ -98,16 +98,14 @@ final class ReleasedSiteIT {
         run("restart_in_turn && kill_last && start_backup");
 
         assertThat(run("fingerprints")).isEqualTo(files);
-        assertThat(run("running_jars"))
-                .isEqualTo(Program.CHECKOUT.resolve("target").toString());
+        assertThat(run("running_jars")).isEqualTo(run("realpath \"$CHECKOUT/target\""));
         assertThat(run("! as app etcdctl put k1 1 2>&1")).endsWith("etcdserver: permission denied");
 
         run("akkadutl update prod && restart_in_turn");
         run("akkadutl issue prod root && akkadutl revoke prod clients/root && await refuses 2379 root n1 && : >n1.log");
         run("released restart_in_turn && kill_last && released start_backup && stop_writer");
 
-        assertThat(run("running_jars"))
-                .isEqualTo(Release.SIXTH.home().resolve("target").toString());
+        assertThat(run("running_jars")).isEqualTo(run("realpath \"$RELEASED/target\""));
         run("refuses 2379 root n1");
         String[] written = run("cat written").split("\n", -1);
         assertThat(CLIENT_PORTS)
