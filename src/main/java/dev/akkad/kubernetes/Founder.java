@@ -28,6 +28,9 @@ final class Founder {
     /** No client must reach the member yet. */
     private static final String PRIVATE_URL = "http://127.0.0.1:2379";
 
+    /** Nobody calls it, but a member that is to check its clients' certificates does not start without TLS. */
+    private static final String PRIVATE_TLS_URL = "https://127.0.0.1:2378";
+
     private static final String HEALTH = PRIVATE_URL + "/health?exclude=NOSPACE&exclude=CORRUPT";
     private static final String JAVA_OPTIONS = "AKKAD_JAVA_OPTS";
     private static final Duration START_MAX = Duration.ofMinutes(10);
@@ -142,12 +145,18 @@ final class Founder {
                 "--initial-cluster=" + member.name() + "=" + peerUrl());
     }
 
+    /** The flag that keeps the member's client port inside the pod. */
+    static String privateListeners(ServerSettings member) {
+        return "--listen-client-urls=" + PRIVATE_URL
+                + (member.security().client() == null ? "" : "," + PRIVATE_TLS_URL);
+    }
+
     /** Until it has a leader. */
     private void runMember(List<String> more, Work work) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder("akkad").inheritIO();
         builder.command().addAll(memberFlags);
         builder.command().addAll(more);
-        builder.command().add("--listen-client-urls=" + PRIVATE_URL);
+        builder.command().add(privateListeners(member));
         builder.environment().put(JAVA_OPTIONS, Typed.environment().getOrDefault("MEMBER_JAVA_OPTS", ""));
         Process process = builder.start();
         try {
