@@ -2,7 +2,8 @@
 # Three members in a Kubernetes cluster, without Helm and without TLS: kubectl apply -f deploy/kubernetes/akkad.yaml
 # Build the image from deploy/docker/Dockerfile, and put its name in your registry in place of each akkad:VERSION.
 # If the cluster runs already and you have scaled it, set `replicas` to its size first.
-# Clients use http://akkad-client:2379. See docs/deploy/helm.md.
+# Clients use http://akkad-client:2379. The NetworkPolicy admits only those of this namespace; add others to it first.
+# See docs/deploy/helm.md.
 ---
 # A DNS name for each pod, ready or not: members must find each other before a majority of them can be ready.
 apiVersion: v1
@@ -40,12 +41,15 @@ metadata:
   name: akkad
   labels:
     app.kubernetes.io/name: akkad
+  annotations:
+    updated-by: controller
 spec:
   serviceName: akkad
   replicas: 3
   # No pod is ready until a majority runs, so they must start together. Updates still go one by one.
   podManagementPolicy: Parallel
   minReadySeconds: 5
+  updateStrategy: {type: OnDelete, rollingUpdate: null}
   selector:
     matchLabels:
       app.kubernetes.io/name: akkad
@@ -212,7 +216,7 @@ spec:
         resources:
           requests: {storage: 20Gi}
 ---
-# Only members reach the peer port.
+# Only members reach the peer port. Anybody may read the metrics.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -235,6 +239,9 @@ spec:
                 operator: In
                 values: [akkad, akkad-replica]
     - ports: [{port: 2379}]
+      from:
+        # Every pod of this namespace.
+        - podSelector: {}
     - ports: [{port: 2381}]
 ---
 # Nodes are drained one voter at a time.

@@ -18,10 +18,10 @@ clusterName: ""
 # The voters. Three survive one failure, and five, which is the most, survive two. It may be changed at any time.
 replicaCount: 3
 
-# OnDelete is the safe choice: the controller updates a ready voter only while one is spare, however long that takes.
+# Under OnDelete the controller updates a ready voter only while one is spare, however long that takes.
 # Under RollingUpdate such a voter waits for at most nine minutes, but `kubectl rollout status statefulset` works.
 # From Kubernetes 1.37 on, RollingUpdate also gives a wrong image to every pod that is not ready, which may be all.
-updateStrategy: RollingUpdate
+updateStrategy: OnDelete
 
 # Members that serve every call and never vote. They have the voters' settings, and a Service NAME-replica-client.
 readReplicas:
@@ -90,9 +90,10 @@ backup:
     endpoint: ""
     # A secret whose key ca.crt is the storage's private authority.
     caSecret: ""
-  # The age recipients (age1...) to whom the backup is encrypted.
+  # The age recipients (age1...) to whom the backup is encrypted. A new backup needs one, or unencrypted=true.
   encryptTo: []
-  # A secret whose key `identity` is the private key of one of them. Only init containers and the verification get it.
+  unencrypted: false
+  # A secret whose key `identity` is the private key of a recipient. Only init containers and the verification get it.
   # Without it, a cluster that has lost all its volumes waits for the key.
   identitySecret: ""
   # When a CronJob proves that the newest revision can be restored, such as @daily. Empty = never.
@@ -134,7 +135,8 @@ monitoring:
 
 networkPolicy:
   enabled: true
-  # The peers of an ingress rule, which may then reach the client port. Default: anybody.
+  # Who may reach the client port, besides the release's own pods: `namespace` for all pods of this namespace, `anybody`,
+  # or a list of the peers of an ingress rule. Default: `namespace`, but a release that admits anybody has to choose.
   clients: []
 
 podDisruptionBudget:

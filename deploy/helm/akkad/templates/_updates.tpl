@@ -1,6 +1,11 @@
 {{/* The value is absent after `helm upgrade --reuse-values` of an older release. */}}
 {{- define "akkad.isOnDelete" -}}
-{{- if eq (toString .Values.updateStrategy) "OnDelete" }}true{{ end -}}
+{{- if ne (toString .Values.updateStrategy) "RollingUpdate" }}true{{ end -}}
+{{- end -}}
+
+{{/* Nothing waits for a plain manifest, and an edit of its StatefulSet would not reach that Deployment. */}}
+{{- define "akkad.hasRollout" -}}
+{{- if and (include "akkad.isOnDelete" .) (not .Values.plainManifests) }}true{{ end -}}
 {{- end -}}
 
 {{/* Changes with every upgrade that changes anything. */}}

@@ -3,6 +3,7 @@
 {{- if not (or $backup.target $backup.existingSecret) }}
 {{- fail "backup.enabled needs backup.target" }}
 {{- end }}
+{{- include "akkad.requireChosenEncryption" . }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -47,6 +48,9 @@ spec:
             {{- include "akkad.storageArgs" . | replace "\n" "\n            " }}
             {{- with $backup.encryptTo }}
             - --encrypt-to={{ join "," . }}
+            {{- end }}
+            {{- if $backup.unencrypted }}
+            - --unencrypted
             {{- end }}
             {{- range $backup.extraArgs }}
             - {{ quote . }}

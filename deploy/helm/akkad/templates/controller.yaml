@@ -7,7 +7,7 @@ kind: ConfigMap
 metadata:
   {{- include "akkad.metadata" (list . "" "-volumes") | nindent 2 }}
 {{- $parts := list "" "-controller" }}
-{{- if include "akkad.isOnDelete" . }}{{ $parts = append $parts "-rollout" }}{{ end }}
+{{- if include "akkad.hasRollout" . }}{{ $parts = append $parts "-rollout" }}{{ end }}
 {{- range $part := $parts }}
 ---
 apiVersion: v1

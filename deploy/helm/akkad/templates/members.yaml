@@ -53,6 +53,9 @@ metadata:
     checksum/rollout: {{ include "akkad.checksum" $ | quote }}
     updated-by: controller
     {{- end }}
+  {{- else if include "akkad.isOnDelete" $ }}
+  annotations:
+    updated-by: controller
   {{- end }}
 spec:
   serviceName: {{ $name }}{{ $part }}
@@ -60,18 +63,14 @@ spec:
   # No pod is ready until a majority runs, so they must start together. Updates still go one by one.
   podManagementPolicy: Parallel
   minReadySeconds: 5
-  {{- $live := dict }}
-  {{- if not $.Values.plainManifests }}
-  {{- $live = lookup "apps/v1" "StatefulSet" $.Release.Namespace (print $name $part) }}
-  {{- end }}
   {{- if include "akkad.isOnDelete" $ }}
   {{- /*
-  A client-side patch needs the null to remove a rollingUpdate that the last manifest lacked, as those of older charts do.
+  A client-side patch needs the null to remove a rollingUpdate that the last manifest lacked, as plain ones did.
   Otherwise it harms: server-side apply would keep the maxUnavailable that Kubernetes 1.37 fills in, and then be refused.
   */}}
-  {{- $isOfOlderChart := and $live (not (dig "metadata" "annotations" "checksum/pods" "" $live)) }}
-  updateStrategy: {type: OnDelete{{ if or $.Values.plainManifests $isOfOlderChart }}, rollingUpdate: null{{ end }}}
+  updateStrategy: {type: OnDelete{{ if $.Values.plainManifests }}, rollingUpdate: null{{ end }}}
   {{- else if not $.Values.plainManifests }}
+  {{- $live := lookup "apps/v1" "StatefulSet" $.Release.Namespace (print $name $part) }}
   {{- if or (ne (dig "spec" "updateStrategy" "type" "" $live) "OnDelete") (dig "metadata" "annotations" "updated-by" "" $live) }}
   # Server-side apply can switch to OnDelete only if it owns these fields. What an operator has set by hand stays.
   updateStrategy:

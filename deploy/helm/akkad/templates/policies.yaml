@@ -12,8 +12,10 @@ spec:
       {{- include "akkad.selector" (list . "") | nindent 6 }}
 {{- end }}
 {{- if .Values.networkPolicy.enabled }}
+{{- include "akkad.requireChosenClients" . }}
+{{- $clients := .Values.networkPolicy.clients | default "namespace" }}
 ---
-# Only members reach the peer port.
+# Only members reach the peer port. Anybody may read the metrics.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -28,11 +30,15 @@ spec:
         - podSelector:
             {{- include "akkad.selectParts" (list . "" "-replica") | nindent 12 }}
     - ports: [{port: 2379}]
-      {{- with .Values.networkPolicy.clients }}
+      {{- if kindIs "slice" $clients }}
       from:
         - podSelector:
-            {{- include "akkad.selectParts" (list $ "" "-replica" "-controller" "-backup") | nindent 12 }}
-        {{- toYaml . | nindent 8 }}
+            {{- include "akkad.selectParts" (list . "" "-replica" "-controller" "-backup") | nindent 12 }}
+        {{- toYaml $clients | nindent 8 }}
+      {{- else if ne $clients "anybody" }}
+      from:
+        # Every pod of this namespace.
+        - podSelector: {}
       {{- end }}
     - ports: [{port: 2381}]
 {{- end }}

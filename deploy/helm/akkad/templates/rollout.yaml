@@ -1,4 +1,4 @@
-{{- if include "akkad.isOnDelete" . }}
+{{- if include "akkad.hasRollout" . }}
 {{- $name := include "akkad.fullname" . }}
 # Under OnDelete, neither `helm --wait` nor `kubectl rollout status` follows a StatefulSet. This pod is replaced at each
 # change, and gets ready when all members are updated and ready.

@@ -17,6 +17,7 @@ record Bucket(Operator operator) {
             "backup.s3.endpoint=https://storage:9000,backup.s3.caSecret=storage,backup.target=s3://backups/";
 
     static final String BACKUP = "backup.enabled=true,backup.existingSecret=storage-login," + TARGET;
+    static final String UNENCRYPTED_BACKUP = "backup.unencrypted=true," + BACKUP;
 
     static Bucket start(Operator operator) throws IOException {
         Authority authority = Authority.create("storage");

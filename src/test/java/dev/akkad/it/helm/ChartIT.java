@@ -41,12 +41,14 @@ final class ChartIT {
             + "backup.enabled=true,backup.target=s3://b/p,monitoring.podMonitor.enabled=true,"
             + "networkPolicy.clients[0].ipBlock.cidr=10.0.0.0/8";
 
+    private static final String OWN_NAMESPACE = "[{\"podSelector\":{}}]";
+
     @TempDir
     static Path directory;
 
     private static Kube kube;
 
-    /** The chart of 0.2.0. */
+    /** The chart of 0.3.0. */
     private static Path released;
 
     /** The operators' own definitions are not at hand, so these accept any spec. */
@@ -88,7 +90,7 @@ final class ChartIT {
             tls.client.enabled=true,tls.client.requireCertificate=false | https://akkad-client.store.svc:2379
             tls.client.enabled=true,tls.certManager.issuerRef.name=ca | commonName: root
             tls.certManager.issuerRef.name=ca,tls.days=90 | renewBefore: 1824h
-            updateStrategy=OnDelete,enabled=true | name: akkad-rollout
+            enabled=true | name: akkad-rollout
             tls.peer.existingSecret=mine | secretName: "mine"
             tls.client.enabled=true,tls.client.existingSecret=a,tls.client.existingRootSecret=b | secretName: "b"
             auth.enabled=true | "akkad-root-password", defaultMode: 288, optional: false
@@ -98,9 +100,13 @@ final class ChartIT {
             audit.enabled=true,audit.level=all | --audit-level=all
             limits[0].client=batch,limits[0].calls-per-second=2000000 | "calls-per-second":2000000
             backup.enabled=true,backup.target=s3://b/p,backup.encryptTo={age1a,age1b} | --encrypt-to=age1a,age1b
-            backup.enabled=true,backup.target=s3://b/p,backup.verifySchedule=@daily,backup.identitySecret=k | --newest
+            backup.enabled=true,backup.target=s3://b/p,backup.unencrypted=true | - --unencrypted
+            backup.enabled=true,backup.target=s3://b/p,backup.extraArgs={--recipients-file=/r} | --recipients-file=/r
+            backup.enabled=true,backup.target=s3://b/p,backup.verifySchedule=@daily,backup.identitySecret=k,\
+            backup.encryptTo={age1a} | --newest
             monitoring.podMonitor.enabled=true,monitoring.labels.release=prometheus | kind: PodMonitor
-            monitoring.rules.enabled=true,backup.enabled=true,backup.target=s3://b/p | backup", namespace="store"
+            monitoring.rules.enabled=true,backup.enabled=true,backup.target=s3://b/p,\
+            backup.unencrypted=true | backup", namespace="store"
             monitoring.dashboard.enabled=true | grafana_dashboard
             monitoring.dashboard.enabled=true,monitoring.rules.enabled=true | panels
             clusterName=events | name: akkad-events-akkad-client
@@ -145,6 +151,10 @@ final class ChartIT {
             tls.peer.enabled=false,auth.enabled=true | need tls.peer.enabled
             tls.client.enabled=true,tls.client.existingSecret=a | set both
             backup.enabled=true | needs backup.target
+            backup.enabled=true,backup.target=s3://b/p | Set backup.encryptTo, or choose backup.unencrypted=true
+            backup.enabled=true,backup.existingSecret=login | a new backup needs a recipient
+            backup.enabled=true,backup.target=s3://b/p,backup.encryptTo={age1a},backup.unencrypted=true | contradicts
+            networkPolicy.clients=all | networkPolicy/clients
             clusterName=Events | clusterName
             clusterName=events,plainManifests=true | plainManifests leaves out
             clusterName=a-name-of-twenty-nine-letters | more than 40 characters
@@ -263,7 +273,7 @@ final class ChartIT {
         assertRefused(kube.helm("template", "site", chart, "--set", forBoth(IMAGE) + "," + values), reason);
     }
 
-    private static void assertRefused(Shell.Result result, String reason) {
+    private static void assertRefused(Shell.Result result, String... reason) {
         assertThat(result.exit()).isNotZero();
         assertThat(result.stderr()).contains(reason);
     }
@@ -280,48 +290,116 @@ final class ChartIT {
                 "kept-events was installed with \"events\"");
     }
 
-    @Test
-    void aliasesThatTheReleaseHasMixedAreSeparatedAsTheManualSays(@TempDir Path parents) throws IOException {
-        String values = forBoth(IMAGE) + ",main.fullnameOverride=mixed-main,events.fullnameOverride=mixed-events";
-        String separate = values + ",events.clusterName=events";
-        Path chart = Charts.withTwoAliases(parents.resolve("current"), CURRENT);
-        apply("mixed", Charts.withTwoAliases(parents.resolve("released"), released), values)
-                .ok();
-        JsonNode main = statefulSet("mixed-main").at("/metadata/uid");
-        assertRefused(apply("mixed", chart, values), "would mix their clusters");
-        assertRefused(apply("mixed", chart, separate), "clusterName cannot change");
-
-        kube.delete(APPS + "statefulsets/mixed-events");
-        kube.delete(APPS + "deployments/mixed-events-controller");
-        apply("mixed", chart, separate).ok();
-
-        assertThat(statefulSet("mixed-main").at("/metadata/uid")).isEqualTo(main);
-        for (String name : List.of("mixed-main", "mixed-events")) {
-            JsonNode selector = kube.find(Kube.CORE + "services/" + name + "-client")
-                    .orElseThrow()
-                    .at("/spec/selector");
-            assertThat(Stream.of("mixed-main", "mixed-events").filter(set -> selects(selector, statefulSet(set))))
-                    .containsExactly(name);
-        }
-    }
-
     /** The server fills in {@code maxUnavailable}, which it then refuses beside {@code OnDelete}. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void theStrategyOfTheReleaseIsSwitchedForthAndBack(boolean isServerSide) {
+    void theReleaseGetsOnDeleteAndIsSwitchedBackAndForth(boolean isServerSide) {
         String release = "akkad-" + isServerSide;
         String mode = "--server-side=" + isServerSide;
+        String values = IMAGE + ",networkPolicy.clients=namespace";
         apply(release, released, IMAGE, mode).ok();
-        assertThat(statefulSet(release)
-                        .at("/spec/updateStrategy/rollingUpdate/maxUnavailable")
-                        .asInt())
+        assertThat(strategyOf(release).at("/rollingUpdate/maxUnavailable").asInt())
                 .isEqualTo(1);
 
-        for (String strategy : List.of("OnDelete", "RollingUpdate", "OnDelete")) {
-            apply(release, CURRENT, IMAGE + ",updateStrategy=" + strategy, mode).ok();
-            assertThat(statefulSet(release).at("/spec/updateStrategy/type").asText())
-                    .isEqualTo(strategy);
+        apply(release, CURRENT, values, mode, "--reset-then-reuse-values").ok();
+        assertThat(strategyOf(release).path("type").asText()).isEqualTo("OnDelete");
+
+        for (String strategy : List.of("RollingUpdate", "OnDelete")) {
+            apply(release, CURRENT, values + ",updateStrategy=" + strategy, mode).ok();
+            assertThat(strategyOf(release).path("type").asText()).isEqualTo(strategy);
         }
+    }
+
+    private static JsonNode strategyOf(String name) {
+        return statefulSet(name).at("/spec/updateStrategy");
+    }
+
+    /** The peers that the live policy admits to a port; missing if it admits anybody. */
+    private static JsonNode admitted(String name, int port) {
+        return kube.find("/apis/networking.k8s.io/v1/namespaces/" + Kube.NAMESPACE + "/networkpolicies/" + name)
+                .orElseThrow()
+                .at("/spec/ingress")
+                .valueStream()
+                .filter(rule -> rule.at("/ports/0/port").asInt() == port)
+                .findFirst()
+                .orElseThrow()
+                .path("from");
+    }
+
+    @Test
+    void asInstalledTheControllerUpdatesAndOnlyTheMetricsAreOpenToOtherNamespaces() {
+        apply("akkad-new", CURRENT, IMAGE).ok();
+        apply("akkad-new", CURRENT, IMAGE + ",replicaCount=5").ok();
+
+        assertThat(strategyOf("akkad-new").path("type").asText()).isEqualTo("OnDelete");
+        assertThat(statefulSet("akkad-new").at("/metadata/annotations/updated-by").asText())
+                .isEqualTo("controller");
+        assertThat(admitted("akkad-new", 2379)).hasToString(OWN_NAMESPACE);
+        assertThat(admitted("akkad-new", 2381).isMissingNode()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reset-values", "reuse-values", "reset-then-reuse-values"})
+    void anOpenReleaseIsUpgradedOnlyOnceItsClientsAreChosen(String mode) {
+        String release = "akkad-" + mode;
+        String flag = "--" + mode;
+        apply(release, released, IMAGE).ok();
+        JsonNode spec = statefulSet(release).path("spec");
+
+        assertRefused(apply(release, CURRENT, IMAGE, flag), "admits anybody", "networkPolicy.clients=namespace");
+        assertThat(statefulSet(release).path("spec")).isEqualTo(spec);
+
+        apply(release, CURRENT, IMAGE + ",networkPolicy.clients=anybody", flag).ok();
+        assertThat(admitted(release, 2379).isMissingNode()).isTrue();
+        assertRefused(apply(release, CURRENT, IMAGE, "--reset-values"), "admits anybody");
+
+        apply(release, CURRENT, IMAGE + ",networkPolicy.clients=namespace", flag).ok();
+        assertThat(admitted(release, 2379)).hasToString(OWN_NAMESPACE);
+    }
+
+    @Test
+    void aReleaseThatHasChosenItsClientsKeepsExactlyThose() {
+        String values = IMAGE + ",networkPolicy.clients[0].podSelector.matchLabels.app=web";
+        apply("akkad-chosen", released, values).ok();
+        JsonNode before = admitted("akkad-chosen", 2379);
+
+        apply("akkad-chosen", CURRENT, IMAGE, "--reset-then-reuse-values").ok();
+
+        assertThat(admitted("akkad-chosen", 2379)).isEqualTo(before).hasSize(2);
+    }
+
+    @Test
+    void aReleaseWithoutAPolicyHasNothingToChoose() {
+        apply("akkad-bare", released, IMAGE + ",networkPolicy.enabled=false").ok();
+
+        assertThat(apply("akkad-bare", CURRENT, IMAGE, "--reset-then-reuse-values").ok())
+                .doesNotContain("network policy");
+    }
+
+    @Test
+    void anUnencryptedBackupOfTheReleaseGoesOnButNoNewOneBegins() throws IOException {
+        String values = IMAGE + ",networkPolicy.enabled=false";
+        String backup = values + ",backup.enabled=true,backup.target=s3://b/p";
+        apply("akkad-backed", released, backup).ok();
+        apply("akkad-unbacked", released, values).ok();
+
+        apply("akkad-backed", CURRENT, backup).ok();
+        apply("akkad-backed", CURRENT, values, "--reuse-values").ok();
+        assertThat(render("akkad-backed", CURRENT, backup))
+                .as("as Argo CD renders it")
+                .map(ChartIT::nameOf)
+                .contains("Deployment akkad-backed-backup");
+
+        assertRefused(apply("akkad-backed", CURRENT, backup + "2"), "a new backup needs a recipient");
+        assertRefused(apply("akkad-unbacked", CURRENT, backup), "a new backup needs a recipient");
+    }
+
+    @Test
+    void aNewBackupNeedsAChoiceAlsoInANamespaceThatDoesNotExistYet() {
+        String values = IMAGE + ",backup.enabled=true,backup.target=s3://b/p";
+
+        assertRefused(
+                apply("akkad", CURRENT, values, "--namespace=fresh", "--create-namespace"), "backup.unencrypted=true");
     }
 
     /** Argo CD syncs by itself only if an object differs that is no hook. */
@@ -333,9 +411,15 @@ final class ChartIT {
         List<JsonNode> after = render("akkad", CURRENT, values + "," + change);
 
         assertThat(after).isNotEqualTo(before);
-        assertThat(after.stream().map(object -> object.path("spec")))
-                .containsExactlyElementsOf(
-                        before.stream().map(object -> object.path("spec")).toList());
+        assertThat(specsThatServe(after)).isNotEmpty().isEqualTo(specsThatServe(before));
+    }
+
+    /** The pod that Helm waits for is replaced at every change. */
+    private static List<JsonNode> specsThatServe(List<JsonNode> objects) {
+        return objects.stream()
+                .filter(object -> !nameOf(object).equals("Deployment akkad-rollout"))
+                .map(object -> object.path("spec"))
+                .toList();
     }
 
     @Test

@@ -21,16 +21,13 @@ final class Charts {
 
     private Charts() {}
 
-    /** Returns the chart of 0.2.0, with copies in place of its symbolic links. */
+    /** Unpacks {@code deploy} of 0.3.0 into the directory, and returns its chart. */
     static Path unpackRelease(Path directory) throws IOException {
         Files.createDirectories(directory);
-        String script = """
-                git -c safe.directory='*' archive f81ed710 deploy | tar x -C "$0"
-                cp -RL "$0/deploy/helm/akkad" "$0/akkad"
-                """;
+        String script = "git -c safe.directory='*' archive a29b3f5e deploy | tar x -C \"$0\"";
         Shell.run(Kube.LIMIT, Map.of(), List.of("bash", "-eo", "pipefail", "-c", script, directory.toString()))
                 .ok();
-        return directory.resolve("akkad");
+        return directory.resolve(Kube.CHART);
     }
 
     /** Makes the directory a chart that uses the other as {@code main} and as {@code events}, and returns it. */

@@ -38,7 +38,7 @@ final class HelmBesideIT {
         Charts.withTwoAliases(home.resolve("current"), Path.of(Kube.CHART));
         Writer writer = new Writer(operator);
         operator.sh(
-                "helm install akkad released --set events.enabled=false," + under("main", SMALL + ",image.tag=0.2.0"));
+                "helm install akkad released --set events.enabled=false," + under("main", SMALL + ",image.tag=released"));
         operator.awaitVoters(3);
         writer.check(3);
         List<String> members = operator.members(3);
@@ -47,9 +47,11 @@ final class HelmBesideIT {
         step("upgrade as Flux does: without links, and with the commit in the version");
         operator.sh("find current -type l -delete; helm package current --version 1.0.0+0123456789ab");
         operator.sh("helm upgrade akkad site-1.0.0+0123456789ab.tgz" + Operator.WAIT + " --set "
-                + under("main", SMALL + ",updateStrategy=OnDelete,podLabels.round=two") + ","
+                + under("main", SMALL + ",networkPolicy.clients=namespace") + ","
                 + under("events", SMALL + ",clusterName=events,replicaCount=1"));
 
+        assertThat(operator.get("statefulset akkad", ".spec.updateStrategy.type"))
+                .isEqualTo("OnDelete");
         assertThat(operator.uids(3)).doesNotContainAnyElementsOf(pods);
         assertThat(operator.members(3)).isEqualTo(members);
         writer.check(3);
@@ -79,16 +81,16 @@ final class HelmBesideIT {
     @Test
     void argoCdsRenderingInstallsRenewsAndSwitchesTheStrategy() {
         String values = SMALL + ",replicaCount=1";
-        syncAsArgoCd(values);
+        syncAsArgoCd(values + ",updateStrategy=RollingUpdate");
         operator.awaitVoters(1);
         operator.put("key value");
         List<String> pods = operator.uids(1);
         String certificate = operator.get("secret akkad-peer", ".data");
 
-        syncAsArgoCd(values + ",tls.renewal=2");
+        syncAsArgoCd(values + ",updateStrategy=RollingUpdate,tls.renewal=2");
         assertThat(operator.get("secret akkad-peer", ".data")).isNotEqualTo(certificate);
 
-        syncAsArgoCd(values + ",tls.renewal=2,updateStrategy=OnDelete");
+        syncAsArgoCd(values + ",tls.renewal=2");
         operator.sh("kubectl rollout status deployment akkad-rollout");
         assertThat(operator.uids(1)).isEqualTo(pods);
         assertThat(operator.value("akkad-0", "key")).isEqualTo("value");

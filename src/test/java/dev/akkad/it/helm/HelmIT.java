@@ -47,6 +47,8 @@ final class HelmIT {
                 .as("when helm has waited, three vote")
                 .hasSize(3)
                 .allMatch(line -> line.contains("https://") && line.endsWith(", false"));
+        assertThat(operator.get("statefulset akkad", ".spec.updateStrategy.type"))
+                .isEqualTo("OnDelete");
         String ask = "curl -fsS --cacert /etc/akkad/peer/ca.crt https://akkad-1.akkad.$POD_NAMESPACE.svc:2380/members";
         operator.refused(in("akkad-0", ask));
         assertThat(operator.exec("akkad-0", ask + " --cert /etc/akkad/peer/tls.crt --key /etc/akkad/peer/tls.key"))

@@ -69,7 +69,7 @@ final class HelmRecoveryIT {
         operator.exec("akkad-0", root + "--resolve akkad-client:2379:127.0.0.1 https://akkad-client:2379/version");
         assertThat(operator.exec("akkad-0", root + "https://localhost:2382/")).contains("<html");
         assertThat(operator.exec("akkad-0", "akkadctl auth status")).contains("Status: true");
-        operator.await("kubectl rollout status statefulset akkad-replica");
+        operator.awaitReadyPods("akkad-replica", 1);
         assertThat(operator.exec("akkad-0", "akkadctl member list").lines())
                 .anyMatch(line -> line.contains("akkad-replica-0") && line.endsWith(", true"));
         bucket.awaitRevision(operator.put("first 1"));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Group;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ final class HelmToolsIT {
     static final Nodes NODES = new Nodes(3, Nodes.Store.AKKAD_AS_STATIC_POD);
 
     private static final String ONE = "replicaCount=1,resources.requests.cpu=100m";
-    private static final String SECURE = Operator.IMAGE + "," + ONE + ",auth.enabled=true,tls.client.enabled=true";
+    private static final String SECURE = ONE + ",auth.enabled=true,tls.client.enabled=true";
 
     private Operator operator;
 
@@ -48,7 +49,7 @@ final class HelmToolsIT {
     @Test
     void aRollbackAndAReplacingUpgradeKeepTheStateAndTheSecrets() throws IOException {
         Bucket bucket = Bucket.start(operator);
-        operator.install(ONE + "," + Bucket.BACKUP + "prod");
+        operator.install(ONE + "," + Bucket.UNENCRYPTED_BACKUP + "prod");
         operator.awaitVoters(1);
         HelmPage.SECURE_IT.run(operator);
         operator.await(in("akkad-0", "akkadctl auth status | grep true"));
@@ -100,18 +101,18 @@ final class HelmToolsIT {
 
     @Test
     void theReleasedChartsObjectsSurviveAnUpgradeAndItsRollback() throws IOException {
-        operator.unpackReleasedChart();
-        operator.sh("helm install akkad released/deploy/helm/akkad --set " + SECURE + ",image.tag=released");
+        operator.installTheRelease(SECURE);
         operator.awaitVoters(1);
         String kept = kept();
 
-        HelmPage.UPGRADE_AND_ROLL_BACK.run(operator);
+        HelmPage.UPGRADE_AND_ROLL_BACK.run(
+                operator, script -> script.replace("--set ", "--set networkPolicy.clients=namespace --set "));
         operator.awaitVoters(1);
         assertThat(operator.get("pod akkad-0", ".spec.containers[0].image")).endsWith(":released");
         assertThat(kept()).isEqualTo(kept);
 
-        step("the authorities that Helm made issue again");
-        operator.upgrade("image.tag=current,tls.renewal=2");
+        step("the authorities of the release issue again");
+        operator.upgrade("image.tag=current,tls.renewal=2,networkPolicy.clients=anybody");
         operator.awaitVoters(1);
         assertThat(kept()).isNotEqualTo(kept);
         operator.exec(
@@ -121,18 +122,18 @@ final class HelmToolsIT {
     }
 
     @Test
-    void aSubchartIsAppliedAgainAndAgainWithPruning() {
-        operator.unpackReleasedChart();
+    void aSubchartIsAppliedAgainAndAgainWithPruning() throws IOException {
+        Path released = Charts.unpackRelease(operator.home().resolve("released"));
+        String values = Operator.IMAGE + "," + SECURE;
         operator.sh("""
                 mkdir -p shop/charts; cp -RL deploy/helm/akkad shop/charts
                 echo '{apiVersion: v2, name: shop, version: 1.0.0,
                   dependencies: [{name: akkad, version: "*", condition: akkad.enabled}]}' >shop/Chart.yaml""");
-        String apply = "helm template akkad shop --set " + ("akkad.enabled=true," + SECURE).replace(",", ",akkad.")
+        String apply = "helm template akkad shop --set " + Charts.under("akkad", "enabled=true," + values)
                 + " | kubectl apply -f -";
         String prune = " --prune -l app.kubernetes.io/instance=akkad"
                 + " --prune-allowlist core/v1/Secret --prune-allowlist core/v1/ConfigMap";
-        operator.sh("helm template akkad released/deploy/helm/akkad --set " + SECURE + " | kubectl apply -f -");
-        step("today's image runs under the released templates");
+        operator.sh("helm template akkad " + released + " --set " + values + ",image.tag=released | kubectl apply -f -");
         operator.awaitVoters(1);
         operator.put("key value");
         String kept = kept();
@@ -142,19 +143,29 @@ final class HelmToolsIT {
             operator.await("kubectl wait --for=condition=Complete jobs --all");
             assertThat(kept()).isEqualTo(kept);
         }
-        operator.sh("kubectl rollout status statefulset akkad");
+        operator.sh("kubectl rollout status deployment akkad-rollout");
+        assertThat(operator.get("pod akkad-0", ".spec.containers[0].image")).endsWith(":current");
         assertThat(operator.value("akkad-0", "key")).isEqualTo("value");
     }
 
     @Test
-    void aClusterOfTheReleasedManifestTakesTheGeneratedOne() {
+    void aClusterOfTheReleasedManifestTakesTheGeneratedOne() throws IOException {
         Writer writer = new Writer(operator);
-        apply("src/test/resources/dev/akkad/it/helm/released.yaml");
+        Charts.unpackRelease(operator.home().resolve("released"));
+        apply("released/deploy/kubernetes/akkad.yaml", "released");
+        operator.awaitVoters(3);
         writer.check(3);
         String members = operator.exec("akkad-0", "akkadctl member list | cut -d, -f1");
 
-        apply("deploy/kubernetes/akkad.yaml");
+        apply("deploy/kubernetes/akkad.yaml", "current");
+        operator.await(
+                "the controller has updated every pod",
+                () -> operator.get("pods -l app.kubernetes.io/name=akkad", ".items[*].spec.containers[0].image")
+                        .matches("(\\S+:current ?){3}"));
+        operator.awaitReadyPods("akkad", 3);
         operator.awaitVoters(3);
+        assertThat(operator.get("statefulset akkad", ".spec.updateStrategy.type"))
+                .isEqualTo("OnDelete");
         assertThat(operator.members(3))
                 .containsExactlyInAnyOrderElementsOf(members.lines().toList());
 
@@ -167,10 +178,9 @@ final class HelmToolsIT {
         writer.check(3);
     }
 
-    private void apply(String file) {
+    private void apply(String file, String tag) {
         step("apply " + file);
         operator.sh(
-                "sed 's|akkad:VERSION|%s:current|' %s | kubectl apply -f -; kubectl rollout status statefulset akkad"
-                        .formatted(Images.REPOSITORY, file));
+"sed 's|akkad:VERSION|%s:%s|' %s | kubectl apply -f -".formatted(Images.REPOSITORY, tag, file));
     }
 }

@@ -36,6 +36,7 @@ final class HelmUpdatesIT {
         writer = new Writer(operator);
         String safeNode = operator.get("pod writer", ".spec.nodeName");
         upgradeFromTheRelease(safeNode);
+        operator.upgrade("updateStrategy=RollingUpdate");
         tryAWrongImage("helm rollback akkad");
         updateWithADeadNode(nodeOf("akkad-0").equals(safeNode) ? "akkad-1" : "akkad-0");
         tryAWrongImage(upgradeTo("image.tag=current"));
@@ -45,19 +46,24 @@ final class HelmUpdatesIT {
         return operator.get("pod " + pod, ".spec.nodeName");
     }
 
-    private void upgradeFromTheRelease(String safeNode) {
-        operator.unpackReleasedChart();
-        operator.sh("helm install akkad released/deploy/helm/akkad --set " + Operator.IMAGE
-                + ",image.tag=released,controller.podSpec.nodeName=" + safeNode);
+    private void upgradeFromTheRelease(String safeNode) throws IOException {
+        operator.installTheRelease("controller.podSpec.nodeName=" + safeNode);
         operator.awaitVoters(3);
         List<String> members = operator.members(3);
         List<String> pods = operator.uids(3);
         String kept = "configmap/akkad-state secret/akkad-peer secret/akkad-peer-ca";
         String uids = operator.get(kept, ".items[*].metadata.uid");
 
-        operator.sh(upgradeTo("image.tag=current") + "; kubectl rollout status statefulset akkad");
+        String upgrade = "helm upgrade akkad deploy/helm/akkad --reset-then-reuse-values --set image.tag=current";
+        assertThat(operator.refused(upgrade)).contains("networkPolicy.clients=namespace");
+        assertThat(operator.uids(3)).isEqualTo(pods);
 
-        assertThat(operator.uids(3)).doesNotContainAnyElementsOf(pods);
+        step("upgrade with chosen clients");
+        operator.sh(upgrade + ",networkPolicy.clients=namespace" + Operator.WAIT);
+
+        assertThat(operator.get("statefulset akkad", ".spec.updateStrategy.type"))
+                .isEqualTo("OnDelete");
+        assertThat(operator.uids(3)).as("when helm has waited").doesNotContainAnyElementsOf(pods);
         operator.awaitVoters(3);
         assertThat(operator.members(3)).isEqualTo(members);
         assertThat(operator.get(kept, ".items[*].metadata.uid")).isEqualTo(uids);

@@ -38,7 +38,7 @@ final class HelmVolumesIT {
         operator.sh("helm uninstall akkad --cascade foreground");
         operator.sh("kubectl wait --for=delete statefulset,deployment --all --timeout=5m");
         operator.sh("kubectl delete configmap akkad-state");
-        operator.install(ONE + "," + Bucket.BACKUP + "new");
+        operator.install(ONE + "," + Bucket.UNENCRYPTED_BACKUP + "new");
         operator.awaitVoters(1);
         bucket.awaitRevision(operator.put("fresh data"));
 
@@ -77,7 +77,7 @@ final class HelmVolumesIT {
     @Test
     void anOldSnapshotWaitsAndTheBackupTakesTheClusterForthAndBack() throws IOException {
         Bucket bucket = Bucket.start(operator);
-        String values = ONE + "," + Bucket.BACKUP + "prod";
+        String values = ONE + "," + Bucket.UNENCRYPTED_BACKUP + "prod";
         operator.install(values);
         operator.awaitVoters(1);
         long old = operator.put("colour old");
@@ -87,7 +87,7 @@ final class HelmVolumesIT {
         step("start without the controller");
         scale("deployment/akkad-controller", 0);
         start();
-        operator.await("kubectl rollout status statefulset akkad");
+        operator.awaitReadyPods("akkad", 1);
         bucket.awaitRevision(operator.put("colour new"));
 
         stopAnd("rm -r data; mv snapshot data");

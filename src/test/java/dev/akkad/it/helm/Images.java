@@ -44,8 +44,7 @@ final class Images {
                                 image.toString(),
                                 Judges.minio().resolve("minio").toString(),
                                 archive.toString(),
-                                "released=" + Release.FOURTH.home(),
-                                "0.2.0=" + Release.FIFTH.home()),
+                                "released=" + Release.SIXTH.home()),
                         config + "\n" + config.path("Env") + "\n")
                 .ok();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.akkad.Eventually;
 import dev.akkad.it.cluster.Shell;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,9 +62,11 @@ record Operator(Nodes nodes, Path home) {
         sh("helm install akkad deploy/helm/akkad --set " + quoted(IMAGE + "," + values));
     }
 
-    /** The chart of release 12081054, in {@code released}. */
-    void unpackReleasedChart() {
-        sh("git -C src/.. -c safe.directory='*' archive --prefix=released/ 12081054 deploy | tar x");
+    /** Installs the chart and the image of 0.3.0. */
+    void installTheRelease(String values) throws IOException {
+        step("install 0.3.0 with " + values);
+        sh("helm install akkad " + Charts.unpackRelease(home.resolve("released")) + " --set "
+                + quoted(IMAGE + ",image.tag=released," + values));
     }
 
     static String upgradeTo(String values) {
@@ -137,6 +140,11 @@ record Operator(Nodes nodes, Path home) {
     void awaitVoters(int count) {
         awaitStatus(count + " of " + count + " voters are ready, [^;]*");
         await("test $(kubectl get pods -l app.kubernetes.io/name=akkad-controller -o name | wc -l) = 1");
+    }
+
+    /** {@code kubectl rollout status} does not follow a StatefulSet under {@code OnDelete}. */
+    void awaitReadyPods(String statefulSet, int count) {
+        await("kubectl wait statefulset " + statefulSet + " --for=jsonpath='{.status.readyReplicas}'=" + count);
     }
 
     /** As when their disks are gone: no hook has time to run. */
