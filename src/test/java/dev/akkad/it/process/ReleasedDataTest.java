@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.akkad.Group;
+import dev.akkad.Pki;
 import dev.akkad.Ports;
 import dev.akkad.Tier;
 import dev.akkad.backup.Catalog;
@@ -46,7 +47,7 @@ final class ReleasedDataTest {
     private static final long LIMIT_SECONDS = 60;
     private static final Path BACKUPS = Path.of("src/test/resources/released-backups");
     private static final Map<String, Long> HISTORIES =
-            Map.of("12081054", 0x1dbe7bfa12e32321L, "f81ed710", 0x9392b75b86b58d93L);
+            Map.of("12081054", 0x1dbe7bfa12e32321L, "f81ed710", 0x9392b75b86b58d93L, "a29b3f5e", 0x637b02d6155c7499L);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root;
@@ -132,6 +133,23 @@ final class ReleasedDataTest {
         BackupState backup = ask(data, flags, node -> node.diagnosis().backup());
 
         assertThat(backup).isEqualTo(new BackupState.NotExpected());
+    }
+
+    /** Without the record of {@code auth disable}, a member with {@code --initial-auth} would report its lack. */
+    @Test
+    @Group.Units
+    void declinedAuthenticationStaysDeclined() throws Exception {
+        Path data = new Released("auth-declined", "declined").unpackTo(root.resolve("data"));
+        List<String> flags = List.of(
+                "--initial-auth",
+                "--client-cert-auth",
+                "--auto-tls",
+                "--trusted-ca-file=" + new Pki(root, "ca").certificate(),
+                "--listen-metrics-urls=https://127.0.0.1:0");
+
+        long failedGuards = ask(data, flags, node -> node.meters().ports().failedGuards());
+
+        assertThat(failedGuards).isZero();
     }
 
     @Test
