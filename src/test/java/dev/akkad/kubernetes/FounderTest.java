@@ -26,7 +26,9 @@ final class FounderTest {
                 "--client-cert-auth");
 
         assertThat(settings.security().client()).isNotNull();
-        assertThat(settings.client().listenUrls()).hasSize(2).allMatch(url -> url.host().equals("127.0.0.1"));
+        assertThat(settings.client().listenUrls())
+                .hasSize(2)
+                .allMatch(url -> url.host().equals("127.0.0.1"));
     }
 
     @Test
@@ -34,6 +36,8 @@ final class FounderTest {
         ServerSettings settings = founding(
                 "--listen-client-urls=http://0.0.0.0:2379", "--advertise-client-urls=http://akkad-0.akkad:2379");
 
-        assertThat(settings.client().listenUrls()).singleElement().matches(url -> url.host().equals("127.0.0.1"));
+        assertThat(settings.client().listenUrls())
+                .singleElement()
+                .matches(url -> url.host().equals("127.0.0.1"));
     }
 }

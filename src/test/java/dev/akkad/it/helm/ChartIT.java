@@ -305,7 +305,8 @@ final class ChartIT {
         assertThat(strategyOf(release).path("type").asText()).isEqualTo("OnDelete");
 
         for (String strategy : List.of("RollingUpdate", "OnDelete")) {
-            apply(release, CURRENT, values + ",updateStrategy=" + strategy, mode).ok();
+            apply(release, CURRENT, values + ",updateStrategy=" + strategy, mode)
+                    .ok();
             assertThat(strategyOf(release).path("type").asText()).isEqualTo(strategy);
         }
     }
@@ -332,7 +333,9 @@ final class ChartIT {
         apply("akkad-new", CURRENT, IMAGE + ",replicaCount=5").ok();
 
         assertThat(strategyOf("akkad-new").path("type").asText()).isEqualTo("OnDelete");
-        assertThat(statefulSet("akkad-new").at("/metadata/annotations/updated-by").asText())
+        assertThat(statefulSet("akkad-new")
+                        .at("/metadata/annotations/updated-by")
+                        .asText())
                 .isEqualTo("controller");
         assertThat(admitted("akkad-new", 2379)).hasToString(OWN_NAMESPACE);
         assertThat(admitted("akkad-new", 2381).isMissingNode()).isTrue();
@@ -353,7 +356,8 @@ final class ChartIT {
         assertThat(admitted(release, 2379).isMissingNode()).isTrue();
         assertRefused(apply(release, CURRENT, IMAGE, "--reset-values"), "admits anybody");
 
-        apply(release, CURRENT, IMAGE + ",networkPolicy.clients=namespace", flag).ok();
+        apply(release, CURRENT, IMAGE + ",networkPolicy.clients=namespace", flag)
+                .ok();
         assertThat(admitted(release, 2379)).hasToString(OWN_NAMESPACE);
     }
 
@@ -372,7 +376,8 @@ final class ChartIT {
     void aReleaseWithoutAPolicyHasNothingToChoose() {
         apply("akkad-bare", released, IMAGE + ",networkPolicy.enabled=false").ok();
 
-        assertThat(apply("akkad-bare", CURRENT, IMAGE, "--reset-then-reuse-values").ok())
+        assertThat(apply("akkad-bare", CURRENT, IMAGE, "--reset-then-reuse-values")
+                        .ok())
                 .doesNotContain("network policy");
     }
 

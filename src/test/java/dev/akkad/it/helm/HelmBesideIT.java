@@ -37,8 +37,8 @@ final class HelmBesideIT {
         Charts.withTwoAliases(home.resolve("released"), Charts.unpackRelease(home.resolve("unpacked")));
         Charts.withTwoAliases(home.resolve("current"), Path.of(Kube.CHART));
         Writer writer = new Writer(operator);
-        operator.sh(
-                "helm install akkad released --set events.enabled=false," + under("main", SMALL + ",image.tag=released"));
+        operator.sh("helm install akkad released --set events.enabled=false,"
+                + under("main", SMALL + ",image.tag=released"));
         operator.awaitVoters(3);
         writer.check(3);
         List<String> members = operator.members(3);

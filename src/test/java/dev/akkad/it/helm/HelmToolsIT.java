@@ -133,7 +133,8 @@ final class HelmToolsIT {
                 + " | kubectl apply -f -";
         String prune = " --prune -l app.kubernetes.io/instance=akkad"
                 + " --prune-allowlist core/v1/Secret --prune-allowlist core/v1/ConfigMap";
-        operator.sh("helm template akkad " + released + " --set " + values + ",image.tag=released | kubectl apply -f -");
+        operator.sh(
+                "helm template akkad " + released + " --set " + values + ",image.tag=released | kubectl apply -f -");
         operator.awaitVoters(1);
         operator.put("key value");
         String kept = kept();
@@ -180,7 +181,6 @@ final class HelmToolsIT {
 
     private void apply(String file, String tag) {
         step("apply " + file);
-        operator.sh(
-"sed 's|akkad:VERSION|%s:%s|' %s | kubectl apply -f -".formatted(Images.REPOSITORY, tag, file));
+        operator.sh("sed 's|akkad:VERSION|%s:%s|' %s | kubectl apply -f -".formatted(Images.REPOSITORY, tag, file));
     }
 }
