@@ -342,7 +342,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.guard }} of {{ $labels.instance }} cannot be reloaded or written; see akkadctl status"
+          summary: "{{ $labels.guard }} of {{ $labels.instance }} is not in force as set; see akkadctl status"
       - alert: ConnectionsRefused
         expr: increase(akkad_client_connections_refused_total{job="akkad"}[5m]) > 0
         labels:
