@@ -41,7 +41,7 @@ record Choices(Volumes volumes, ClusterState state, BackupView backup, boolean i
         }
         if (!volumes.scale().isVoter(pod) && !isWaiting && directory.isInPlace()) {
             return line + "; the chart forces no replica, but you can save its keys\n  "
-                    + volumes.exec(pod, "snapshot save /var/lib/akkad/replica.db");
+                    + volumes.exec(pod, "snapshot save /var/lib/akkad/replica.db --allow-stale");
         }
         // The name comes from a member, and an operator will paste the command.
         if (volumes.scale().isVoter(pod) && directory.name().matches("[\\w.-]+")) {
