@@ -64,10 +64,10 @@ public final class SnapshotCall implements SnapshotStreamListener {
 
     /**
      * A member that holds its clients back may have old data. The gateway, and gRPC clients that do not wait for the
-     * preface, reach it all the same, and cannot tell. akkadctl asks for a proof itself, or has been told not to.
+     * preface, reach it all the same, and cannot tell.
      */
     public static void open(GrpcCall call, byte[] emptyMessage) {
-        if (call.loop().member().holdsClients() && !"akkad".equals(call.header("user-agent"))) {
+        if (call.loop().member().holdsClients() && call.header("akkad-allow-stale") == null) {
             call.member().linearize(call.reply((same, current) -> begin(same), Response.class));
         } else {
             begin(call);

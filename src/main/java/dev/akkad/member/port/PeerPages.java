@@ -179,8 +179,8 @@ final class PeerPages {
                     isCertified,
                     answer -> PeerPort.unlessClosed(
                             port.loop(), () -> send(channel, () -> json(JoinJson.encode(answer)))));
-            if (isCertified) {
-                // It is admitted only if it is found at those URLs, which proves more than the address of its request.
+            if (isCertified && request.get().summons() == null) {
+                // A joiner is admitted only if it is found at those URLs, which proves more than its address does.
                 ask.run();
             } else {
                 port.checkAddress(channel, ask);

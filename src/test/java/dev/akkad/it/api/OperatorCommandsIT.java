@@ -215,7 +215,12 @@ final class OperatorCommandsIT {
         assertThat(file).hasContent("newer");
         assertThat(directory.resolve("b.db.part")).doesNotExist();
 
-        Shell.Result saved = LocalAkkadctl.run(member, false, "snapshot save --allow-stale " + file);
+        assertThat(LocalAkkadctl.run(member, false, "snapshot save --allow-stale " + file)
+                        .stderr())
+                .contains("name a new file");
+        assertThat(file).hasContent("newer");
+
+        Shell.Result saved = LocalAkkadctl.run(member, false, "snapshot save --allow-stale " + file + ".rescued");
         assertThat(saved.ok()).contains("Snapshot saved");
         assertThat(saved.stderr()).contains("at revision 2", "may be stale");
     }

@@ -46,6 +46,8 @@ final class LeaderlessMemberIT {
                         .body())
                 .contains("request timed out")
                 .doesNotContain("blob");
+        String rescue = "snapshot save --allow-stale " + cluster.directory().resolve("rescued.db");
+        assertThat(LocalAkkadctl.run(member.endpoint(), false, rescue).ok()).contains("Snapshot saved");
         assertThat(bytesBeforeTheClose(member))
                 .as("a client that waits without a time-out gets no preface, and is sent away")
                 .isEmpty();

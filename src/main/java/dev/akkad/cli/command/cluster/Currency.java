@@ -10,6 +10,7 @@ import dev.akkad.client.Rpcs.StandbyCalls;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.pb.etcdserverpb.RangeRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
+import dev.akkad.wire.pb.standbypb.StandbyMode;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -27,17 +28,20 @@ final class Currency {
 
     /**
      * @param member has one endpoint
+     * @return the mode of its cluster
      * @throws RpcException a transient one if the member gives no proof in time
      */
-    static void confirm(Client member, Deadline deadline) throws RpcException, InterruptedException {
+    static StandbyMode confirm(Client member, Deadline deadline) throws RpcException, InterruptedException {
         try {
             // It is the one linearizable read that akkad's learners and standbys answer too.
-            member.call(StandbyCalls.STATUS, StatusRequest.getDefaultInstance(), deadline);
+            return member.call(StandbyCalls.STATUS, StatusRequest.getDefaultInstance(), deadline)
+                    .getMode();
         } catch (RpcException e) {
             if (e.code() != GrpcCode.UNIMPLEMENTED) {
                 throw e;
             }
             confirmEtcd(member, deadline);
+            return StandbyMode.SERVING;
         }
     }
 

@@ -6,6 +6,7 @@ import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.client.Rpcs.MaintenanceCalls;
 import dev.akkad.input.FileText;
+import dev.akkad.input.TypedPaths;
 import dev.akkad.toolkit.parser.Command;
 import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.toolkit.parser.Flag;
@@ -18,7 +19,9 @@ import dev.akkad.wire.pb.etcdserverpb.SnapshotRequest;
 import dev.akkad.wire.pb.etcdserverpb.SnapshotResponse;
 import dev.akkad.wire.pb.etcdserverpb.StatusRequest;
 import dev.akkad.wire.pb.etcdserverpb.StatusResponse;
+import dev.akkad.wire.pb.standbypb.StandbyMode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -81,6 +84,12 @@ public final class SnapshotCommand {
                             + String.join(
                                     " ", addresses.stream().map(Address::text).toList()) + "]");
         }
+        if (session.flags().isSet("allow-stale")
+                && Files.isRegularFile(TypedPaths.of(session.word(0)))
+                && !session.word(0).equals("/dev/stdout")) {
+            throw Failure.arguments(session.word(0) + " exists, and may be newer than this member's data")
+                    .withHint("akkadctl: with --allow-stale, name a new file");
+        }
         try (SnapshotTarget target = new SnapshotTarget(session.word(0), session.io())) {
             Client member = connect(session);
             Optional<StatusResponse> before = status(member, session.deadline());
@@ -109,8 +118,10 @@ public final class SnapshotCommand {
     private static Client connect(Session session) throws Failure, InterruptedException {
         try {
             Client member = session.client().pinned(session.deadline());
-            if (!session.flags().isSet("allow-stale")) {
-                Currency.confirm(member, session.deadline());
+            if (!session.flags().isSet("allow-stale")
+                    && Currency.confirm(member, session.deadline()) != StandbyMode.SERVING) {
+                session.warn(
+                        "this cluster takes no writes, so another may have newer data; see akkadctl standby status");
             }
             return member;
         } catch (RpcException e) {
@@ -164,7 +175,7 @@ public final class SnapshotCommand {
                         MaintenanceCalls.SNAPSHOT,
                         SnapshotRequest.getDefaultInstance(),
                         true,
-                        List.of(),
+                        session.flags().isSet("allow-stale") ? List.of("akkad-allow-stale", "true") : List.of(),
                         Runnable::run,
                         this::piece,
                         this::end,
