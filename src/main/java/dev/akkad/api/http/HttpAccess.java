@@ -11,8 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class HttpAccess {
     static final int FORBIDDEN = 403;
     static final int MISDIRECTED = 421;
-    static final String FOREIGN_ORIGIN =
-            "This Origin is refused, because it may be a foreign web page.\n" + "If you trust it, add it to --cors.\n";
+    static final String FOREIGN_ORIGIN = """
+            This Origin is refused, because it may be a foreign web page.
+            If you trust it, add it to --cors.
+            """;
     private static final String ANY = "*";
 
     private final OriginRule origins;
