@@ -19,16 +19,6 @@ import java.util.Map;
  * user's cache directory, where later checkouts find it too.
  */
 public enum Release {
-    /** The first one with history ids and the index cache. */
-    FOURTH("12081054", """
-            ./mvnw -q -Dmaven.test.skip=true package
-            """),
-    /** 0.2.0. */
-    FIFTH("f81ed710", """
-            git -C "$CHECKOUT" archive "$COMMIT" src/build | tar x
-            ./mvnw -q -Dmaven.test.skip=true -Dakkad.packages.skip -Pcluster package
-            mv target/akkad-ctl.jar target/s3 done/target
-            """),
     /** 0.3.0. */
     SIXTH("a29b3f5e", """
             git -C "$CHECKOUT" archive "$COMMIT" src/build | tar x
