@@ -19,14 +19,8 @@ public interface Member extends MemberAccess {
     /** Whether authentication is enabled; cheap enough for the hot path. True until the state is whole. */
     boolean isAuthEnabled();
 
-    /** Whether it serves without authentication although it has {@code --initial-auth}, and root has not chosen that. */
-    default boolean isAuthUndecided() {
-        return false;
-    }
-
-    /** Whether this is a standby that turns authentication on when it takes over. */
-    default boolean enablesAuthAtTakeover() {
-        return false;
+    default InitialAuthState initialAuth() {
+        return InitialAuthState.SETTLED;
     }
 
     /** Memory accounting for responses. The receiver of a large one must reserve for it at once, on the same thread. */

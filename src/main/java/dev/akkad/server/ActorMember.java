@@ -11,6 +11,7 @@ import dev.akkad.base.HeapTooSmallException;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.ExitReason;
+import dev.akkad.member.InitialAuthState;
 import dev.akkad.member.meter.Guard;
 import dev.akkad.member.node.LastWrites;
 import dev.akkad.member.node.MemberNode;
@@ -161,7 +162,7 @@ public final class ActorMember implements RunningMember {
                 started.complete(member);
                 lab.started().accept(member.inspection());
                 clients.started(member.node());
-                member.node().meters().ports().bindGuard(Guard.PEER_URLS, settings.security()::isPeerPortOpen);
+                bindGuards(member.node(), settings);
                 metrics.bindCluster(member::cluster);
                 metrics.bindMailboxes(member::mailboxes);
                 FrontMode frontMode = new FrontMode(
@@ -187,6 +188,11 @@ public final class ActorMember implements RunningMember {
         } catch (IOException e) {
             throw StartupException.directory(e);
         }
+    }
+
+    private static void bindGuards(MemberNode node, ServerSettings settings) {
+        node.meters().ports().bindGuard(Guard.INITIAL_AUTH, () -> node.initialAuth() == InitialAuthState.UNDECIDED);
+        node.meters().ports().bindGuard(Guard.PEER_URLS, settings.security()::isPeerPortOpen);
     }
 
     private static List<Front> fronts(ApiSettings api, MemberNode node, FrontMode mode, Metrics metrics) {

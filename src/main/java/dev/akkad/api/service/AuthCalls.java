@@ -9,6 +9,7 @@ import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
+import dev.akkad.member.InitialAuthState;
 import dev.akkad.member.Reply;
 import dev.akkad.wire.AuthMessages;
 import dev.akkad.wire.pb.etcdserverpb.AuthDisableResponse;
@@ -58,7 +59,8 @@ public final class AuthCalls {
 
     public static void disable(GrpcCall call, byte[] emptyMessage) {
         // While authentication is off nothing else checks the caller, and this call would end the warning of that.
-        if (call.loop().member().isAuthUndecided() && !call.certifiedName().equals(User.ROOT)) {
+        if (call.loop().member().initialAuth() == InitialAuthState.UNDECIDED
+                && !call.certifiedName().equals(User.ROOT)) {
             call.refuse(EtcdError.PERMISSION_DENIED);
         } else {
             submit(call, new AuthRequest.Disable(), AuthDisableResponse.newBuilder()::setHeader);

@@ -9,6 +9,7 @@ import dev.akkad.machine.request.Privilege;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.request.StandbyRequest;
+import dev.akkad.member.InitialAuthState;
 import dev.akkad.wire.ByteStrings;
 import dev.akkad.wire.GrpcCode;
 import dev.akkad.wire.GrpcError;
@@ -56,7 +57,8 @@ public final class StandbyCalls {
                 status.addUpstreams(address.upstream()).addFronts(address.host() + ":" + address.port());
             }
         }
-        status.setEnablesAuth(call.loop().member().enablesAuthAtTakeover()).setCaller(call.certifiedName());
+        status.setEnablesAuth(call.loop().member().initialAuth() == InitialAuthState.DUE_AT_TAKEOVER)
+                .setCaller(call.certifiedName());
         call.complete(status.build());
     }
 }

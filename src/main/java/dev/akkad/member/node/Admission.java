@@ -51,7 +51,15 @@ final class Admission {
         this.alarms = new Alarms(env.settings(), machineState, this::proposeUnchecked);
     }
 
-    void propose(Machine machine, Principal principal, Request asked, Reply<Outcome> reply) {
+    void propose(Machine machine, Principal principal, Request request, Reply<Outcome> reply) {
+        if (InitialAuth.isDueAfter(request, env.settings(), machine)) {
+            InitialAuth.proposeAfter(this, machine, first -> admit(machine, principal, request, first), reply);
+        } else {
+            admit(machine, principal, request, reply);
+        }
+    }
+
+    private void admit(Machine machine, Principal principal, Request asked, Reply<Outcome> reply) {
         Request request = withLeaseDefaults(asked);
         if (isOverloaded() && !Releases.mayReleaseLock(request)) {
             refuse(reply, EtcdError.TOO_MANY_REQUESTS);

@@ -9,10 +9,13 @@ import dev.akkad.machine.request.Principal;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.machine.request.StandbyState;
+import dev.akkad.member.InitialAuthState;
 import dev.akkad.member.Reply;
 import dev.akkad.member.settings.MemberSettings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code --initial-auth}: authentication is turned on when a cluster begins to serve, which is at its founding, at the
@@ -28,15 +31,25 @@ final class InitialAuth {
 
     private InitialAuth() {}
 
-    private static boolean isMissing(MemberSettings settings, Machine machine) {
-        return settings.auth().isInitial()
-                && !machine.accounts().isEnabled()
-                && !machine.meta().isAuthDeclined();
+    /** @param machine null = the member does not serve yet */
+    static InitialAuthState state(MemberSettings settings, @Nullable Machine machine) {
+        if (!settings.auth().isInitial()
+                || machine == null
+                || machine.accounts().isEnabled()
+                || machine.meta().isAuthDeclined()) {
+            return InitialAuthState.SETTLED;
+        }
+        return switch (machine.standby().mode()) {
+            // A fenced source that serves again takes nothing over.
+            case SERVING, FENCED -> InitialAuthState.UNDECIDED;
+            // Until the takeover, its users and roles must remain a copy.
+            case STANDBY, HELD, ABORTING -> InitialAuthState.DUE_AT_TAKEOVER;
+        };
     }
 
     /** A member serves only once it has published itself, and it does not publish itself while this holds. */
     static boolean isDueAtStart(MemberSettings settings, Machine machine) {
-        if (!isUndecided(settings, machine) || machine.isPublished(settings.memberId())) {
+        if (state(settings, machine) != InitialAuthState.UNDECIDED || machine.isPublished(settings.memberId())) {
             return false;
         }
         return switch (machine.lineage().kind()) {
@@ -46,20 +59,11 @@ final class InitialAuth {
         };
     }
 
-    /** Until then, a standby's users and roles must remain a copy. A fenced source that serves again takes nothing over. */
-    static boolean isDueAtTakeover(MemberSettings settings, Machine machine) {
-        StandbyState.Mode mode = machine.standby().mode();
-        return isMissing(settings, machine) && mode != StandbyState.Mode.SERVING && mode != StandbyState.Mode.FENCED;
-    }
-
-    /** Whether the cluster serves everybody against its settings, and nobody has said that it should. */
-    static boolean isUndecided(MemberSettings settings, Machine machine) {
-        return isMissing(settings, machine) && machine.standby().isServing();
-    }
-
-    static boolean isTakeover(Request request) {
+    /** Whether the request is a takeover that authentication must follow. */
+    static boolean isDueAfter(Request request, MemberSettings settings, Machine machine) {
         return request instanceof StandbyRequest.Transition transition
-                && transition.mode() == StandbyState.Mode.SERVING;
+                && transition.mode() == StandbyState.Mode.SERVING
+                && state(settings, machine) == InitialAuthState.DUE_AT_TAKEOVER;
     }
 
     static void propose(Admission admission, Machine machine, Reply<Outcome> reply) {
@@ -68,13 +72,13 @@ final class InitialAuth {
     }
 
     /**
-     * Proposes the entries right behind the takeover, before its waiting clients are let in, and answers for all. If the
-     * takeover fails, the standby refuses them too.
+     * Proposes the entries right behind the takeover, before its waiting clients are let in, and answers for all. If
+     * the takeover fails, the standby refuses them too.
      */
     static void proposeAfter(
-            Admission admission, Machine machine, Principal caller, Request takeover, Reply<Outcome> reply) {
+            Admission admission, Machine machine, Consumer<Reply<Outcome>> takeover, Reply<Outcome> reply) {
         CompletableFuture<Outcome> first = new CompletableFuture<>();
-        admission.propose(machine, caller, takeover, first::complete);
+        takeover.accept(first::complete);
         propose(admission, machine, last -> {
             var unused = first.thenAccept(outcome -> reply.complete(
                     outcome instanceof Outcome.Done && last instanceof Outcome.Refused ? last : outcome));

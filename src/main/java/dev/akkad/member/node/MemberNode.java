@@ -19,6 +19,7 @@ import dev.akkad.machine.request.Response;
 import dev.akkad.member.AnswerMemory;
 import dev.akkad.member.BriefStatus;
 import dev.akkad.member.Diagnosis;
+import dev.akkad.member.InitialAuthState;
 import dev.akkad.member.Member;
 import dev.akkad.member.MemberAccess;
 import dev.akkad.member.MemberStatus;
@@ -32,7 +33,6 @@ import dev.akkad.member.auth.Credentials;
 import dev.akkad.member.auth.Identities;
 import dev.akkad.member.autopilot.Admissions;
 import dev.akkad.member.autopilot.Autopilot;
-import dev.akkad.member.meter.Guard;
 import dev.akkad.member.meter.MemberMeters;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.LeaseCommand;
@@ -104,7 +104,6 @@ public final class MemberNode implements Member {
         this.reports = new MemberReports(member, admissions, admission.heapRoom);
         this.exchange = new ReportExchange(member, reports);
         env.meters().raft().bindProposalsPending(inFlight.pending::proposals);
-        env.meters().ports().bindGuard(Guard.INITIAL_AUTH, this::isAuthUndecided);
     }
 
     public Admissions admissions() {
@@ -344,33 +343,18 @@ public final class MemberNode implements Member {
         } else if (Machine.isReadOnly(request)) {
             read(caller, request, request instanceof AuthRequest ? endingAsProposal(reply) : reply);
         } else if (caller == Credentials.NOBODY) {
-            propose(machine, Principal.NOBODY, request, reply);
+            admission.propose(machine, Principal.NOBODY, request, reply);
         } else {
             identified(
                     caller,
                     reply,
-                    (same, principal) -> propose(same, same.proposer(principal, request), request, reply));
-        }
-    }
-
-    private void propose(Machine machine, Principal principal, Request request, Reply<Outcome> reply) {
-        if (InitialAuth.isTakeover(request) && InitialAuth.isDueAtTakeover(env.settings(), machine)) {
-            InitialAuth.proposeAfter(admission, machine, principal, request, reply);
-        } else {
-            admission.propose(machine, principal, request, reply);
+                    (same, principal) -> admission.propose(same, same.proposer(principal, request), request, reply));
         }
     }
 
     @Override
-    public boolean enablesAuthAtTakeover() {
-        Machine machine = machine();
-        return machine != null && InitialAuth.isDueAtTakeover(env.settings(), machine);
-    }
-
-    @Override
-    public boolean isAuthUndecided() {
-        Machine machine = machine();
-        return machine != null && InitialAuth.isUndecided(env.settings(), machine);
+    public InitialAuthState initialAuth() {
+        return InitialAuth.state(env.settings(), machine());
     }
 
     /** etcd sends auth reads through its log, so without a leader they fail with the same error as writes. */

@@ -48,8 +48,7 @@ record GuardRules(ClusterView seen) {
                         seen.command("user add root --no-password"),
                         seen.command("user grant-role root root"),
                         seen.command("auth enable")),
-                Advice.of(
-                        "If the cluster is meant to be open, run akkadctl auth disable as root, or remove that setting."));
+                Advice.of("To leave it open, run akkadctl auth disable as root, or remove that setting."));
     }
 
     private List<MemberView> failing(long guards) {

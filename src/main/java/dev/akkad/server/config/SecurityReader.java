@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the TLS flags into {@link TransportSecurity} with etcd's checks and error texts. Beyond those, it refuses a flag
- * whose protection would not be in force.
+ * Turns the TLS flags into {@link TransportSecurity} with etcd's checks and error texts. Beyond those, it refuses a
+ * flag whose protection would not be in force.
  */
 final class SecurityReader {
     /**

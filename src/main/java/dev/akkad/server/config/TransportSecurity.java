@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param client of the client and metrics listeners; null = none of them has TLS
  * @param peer between members; null = none
- * @param isPeerPortOpen whether the peer port has TLS flags and a plain listener, as while a running cluster turns TLS on
+ * @param isPeerPortOpen whether the peer port has TLS flags and a plain listener, as while TLS is turned on
  * @param selfSignedYears how long a self-signed certificate is valid
  */
 public record TransportSecurity(

@@ -8,7 +8,8 @@ import java.util.TreeMap;
  * The {@code ETCD_*} variables: {@code ETCD_LISTEN_CLIENT_URLS} stands for {@code --listen-client-urls}.
  *
  * <p>An empty variable counts as unset. Setting both a variable and its flag is an error; an unknown variable only
- * causes a warning, unless it is a misspelt protection. Its value is never shown: images keep passwords in such variables.
+ * causes a warning, unless it is a misspelt protection. Its value is never shown: images keep passwords in such
+ * variables.
  */
 public final class Environment {
     private Environment() {}

@@ -50,7 +50,8 @@ final class StartComparisonIT {
             "The cluster is to be found through v2 discovery.",
             "initial cluster unset",
             "A CA file, revocation list, token key or log file is unusable.",
-            "(open|read) \\S+\\.crl|both be present|malformed crl|find any certificate|curve of|cannot open --log-outputs",
+            "(open|read) \\S+\\.crl|both be present|malformed crl|"
+                    + "find any certificate|curve of|cannot open --log-outputs",
             "`--cipher-suites` names only suites that are disabled.",
             "TLS cipher suite",
             "A URL has a password or an impossible port, or the member's name is not UTF-8.",

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class PageAccessTest {
     private static final Map<String, String> FLAGS = Map.of(
-            "CERTS", "--client-cert-auth",
+            "CERTS", "--client-cert-auth --trusted-ca-file=ca",
             "CA", "--trusted-ca-file=ca",
             "HTTP", "--listen-client-http-urls=http://127.0.0.1:3",
             "NO_JSON", "--enable-grpc-gateway=false");
@@ -21,7 +21,7 @@ final class PageAccessTest {
     @CsvSource(delimiter = '|', textBlock = """
             http://127.0.0.1:1 | http://localhost:2 | |
             http://0.0.0.0:1 | http://0.0.0.0:2 | |
-            http://0.0.0.0:1 | http://[::1]:2 | CERTS |
+            http://0.0.0.0:1,https://0.0.0.0:3 | http://[::1]:2 | CERTS |
             https://127.0.0.1:1 | http://127.0.0.1:2 | |
             https://127.0.0.1:1 | https://127.0.0.1:2 | CERTS |
             https://0.0.0.0:1,http://127.0.0.1:1 | http://127.0.0.1:2 | CERTS |
@@ -46,11 +46,13 @@ final class PageAccessTest {
         List<String> arguments = new ArrayList<>(List.of(
                 "--listen-client-urls=" + clients,
                 "--advertise-client-urls=http://127.0.0.1:1",
-                "--listen-page-url=" + page,
-                "--cert-file=cert",
-                "--key-file=key"));
+                "--listen-page-url=" + page));
+        if (clients.contains("s://")) {
+            arguments.addAll(List.of("--cert-file=cert", "--key-file=key"));
+        }
         if (flags != null) {
-            Stream.of(flags.split(" ", -1)).map(FLAGS::get).forEach(arguments::add);
+            Stream.of(flags.split(" ", -1))
+                    .forEach(name -> arguments.addAll(List.of(FLAGS.get(name).split(" "))));
         }
 
         assertThat(PageAccess.restriction(ServerSettings.of(arguments, Map.of()))

@@ -122,8 +122,8 @@ final class SecurityReaderTest {
 
     @Test
     void allowedNamesAreReadForEachSide() {
-        TlsSettings.Allowed clients = client(
-                        "--cert-file=c --key-file=k --trusted-ca-file=a --client-cert-allowed-hostname=a.example,b.example")
+        TlsSettings.Allowed clients = client("--cert-file=c --key-file=k --trusted-ca-file=a"
+                        + " --client-cert-allowed-hostname=a.example,b.example")
                 .allowed();
         TlsSettings.Allowed peers =
                 peer(PEER_FILES + "--peer-cert-allowed-hostname=m.example").allowed();
