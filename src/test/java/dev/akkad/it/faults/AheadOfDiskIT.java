@@ -68,7 +68,7 @@ final class AheadOfDiskIT {
             cutPower(slow, trace);
             cluster.member(1).kill();
             cluster.member(2).kill();
-            slow.tracedBy(List.of());
+            slow.tracedBy(List.of()).flags("--wait-for-leader=false");
             cluster.launch(0);
 
             Eventually.holds(

@@ -116,6 +116,7 @@ final class PairIT {
     @Test
     void theLoserWaitsForTheWinner() throws IOException {
         TestPair pair = afterTheWinnerHasDied();
+        pair.member(1).flags("--wait-for-leader=false"); // so that the calls reach it
         pair.cluster().launch(1);
 
         pair.await(1, "waiting: CLAIM_LOST");
