@@ -25,8 +25,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ForeignPagesTest {
     private static final String FOREIGN = "https://site.example";
     private static final String ALLOWED = "Access-Control-Allow-Origin";
-    private static final String UPGRADE = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
-            + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n";
+    private static final String UPGRADE = """
+            Connection: Upgrade\r
+            Upgrade: websocket\r
+            Sec-WebSocket-Version: 13\r
+            Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r
+            """;
 
     private final AtomicInteger calls = new AtomicInteger();
 
