@@ -291,7 +291,10 @@ public final class SettingsReader {
     private MemberSettings.Maintenance upkeep(Map<FeatureGate, Boolean> gates) {
         requirePositive("compact-hash-check-time");
         Duration compactions = values.durationAtLeast("compact-hash-check-time", CHECK_INTERVAL_MIN);
-        boolean compares = values.duration("corrupt-check-time").toNanos() > 0;
+        // A replica without an interval of its own compares whenever the leader does.
+        boolean followsLeader = values.bool("replica") && !values.isSet("corrupt-check-time");
+        boolean compares =
+                !followsLeader && values.duration("corrupt-check-time").toNanos() > 0;
         long batch = values.number("compaction-batch-limit");
         Duration pause = values.duration("compaction-sleep-interval");
         return new MemberSettings.Maintenance(

@@ -304,6 +304,7 @@ class FlagsTest {
     void byDefaultAMemberWaitsForALeaderAndComparesHashes() {
         assertThat(of("--name n1").timing().waitsForLeader()).isTrue();
         assertThat(of("--name n1").upkeep().compareEvery()).hasMinutes(5);
+        assertThat(of("--name n1 --replica").upkeep().compareEvery()).isZero();
     }
 
     @Test
