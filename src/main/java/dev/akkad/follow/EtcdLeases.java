@@ -1,5 +1,6 @@
 package dev.akkad.follow;
 
+import com.google.protobuf.MessageLite;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.Rpc;
 import dev.akkad.client.RpcException;
@@ -10,7 +11,7 @@ import dev.akkad.toolkit.daemon.Task;
 import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.wire.pb.etcdserverpb.LeaseGrantRequest;
 import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeRequest;
-import dev.akkad.wire.pb.etcdserverpb.LeaseRevokeResponse;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,15 +20,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.random.RandomGenerator;
 
 /**
  * Stands in for the standby state that etcd lacks, on a thread of its own. It renews all leases, because an expiry
- * would make a revision. And it admits one writing command at a time. The lock is a lease with a fixed id, as a key
- * would make a revision too; a cut-over asks for it with a second one.
+ * would make a revision. And it admits one writing command at a time, by the {@link LockRule}.
  */
 final class EtcdLeases implements AutoCloseable {
-    private static final long LOCK = 0x0a44_ad00_0000_0001L;
-    private static final long REQUEST = LOCK + 1;
     private static final long TTL_SECONDS = 10;
     private static final Duration VALIDITY = Duration.ofSeconds(TTL_SECONDS / 2);
     private static final Duration INTERVAL = Duration.ofMillis(300);
@@ -44,7 +43,11 @@ final class EtcdLeases implements AutoCloseable {
     private final Map<Long, Deadline> renewals = new HashMap<>();
     private final ReentrantLock writing = new ReentrantLock(true);
     private final AtomicLong acquisitions = new AtomicLong();
+    private final RandomGenerator random = new SecureRandom();
     private final Worker worker;
+    /** The lease by which this command holds or seeks the lock; 0 = none. */
+    private long claim;
+
     private volatile Deadline lockedUntil = Deadline.after(Duration.ZERO);
     private volatile long lockedSinceNanos;
 
@@ -56,7 +59,7 @@ final class EtcdLeases implements AutoCloseable {
     }
 
     static List<Long> withoutLocks(List<Long> leases) {
-        return leases.stream().filter(id -> id != LOCK && id != REQUEST).toList();
+        return leases.stream().filter(id -> !LockRule.isReserved(id)).toList();
     }
 
     Permit enter() throws Target.BusyException, InterruptedException {
@@ -85,21 +88,41 @@ final class EtcdLeases implements AutoCloseable {
         if (source.wasRecentlyInCharge()) {
             renewDue(member, withoutLocks(all));
         }
-        Deadline validity = Deadline.after(VALIDITY);
-        boolean mustYield = all.contains(REQUEST) && !cutsOver;
-        if (!lockedUntil.isOver() && mustYield) {
-            unlock();
-        } else if (!lockedUntil.isOver()) {
-            lockedUntil = member.renew(List.of(LOCK)).containsValue(0L) ? Deadline.after(Duration.ZERO) : validity;
-        } else if (!mustYield && !all.contains(LOCK) && source.wasRecentlyInCharge() && grant(LOCK)) {
-            lockedSinceNanos = System.nanoTime();
-            acquisitions.incrementAndGet();
-            lockedUntil = validity;
-        } else if (cutsOver && !all.contains(REQUEST)) {
-            grant(REQUEST);
+        if (cutsOver) {
+            request(member, all);
         }
-        if (cutsOver && !lockedUntil.isOver() && all.contains(REQUEST)) {
-            revoke(REQUEST);
+        LockRule.Step step = LockRule.next(all, claim, cutsOver);
+        if (step == LockRule.Step.CLAIM && source.wasRecentlyInCharge()) {
+            claim = LockRule.newClaim(random); // first, because a call that fails may have taken effect
+            grant(claim);
+            step = LockRule.next(target.currentMember().leases(), claim, cutsOver);
+        }
+        switch (step) {
+            case WAIT, CLAIM -> {}
+            case RENEW -> renew(member, !lockedUntil.isOver());
+            case HOLD -> renew(member, true);
+            case WITHDRAW -> withdraw();
+        }
+    }
+
+    private void request(Source member, List<Long> all) throws RpcException, InterruptedException {
+        if (all.contains(LockRule.REQUEST)) {
+            member.renew(List.of(LockRule.REQUEST));
+        } else {
+            grant(LockRule.REQUEST);
+        }
+    }
+
+    private void renew(Source member, boolean holds) throws RpcException, InterruptedException {
+        Deadline validity = Deadline.after(VALIDITY);
+        if (member.renew(List.of(claim)).containsValue(0L)) {
+            withdraw();
+        } else if (holds) {
+            if (lockedUntil.isOver()) {
+                lockedSinceNanos = System.nanoTime();
+                acquisitions.incrementAndGet();
+            }
+            lockedUntil = validity;
         }
     }
 
@@ -111,34 +134,32 @@ final class EtcdLeases implements AutoCloseable {
                         renewals.put(id, Deadline.after(Duration.ofSeconds(ttl).dividedBy(5))));
     }
 
-    /** @return false if another command was faster */
-    private boolean grant(long lease) throws RpcException, InterruptedException {
-        try {
-            target.call(
-                    LeaseCalls.GRANT,
-                    LeaseGrantRequest.newBuilder().setID(lease).setTTL(TTL_SECONDS));
-            return true;
-        } catch (RpcException e) {
-            if (!e.text().equals(EtcdError.LEASE_EXISTS.text())) {
-                throw e;
-            }
-            return false;
-        }
+    private void grant(long lease) throws RpcException, InterruptedException {
+        call(LeaseCalls.GRANT, LeaseGrantRequest.newBuilder().setID(lease).setTTL(TTL_SECONDS), EtcdError.LEASE_EXISTS);
     }
 
     private void revoke(long lease) throws RpcException, InterruptedException {
-        // Not repeated: by then the id may be another command's.
-        Rpc<LeaseRevokeResponse> once = new Rpc<>(LeaseCalls.REVOKE.path(), LeaseCalls.REVOKE.parser(), false);
-        target.callOnce(once, LeaseRevokeRequest.newBuilder().setID(lease));
+        call(LeaseCalls.REVOKE, LeaseRevokeRequest.newBuilder().setID(lease), EtcdError.LEASE_NOT_FOUND);
     }
 
-    private void unlock() throws RpcException, InterruptedException {
-        if (writing.tryLock(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+    private <A extends MessageLite> void call(Rpc<A> rpc, MessageLite.Builder request, EtcdError ifDone)
+            throws RpcException, InterruptedException {
+        try {
+            target.call(rpc, request);
+        } catch (RpcException e) {
+            if (!e.text().equals(ifDone.text())) {
+                throw e;
+            }
+        }
+    }
+
+    /** No new write begins, but the claim stays until the one under way has ended. */
+    private void withdraw() throws RpcException, InterruptedException {
+        lockedUntil = Deadline.after(Duration.ZERO);
+        if (claim != 0 && writing.tryLock(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
             try {
-                if (!lockedUntil.isOver()) {
-                    lockedUntil = Deadline.after(Duration.ZERO);
-                    revoke(LOCK);
-                }
+                revoke(claim);
+                claim = 0;
             } finally {
                 writing.unlock();
             }
@@ -150,7 +171,10 @@ final class EtcdLeases implements AutoCloseable {
         worker.close();
         try {
             target.limitTo(Deadline.after(VALIDITY));
-            unlock();
+            withdraw();
+            if (cutsOver) {
+                revoke(LockRule.REQUEST);
+            }
         } catch (RpcException e) {
             // The lock expires.
         } catch (InterruptedException e) {
