@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeJars;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -114,6 +115,35 @@ final class ArchitectureTest {
         assertThat(PAGE.codeNames())
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(exists(name, classes)).as(name).isTrue());
+    }
+
+    /** A path may lead into a directory that an operator has moved into the place of the member's own. */
+    @ArchTest
+    static void whatChangesAFileOfTheStoreByItsPathAsksTheTenancy(JavaClasses classes) {
+        Pattern changes = Pattern.compile("java.nio.file.Files.(write|delete|move|create|copy|set|newOutput|newByte).*"
+                + "|java.io.(FileOutputStream|RandomAccessFile).<init>.*|java.io.File.(delete|renameTo|mkdir).*"
+                + "|java.nio.channels.FileChannel.open.*");
+
+        assertThat(classes.that(resideInAPackage(tree("store"))).stream()
+                        .flatMap(type -> type.getCodeUnits().stream())
+                        .filter(code -> calls(code, changes) && !calls(code, Pattern.compile(".*Tenancy.own.*")))
+                        .map(code -> code.getOwner().getSimpleName() + "." + code.getName()))
+                .as("only those that read, take the lock, or write outside the data directory")
+                .containsExactlyInAnyOrder(
+                        "BoltFile.open",
+                        "CheckedTable.<init>",
+                        "Directories.sync",
+                        "DirectoryLock.take",
+                        "LogPages.<init>",
+                        "NativeLibrary.unpack",
+                        "OfflineStore.copyAsTables",
+                        "SnapshotFile.openVerified",
+                        "TableFile.<init>");
+    }
+
+    private static boolean calls(JavaCodeUnit code, Pattern target) {
+        return code.getCallsFromSelf().stream()
+                .anyMatch(call -> target.matcher(call.getTarget().getFullName()).matches());
     }
 
     @ArchTest

@@ -18,6 +18,7 @@ import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelDriver;
 import dev.akkad.store.level.LevelSettings;
 import dev.akkad.store.level.SpaceGuard;
+import dev.akkad.store.level.Tenancy;
 import dev.akkad.store.records.CheckpointStore;
 import dev.akkad.store.state.IncomingStore;
 import dev.akkad.store.state.TableStore;
@@ -30,6 +31,8 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -41,7 +44,8 @@ import org.slf4j.LoggerFactory;
  * A member's data directory: its lock, its identity, the journal and the store.
  *
  * <p>When an actor restarts and opens the journal or store again, it gets a fresh instance at the durable state. The
- * previous instance can no longer write.
+ * previous instance can no longer write. Nothing writes to another directory that takes this one's place: see
+ * {@link Tenancy}.
  *
  * <p>Installing a snapshot takes three steps: {@link #incoming} receives and syncs it; the caller records the
  * installation in its journal; {@link #adopt} names it as the store in the {@link IdentityFile}. A received snapshot
@@ -99,10 +103,15 @@ public final class DataDir implements Closeable {
     private final DataDirLayout layout;
     private final Settings settings;
     private final DirectoryLock lock;
+    private final Tenancy tenancy;
     private final SpaceGuard space;
 
     /** Null if the journal is inside the directory. */
     private volatile @Nullable DirectoryLock journalLock;
+
+    private @Nullable Tenancy journalTenancy;
+    /** Null once it has been told. */
+    private final AtomicReference<@Nullable Consumer<String>> replacementListener = new AtomicReference<>();
 
     private @Nullable IdentityFile identity;
     /** Verified at startup and not yet opened. */
@@ -112,10 +121,16 @@ public final class DataDir implements Closeable {
     private @Nullable Tables tables;
     private boolean closed;
 
-    private DataDir(DataDirLayout layout, Settings settings, DirectoryLock lock) {
+    private DataDir(DataDirLayout layout, Settings settings) throws IOException {
         this.layout = layout;
         this.settings = settings;
-        this.lock = lock;
+        this.lock = DirectoryLock.take(layout.member());
+        try {
+            this.tenancy = Tenancy.begin(layout.root(), layout.member(), this::replaced);
+        } catch (IOException e) {
+            lock.close();
+            throw e;
+        }
         this.space = new SpaceGuard(
                 Objects.requireNonNullElse(settings.usableBytes(), this::usableBytes),
                 settings.marks(),
@@ -177,7 +192,7 @@ public final class DataDir implements Closeable {
                 .filter(bytes -> bytes > 0)
                 .min()
                 .orElse(0);
-        DataDir dir = new DataDir(layout, settings.forVolume(volumeBytes), DirectoryLock.take(layout.member()));
+        DataDir dir = new DataDir(layout, settings.forVolume(volumeBytes));
         try {
             dir.start(walDir);
             return dir;
@@ -197,6 +212,9 @@ public final class DataDir implements Closeable {
                     .run(identity, walDir);
         }
         journalLock = JournalHome.prepare(layout, walDir);
+        if (journalLock != null) {
+            journalTenancy = Tenancy.begin(layout.journalHome(), layout.journalHome(), this::replaced);
+        }
         if (identity == null) {
             layout.deletePartialFiles();
             FormatUpgrade.deleteFormat1Stores(layout);
@@ -328,6 +346,7 @@ public final class DataDir implements Closeable {
         if (closed) {
             throw new IOException("data directory " + layout.root() + " is closed");
         }
+        Tenancy.own(layout.journalHome()); // the files of another directory must not be read either
         founded();
     }
 
@@ -384,6 +403,28 @@ public final class DataDir implements Closeable {
         return new RebuildFiles(layout.root()).hasFilesAside();
     }
 
+    /** @param listener is told once, on any thread, when another directory is found in the place of this one */
+    public void onReplacement(Consumer<String> listener) {
+        replacementListener.set(listener);
+    }
+
+    private void replaced(String reason) {
+        Consumer<String> listener = replacementListener.getAndSet(null);
+        if (listener != null) {
+            listener.accept(reason);
+        }
+    }
+
+    /**
+     * Throws if another directory is in the place of this one. An empty place is left to the next write: the operator
+     * may be between two moves, and a member that is restarted then would found a cluster there.
+     */
+    public void requireNotReplaced() throws IOException {
+        if (Files.isDirectory(layout.member())) {
+            Tenancy.own(layout.journalHome());
+        }
+    }
+
     public SpaceGuard space() {
         return space;
     }
@@ -395,6 +436,7 @@ public final class DataDir implements Closeable {
             return;
         }
         closed = true;
+        replacementListener.set(null);
         try {
             if (journal != null) {
                 journal.close();
@@ -404,8 +446,14 @@ public final class DataDir implements Closeable {
         }
         closeTables();
         DirectoryLock elsewhere = journalLock;
+        Tenancy ofJournal = journalTenancy;
         try (lock;
-                elsewhere) {
+                elsewhere;
+                tenancy;
+                ofJournal) {
+            if (!tenancy.isInPlace() || ofJournal != null && !ofJournal.isInPlace()) {
+                return;
+            }
             if (elsewhere != null && Files.getOwner(layout.journalHome()).equals(Files.getOwner(layout.member()))) {
                 Ownership.follow(layout.member(), layout.journalHome().toRealPath());
             }

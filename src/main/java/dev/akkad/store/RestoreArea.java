@@ -1,5 +1,7 @@
 package dev.akkad.store;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import dev.akkad.base.Bytes;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
@@ -146,7 +148,7 @@ public final class RestoreArea implements Closeable {
     private void remove() throws IOException {
         Directories.delete(staging.root());
         if (isTargetNew && Directories.list(target).isEmpty()) {
-            Files.delete(target);
+            Files.delete(own(target));
         }
     }
 }

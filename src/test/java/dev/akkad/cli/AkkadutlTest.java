@@ -95,10 +95,10 @@ final class AkkadutlTest {
                 .isEqualTo("Error: " + root + " is not an akkad data directory\n");
     }
 
-    /** The store of a killed member lags behind. */
+    /** The store of a killed member lags behind its journal. */
     private static List<Released> stoppedDirectories() throws IOException {
         return Released.all().stream()
-                .filter(released -> released.name().equals("stopped"))
+                .filter(released -> released.name().matches("stopped|killed"))
                 .toList();
     }
 

@@ -152,8 +152,9 @@ final class PowerCutIT {
     void whileSegmentsRollAndAreDropped(String flags) throws IOException {
         PowerCuts cuts = new PowerCuts(data.getParent(), process, kept -> checkJournal(Journal.parse(flags), kept));
         List<SystemCalls.Call> calls = cuts.during(command("journal", flags, 14, 1, 3));
-        assertCalled(calls, "mkdir", "/journal/\\d+", 7);
-        assertCalled(calls, "rename", flags.contains("--keep-log") ? "/history/\\d+" : "/journal/\\d+\\.tmp", 2);
+        assertCalled(calls, "mkdir", "/journal/\\d+\\.tmp", 7);
+        String dropped = flags.contains("--keep-log") ? "/history/\\d+" : "/journal/\\d+\\.tmp";
+        assertCalled(calls, "rename", "/journal/\\d+\".*" + dropped, 2);
         cuts.duringRecovery(command("journal", flags, 1));
     }
 
@@ -197,8 +198,7 @@ final class PowerCutIT {
         }
         List<JournalLog.Record> all = new ArrayList<>();
         DataDirLayout layout = new DataDirLayout(data);
-        new HistoryReplay(JournalVerification.of(layout.journal(), layout.journalMark()), all::add)
-                .run(layout.history());
+        HistoryReplay.all(JournalVerification.of(layout.journal(), layout.journalMark()), layout.history(), all::add);
         assertRecords(all, flags.keepsLog ? 1 : all.get(0).sequence(), last + 1);
     }
 

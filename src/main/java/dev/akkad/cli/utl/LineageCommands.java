@@ -57,6 +57,7 @@ final class LineageCommands {
             return;
         }
         try (OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory))) {
+            Rescue.of(offline).warn(job);
             Position stored = StoredData.positionOf(offline.storeWithoutValues());
             job.println(stored.lineage().sentence() + " The store holds revision " + stored.revision() + ".");
         }

@@ -73,13 +73,14 @@ public final class SnapshotFiles {
         Salvage salvage = job.flags().isSet("salvage") ? new Salvage(report) : null;
         try (SnapshotTarget target = new SnapshotTarget(job.words().get(1), job.io());
                 OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory, salvage))) {
+            Rescue rescue = Rescue.of(offline);
             copy(offline, version.isEmpty() ? "" : version + ".0", target, new Progress(job.io(), "snapshot"));
             target.publish();
             if (salvage != null) {
                 report.summarize();
             }
-            job.remark("it holds the log up to index " + offline.index()
-                    + "; later writes, if any, are only in the journal");
+            job.remark(rescue.summary());
+            rescue.warn(job);
         }
     }
 
@@ -120,6 +121,7 @@ public final class SnapshotFiles {
 
     private static void hashDirectory(Job job, Path path) throws Failure, IOException {
         try (OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(path))) {
+            Rescue.of(offline).warn(job);
             print(
                     job,
                     Machine.open(offline.store(), MachineSettings.DEFAULT)

@@ -2,17 +2,14 @@ package dev.akkad.cli.utl;
 
 import dev.akkad.backup.StoredData;
 import dev.akkad.lineage.Position;
-import dev.akkad.lineage.Relation;
 import dev.akkad.store.OfflineStore;
 import dev.akkad.store.directory.DataDirLockedException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
-/** What a stopped member has.
- *
- * @param unstored commands that only its journal has; a forcing applies them, and each makes at most one revision
- */
-record Survivor(Position stored, int unstored) {
+/** What a stopped member has in its store and its journal, all of which a forcing keeps. */
+record Survivor(Position stored) {
     static final String OF_A_PAIR = """
         This member belongs to a pair. If it serves when you start it as usual, nothing is lost, and you are done.
         If it waits, the other member may have gone on alone, so start that one if its disk has survived.
@@ -24,33 +21,28 @@ record Survivor(Position stored, int unstored) {
 
     static Survivor read(Job job, Path directory) throws IOException {
         try (OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory))) {
-            return new Survivor(
-                    StoredData.positionOf(offline.storeWithoutValues()), StoredData.unstoredCommands(offline));
+            Optional<String> missing = Rescue.of(offline).missing();
+            if (missing.isPresent()) {
+                throw new IOException(
+                        "the member cannot be forced: " + missing.get() + "; akkadutl snapshot save saves the rest");
+            }
+            return new Survivor(StoredData.positionOf(offline.storeWithoutValues()));
         } catch (DataDirLockedException e) {
             throw new IOException("the member is running; stop it first", e);
         }
     }
 
     String comparedWith(Position backup) {
-        Position most = Position.of(stored.lineage(), stored.revision() + unstored);
         String verdict = switch (stored.relationTo(backup)) {
             case SAME -> "The member has all that the backup has. " + FORCE;
             case DESCENDED -> "The member has more. " + FORCE;
-            case BEHIND ->
-                most.relationTo(backup) == Relation.BEHIND
-                        ? "The backup has more. " + RECOVER
-                        : "The member may have as much. With the backup paused: " + FORCE
-                                + " Recover instead if its revision then stays below the backup's.";
+            case BEHIND -> "The backup has more. " + RECOVER;
             case DIVERGED, UNRELATED, UNKNOWN ->
                 "They are not known to be of one history, so you must choose. The member: "
                         + stored.lineage().sentence() + " The backup: "
                         + backup.lineage().sentence();
         };
-        return "The member has revision %d%s, and the backup has revision %d.%n%s"
-                .formatted(
-                        stored.revision(),
-                        unstored == 0 ? "" : " and up to " + unstored + " more in its journal",
-                        backup.revision(),
-                        verdict);
+        return "The member has revision %d, and the backup has revision %d.%n%s"
+                .formatted(stored.revision(), backup.revision(), verdict);
     }
 }

@@ -98,7 +98,7 @@ public final class UtlTree {
                         Command.<Job>of(
                                         "save",
                                         "<data directory> <filename or ->",
-                                        "Saves a snapshot of a stopped member, even if its journal is damaged",
+                                        "Saves every write on the disk of a stopped member, or says what is missing",
                                         SnapshotFiles::save,
                                         Flag.text(
                                                 "cluster-version",

@@ -23,6 +23,11 @@ public interface JoinFiles {
         return false;
     }
 
+    /** Changes when another directory takes its place; {@code withMember}, also when other files of a member do. */
+    default String fingerprint(boolean withMember) throws IOException {
+        return "";
+    }
+
     /** That member; 0 = none, or not readable. */
     long memberId() throws IOException;
 

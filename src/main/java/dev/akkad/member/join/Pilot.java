@@ -220,6 +220,7 @@ public final class Pilot {
         private final long history;
         private final boolean isSuperseded;
         private final boolean hasFiles;
+        private final String fingerprint;
         private final Joiner joiner;
 
         Enrolment(State state, long history) throws IOException {
@@ -231,6 +232,7 @@ public final class Pilot {
             this.history = history;
             this.isSuperseded = state == State.SUPERSEDED;
             this.hasFiles = state == State.DAMAGED || state == State.REMOVED || isSuperseded && files.hasLog();
+            this.fingerprint = files.fingerprint(hasFiles);
             this.joiner = new Joiner(flags, nonces.nextLong() | 1, state, hasFiles ? files.memberId() : 0);
             joiner.veto(host.backup().map(backup -> "it consults the backup once all founders are there"));
         }
@@ -263,8 +265,11 @@ public final class Pilot {
         }
 
         private void carryOut(Joiner.Decision decision, JoinTransport transport) throws IOException {
-            if (isSuperseded && files.supersession().isEmpty() || !hasFiles && files.isRecovered()) {
-                host.stopListening(); // an operator has kept or recovered the files, or the real ones are back
+            if (isSuperseded && files.supersession().isEmpty()
+                    || !hasFiles && files.isRecovered()
+                    || !fingerprint.equals(files.fingerprint(hasFiles))) {
+                host.stopListening(); // an operator has kept, recovered or replaced the files, or the real ones are
+                // back
                 host.later(Duration.ZERO, Pilot.this::start);
             } else if (decision instanceof Joiner.Wait wait) {
                 boolean mayNeedRecovery = flags.backupMember().isPresent() && !hasFiles && !joiner.hasFoundCluster();

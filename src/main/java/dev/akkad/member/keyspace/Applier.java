@@ -6,7 +6,6 @@ import dev.akkad.machine.LeaseChange;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.Outcome;
-import dev.akkad.machine.request.Protocol;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.StandbyRequest;
 import dev.akkad.member.auth.Identities;
@@ -176,12 +175,7 @@ final class Applier {
 
     private void changeMembers(Entry entry, List<Answer> changes) {
         ConfigChange change = ConfigChange.decode(entry.data());
-        if (change.type() == ConfigChange.Type.CONFIRM) {
-            machine.skip(entry.index(), entry.term());
-            return;
-        }
-        if (change.type().isOfPair()) {
-            machine.skip(entry.index(), entry.term(), Protocol.PAIR);
+        if (MemberEntries.skipIfOnlyRafts(machine, entry, change)) {
             return;
         }
         MemberChange asked = MemberEntries.of(change);

@@ -59,7 +59,7 @@ public final class SpaceMonitor {
         try {
             disk.measure();
         } catch (IOException e) {
-            LOG.warn("cannot reserve disk space: {}", e.getMessage());
+            LOG.warn("cannot look after the disk space: {}", e.getMessage());
         }
         if (machineState.spaceLow()) {
             alarm.run(); // urgent: until then other members accept puts that this one must write

@@ -72,6 +72,7 @@ public final class DiskPorts
 
     @Override
     public void measure() throws IOException {
+        directory.requireNotReplaced();
         directory.space().refresh();
         member.env().meters().autopilot().filesAside(directory.hasFilesAside());
     }

@@ -118,6 +118,9 @@ public final class MemberSystem {
         try {
             MemberPorts ports = portDecorator.ports(new MemberPorts(disk, disk, disk, new ToRemoting(), this.fatal));
             this.supervision = hosted.supervision(ports);
+            // On a thread of its own, because whoever notices holds locks that the stop needs.
+            directory.onReplacement(reason ->
+                    new FreshThread("akkad-replaced").execute(() -> supervision.end(ExitReason.DISK, reason, null)));
             this.remoting = new Remoting(
                     member,
                     peerPort,

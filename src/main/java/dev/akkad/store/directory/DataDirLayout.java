@@ -1,5 +1,7 @@
 package dev.akkad.store.directory;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import dev.akkad.base.Shell;
 import dev.akkad.store.journal.JournalDamagedException;
 import dev.akkad.store.journal.JournalFiles;
@@ -84,14 +86,14 @@ public final class DataDirLayout {
      */
     public void keepEtcdOut() throws IOException {
         if (!Files.isRegularFile(member.resolve("snap"))) {
-            Files.deleteIfExists(member.resolve("snap")); // an empty directory that a script made
-            Files.createFile(member.resolve("snap"));
+            Files.deleteIfExists(own(member.resolve("snap"))); // an empty directory that a script made
+            Files.createFile(own(member.resolve("snap")));
             Directories.sync(member);
         }
         Directories.createPrivate(member.resolve("wal"));
         Path proxy = root.resolve("proxy");
         if (Files.isDirectory(proxy, LinkOption.NOFOLLOW_LINKS)) {
-            var unused = proxy.toFile().delete(); // fails if it is not empty, and then it is not ours
+            var unused = own(proxy).toFile().delete(); // fails if it is not empty, and then it is not ours
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.akkad.store.directory;
 
+import static dev.akkad.store.level.Tenancy.own;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.store.journal.JournalFiles;
@@ -111,7 +112,7 @@ public final class JournalHome {
     }
 
     private static Path copy(Path journal, Path walDir) throws IOException {
-        Path home = Files.createTempDirectory(walDir, "akkad-");
+        Path home = Files.createTempDirectory(own(walDir), "akkad-");
         try {
             if (Files.exists(journal)) {
                 JournalFiles.copy(journal, home.resolve("journal"));
@@ -126,7 +127,7 @@ public final class JournalHome {
 
     private static void point(Path link, Path home) throws IOException {
         Path fresh = link.resolveSibling(link.getFileName() + ".tmp");
-        Files.deleteIfExists(fresh);
+        Files.deleteIfExists(own(fresh));
         Directories.rename(Files.createSymbolicLink(fresh, home.toRealPath()), link);
     }
 }

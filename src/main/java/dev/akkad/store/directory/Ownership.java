@@ -1,5 +1,7 @@
 package dev.akkad.store.directory;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
@@ -29,7 +31,7 @@ public final class Ownership {
             // Children first: once a directory has a new owner, that user could plant links in it.
             for (Path path : walk.sorted(Comparator.reverseOrder()).toList()) {
                 if (isOwnedByRoot(path)) {
-                    Files.setAttribute(path, GROUP, group, LinkOption.NOFOLLOW_LINKS);
+                    Files.setAttribute(own(path), GROUP, group, LinkOption.NOFOLLOW_LINKS);
                     Files.setAttribute(path, USER, user, LinkOption.NOFOLLOW_LINKS);
                 }
             }

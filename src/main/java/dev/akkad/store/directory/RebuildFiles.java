@@ -1,12 +1,16 @@
 package dev.akkad.store.directory;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.SpaceGuard;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -58,6 +62,7 @@ public class RebuildFiles {
 
     /** Works on a full disk too, where the marker may stay empty. */
     public void mark(String reason, long history) throws IOException {
+        own(marker);
         try {
             Files.writeString(marker, reason + "\n" + HISTORY + Long.toHexString(history) + "\n");
         } catch (IOException e) {
@@ -82,7 +87,7 @@ public class RebuildFiles {
     }
 
     public void unmark() throws IOException {
-        Files.delete(marker);
+        Files.delete(own(marker));
         Directories.sync(layout.member());
     }
 
@@ -119,6 +124,22 @@ public class RebuildFiles {
         }
     }
 
+    /**
+     * A text that changes when another directory is moved or mounted into the place of this one.
+     *
+     * @param withMember whether the same goes for the member's files in it
+     */
+    public String fingerprint(boolean withMember) throws IOException {
+        try {
+            BasicFileAttributes file =
+                    Files.readAttributes(withMember ? layout.identity() : layout.root(), BasicFileAttributes.class);
+            // No file is open meanwhile, so a new identity may get the inode of a deleted one.
+            return file.fileKey() + (withMember ? " " + file.lastModifiedTime() : "");
+        } catch (NoSuchFileException e) {
+            return "";
+        }
+    }
+
     public boolean hasNote() {
         return Files.exists(note);
     }
@@ -130,7 +151,7 @@ public class RebuildFiles {
     }
 
     public void deleteNote() throws IOException {
-        Files.deleteIfExists(note);
+        Files.deleteIfExists(own(note));
     }
 
     /** That of the member's files; or, until another member has begun its log here, that of the files aside. */
@@ -165,13 +186,13 @@ public class RebuildFiles {
 
     /** Returns whether there were any. */
     public boolean forgetDismissals() throws IOException {
-        return Files.deleteIfExists(layout.root().resolve(DISMISSED));
+        return Files.deleteIfExists(own(layout.root().resolve(DISMISSED)));
     }
 
     /** Ends the supersession. */
     public void reinstate() throws IOException {
-        Files.deleteIfExists(marker); // set just before the files are moved
-        Files.delete(superseded);
+        Files.deleteIfExists(own(marker)); // set just before the files are moved
+        Files.delete(own(superseded));
         Directories.sync(layout.member());
     }
 

@@ -1,5 +1,7 @@
 package dev.akkad.store.format1;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import dev.akkad.base.Bytes;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.store.directory.DataDirLayout;
@@ -235,9 +237,9 @@ public final class FormatUpgrade {
         Directories.createPrivate(segment);
         for (Path file : entries(layout.journal(), Files::isRegularFile)) {
             try {
-                Files.createLink(segment.resolve(file.getFileName()), file);
+                Files.createLink(own(segment.resolve(file.getFileName())), file);
             } catch (FileSystemException | UnsupportedOperationException e) { // no hard links on this file system
-                Files.copy(file, segment.resolve(file.getFileName()));
+                Files.copy(file, own(segment.resolve(file.getFileName())));
             }
         }
         Directories.syncAll(segment);
@@ -251,7 +253,7 @@ public final class FormatUpgrade {
         delete(paths);
         layout.deletePartialFiles();
         for (Path marker : layout.named("wal|snap")) {
-            var unused = marker.toFile().delete(); // fails if an operator has put something there
+            var unused = own(marker).toFile().delete(); // fails if an operator has put something there
         }
         return paths;
     }
@@ -260,7 +262,7 @@ public final class FormatUpgrade {
     public static void deleteFormat1Journal(DataDirLayout layout) throws IOException {
         // Without segments, these files are all that there is of the journal.
         if (!entries(layout.journal(), Files::isDirectory).isEmpty()) {
-            if (Files.deleteIfExists(layout.journal().resolve("CURRENT"))) {
+            if (Files.deleteIfExists(own(layout.journal().resolve("CURRENT")))) {
                 Directories.sync(layout.journal()); // from here on, readers see only the segments
             }
             delete(entries(layout.journal(), Files::isRegularFile));

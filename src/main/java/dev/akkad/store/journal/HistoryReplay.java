@@ -27,31 +27,54 @@ public final class HistoryReplay {
     private static final int LENGTH_MAX = 1 << 30;
     private static final int BUFFER_BYTES = 1 << 16;
 
-    private final JournalVerification journal;
+    private final Path directory;
     private final JournalLog.Visitor visitor;
     private long next;
     private int checksum;
 
-    public HistoryReplay(JournalVerification journal, JournalLog.Visitor visitor) {
-        this.journal = journal;
+    private HistoryReplay(Path directory, JournalLog.Visitor visitor) {
+        this.directory = directory;
         this.visitor = visitor;
     }
 
     /** Visits every record on disk in order. Writes nothing. */
-    public void run(Path history) throws IOException {
+    public static void all(JournalVerification journal, Path history, JournalLog.Visitor visitor) throws IOException {
+        new HistoryReplay(journal.directory(), visitor).run(journal, history);
+    }
+
+    /**
+     * Visits the journal's records without its history. If it is damaged, this visits those before the damage, and
+     * then throws.
+     */
+    public static void intact(Path directory, Path markPath, JournalLog.Visitor visitor) throws IOException {
+        HistoryReplay replay = new HistoryReplay(directory, visitor);
+        JournalVerification journal;
+        try {
+            journal = JournalVerification.of(directory, markPath);
+        } catch (JournalDamagedException damage) {
+            replay.scan(JournalFiles.segments(directory));
+            throw damage;
+        }
+        replay.scan(journal.live.stream().map(Segment.Span::segment).toList());
+    }
+
+    private void run(JournalVerification journal, Path history) throws IOException {
         // After a crash a segment may be in both places.
         SortedMap<Long, Segment> byNumber = new TreeMap<>();
         if (Files.isDirectory(history)) {
             for (Path file : files(history)) {
                 read(file);
             }
-            if (!JournalFiles.isFormat1(journal.directory())) { // else they are left of a newer state
+            if (!JournalFiles.isFormat1(directory)) { // else they are left of a newer state
                 JournalFiles.segments(history).forEach(moved -> byNumber.put(moved.number(), moved));
             }
             journal.dropped.forEach(dropped -> byNumber.put(dropped.number(), dropped));
         }
         journal.live.forEach(span -> byNumber.put(span.segment().number(), span.segment()));
-        List<Segment> segments = List.copyOf(byNumber.values());
+        scan(List.copyOf(byNumber.values()));
+    }
+
+    private void scan(List<Segment> segments) throws IOException {
         for (int i = 0; i < segments.size(); i++) {
             long end = end(segments.subList(i + 1, segments.size()));
             segments.get(i).scan(next, record -> record.sequence() < end && accept(record));
@@ -103,7 +126,7 @@ public final class HistoryReplay {
             return true;
         }
         if (next > 0 && (record.sequence() > next || record.before() != checksum)) {
-            throw new JournalDamagedException("journal " + journal.directory() + ": record " + next
+            throw new JournalDamagedException("journal " + directory + ": record " + next
                     + (record.sequence() > next ? " is missing" : " is damaged"));
         }
         checksum = record.checksum();

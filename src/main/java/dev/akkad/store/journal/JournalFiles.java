@@ -1,5 +1,7 @@
 package dev.akkad.store.journal;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import dev.akkad.store.level.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +62,7 @@ public final class JournalFiles {
             if (Files.isDirectory(path)) {
                 copy(path, target);
             } else {
-                Files.copy(path, target);
+                Files.copy(path, own(target));
             }
         }
         Directories.syncAll(to);

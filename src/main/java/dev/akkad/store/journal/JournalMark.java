@@ -1,5 +1,7 @@
 package dev.akkad.store.journal;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import dev.akkad.store.level.Checksums;
 import dev.akkad.store.level.Directories;
 import java.io.Closeable;
@@ -43,7 +45,7 @@ public final class JournalMark implements Closeable {
 
     /** Creates the mark of an empty journal, and syncs it and its directory. */
     public static void create(Path path) throws IOException {
-        Files.write(path, new byte[BYTES]);
+        Files.write(own(path), new byte[BYTES]);
         try (JournalMark mark = open(path)) {
             mark.write(Content.EMPTY);
             mark.force();
@@ -55,7 +57,7 @@ public final class JournalMark implements Closeable {
     }
 
     public static JournalMark open(Path path) throws IOException {
-        return new JournalMark(new RandomAccessFile(path.toFile(), "rw"));
+        return new JournalMark(new RandomAccessFile(own(path).toFile(), "rw"));
     }
 
     /** Reads a mark file. Returns null if it is torn. */

@@ -1,5 +1,7 @@
 package dev.akkad.store.journal;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
 import dev.akkad.store.level.LevelCursor;
@@ -75,11 +77,11 @@ record Segment(long number, Path directory) {
         Directories.delete(doomed);
         if (Files.exists(directory)) {
             try {
-                Files.move(directory, doomed, StandardCopyOption.ATOMIC_MOVE);
+                Files.move(own(directory), doomed, StandardCopyOption.ATOMIC_MOVE);
             } catch (IOException e) {
                 // A directory of a container image's layer cannot be renamed. Without its log, a segment is unused.
                 for (Path log : logs()) {
-                    Files.delete(log);
+                    Files.delete(own(log));
                 }
                 deleteInPlace();
             }

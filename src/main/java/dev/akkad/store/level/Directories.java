@@ -1,5 +1,7 @@
 package dev.akkad.store.level;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -23,7 +25,7 @@ public final class Directories {
         if (Files.isDirectory(directory)) {
             return;
         }
-        Path parent = directory.getParent();
+        Path parent = own(directory).getParent();
         if (parent != null) {
             Files.createDirectories(parent);
         }
@@ -66,7 +68,7 @@ public final class Directories {
 
     /** Renames atomically, and syncs the target's directory. */
     public static void rename(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        Files.move(own(from), own(to), StandardCopyOption.ATOMIC_MOVE);
         Path parent = to.toAbsolutePath().getParent();
         if (parent != null) {
             sync(parent);
@@ -76,7 +78,7 @@ public final class Directories {
     /** Writes a small file such that after a crash it holds the old or the new bytes. */
     public static void replace(Path file, byte[] bytes) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.write(fresh, bytes);
+        Files.write(own(fresh), bytes);
         sync(fresh);
         rename(fresh, file);
     }
@@ -119,7 +121,7 @@ public final class Directories {
             throw e.getCause();
         }
         for (Path path : all) {
-            Files.deleteIfExists(path);
+            Files.deleteIfExists(own(path));
         }
     }
 }

@@ -1,12 +1,18 @@
 package dev.akkad.store.level;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.function.Consumer;
 import org.iq80.leveldb.CompressionType;
 import org.iq80.leveldb.DB;
+import org.iq80.leveldb.DBFactory;
 import org.iq80.leveldb.Options;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
@@ -34,17 +40,27 @@ public final class LevelDb implements Closeable {
         this.pages = sync && !(db instanceof DbImpl) ? new LogPages(log) : null;
     }
 
-    /** Creates the directory and the database. On return, the names of both are durable. */
+    /**
+     * Creates the directory and the database. On return, the names of both are durable.
+     *
+     * <p>The driver creates and deletes its files by path, with syncs in between, and asks no {@link Tenancy}. So it
+     * works under a temporary name, at which no other data directory holds anything of value.
+     */
     public static LevelDb create(Path directory, LevelSettings settings) throws IOException {
-        Files.createDirectory(directory);
-        Options options = new Options()
-                .createIfMissing(true)
-                .paranoidChecks(true)
-                .compressionType(CompressionType.NONE)
-                .writeBufferSize(WRITE_BUFFER_BYTES);
+        if (Files.exists(directory)) {
+            throw new FileAlreadyExistsException(directory.toString());
+        }
+        Path fresh = directory.resolveSibling(directory.getFileName() + ".tmp");
+        Directories.delete(fresh);
         DB db = null;
         try {
-            db = settings.driver().factory(directory).open(directory.toFile(), options);
+            db = open(fresh, settings);
+            if (!rename(fresh, directory)) {
+                db.close();
+                db = null;
+                Directories.delete(fresh);
+                db = open(directory, settings);
+            }
             Directories.sync(directory);
             Directories.sync(directory.resolve(".."));
             return new LevelDb(directory, db, settings.sync());
@@ -53,6 +69,26 @@ public final class LevelDb implements Closeable {
                 db.close();
             }
             throw failed("create", directory, e);
+        }
+    }
+
+    private static DB open(Path directory, LevelSettings settings) throws IOException {
+        DBFactory factory = settings.driver().factory(directory);
+        Options options = new Options()
+                .createIfMissing(true)
+                .paranoidChecks(true)
+                .compressionType(CompressionType.NONE)
+                .writeBufferSize(WRITE_BUFFER_BYTES);
+        return factory.open(Files.createDirectory(own(directory)).toFile(), options);
+    }
+
+    /** Returns false where a directory with open files cannot be renamed, as on Windows and its shares. */
+    private static boolean rename(Path from, Path to) throws IOException {
+        try {
+            Files.move(own(from), to, StandardCopyOption.ATOMIC_MOVE);
+            return true;
+        } catch (FileSystemException e) {
+            return false;
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.akkad.store.level;
 
 import static dev.akkad.base.Checks.require;
+import static dev.akkad.store.level.Tenancy.own;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -86,6 +87,11 @@ public final class SpaceGuard {
         this.marks = marks;
         this.reserve = reserve;
         read();
+    }
+
+    /** For a tool that may use all the space of {@code directory}, and keeps no reserve. */
+    public static SpaceGuard without(Path directory) {
+        return new SpaceGuard(() -> Long.MAX_VALUE / 2, new Marks(0, 0, 0), directory.resolve("reserve"));
     }
 
     /** @param owed bytes accepted from clients but not yet written; a delete would have to wait behind them */
@@ -251,7 +257,7 @@ public final class SpaceGuard {
 
     private void deleteReserve() {
         try {
-            Files.deleteIfExists(reserve);
+            Files.deleteIfExists(own(reserve));
         } catch (IOException e) {
             LOG.warn("cannot delete the reserve file {}", reserve, e);
         }
@@ -262,7 +268,7 @@ public final class SpaceGuard {
             return;
         }
         byte[] zeros = new byte[64 * 1024];
-        try (OutputStream out = Files.newOutputStream(reserve)) {
+        try (OutputStream out = Files.newOutputStream(own(reserve))) {
             for (int written = 0; written < marks.reserveBytes; written += zeros.length) {
                 out.write(zeros, 0, Math.min(zeros.length, marks.reserveBytes - written));
             }

@@ -2,6 +2,7 @@ package dev.akkad.store.level;
 
 import static dev.akkad.store.level.LogScan.BLOCK_BYTES;
 import static dev.akkad.store.level.LogScan.HEADER_BYTES;
+import static dev.akkad.store.level.Tenancy.own;
 
 import java.io.Closeable;
 import java.io.File;
@@ -34,7 +35,7 @@ public final class SyncedLog implements LogWriter, Closeable {
     public SyncedLog(File file, long number) throws IOException {
         this.file = file;
         this.number = number;
-        this.out = new FileOutputStream(file);
+        this.out = new FileOutputStream(own(file.toPath()).toFile());
     }
 
     /** @throws UncheckedIOException never a checked exception, after which the driver would continue */
@@ -112,7 +113,7 @@ public final class SyncedLog implements LogWriter, Closeable {
     @Override
     public void delete() throws IOException {
         close();
-        Files.delete(file.toPath());
+        Files.delete(own(file.toPath()));
     }
 
     @Override

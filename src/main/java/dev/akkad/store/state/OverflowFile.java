@@ -1,6 +1,7 @@
 package dev.akkad.store.state;
 
 import static dev.akkad.base.Checks.check;
+import static dev.akkad.store.level.Tenancy.own;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.raft.Entry;
@@ -43,9 +44,9 @@ final class OverflowFile implements LogOverflow {
 
     /** @param name a path that nothing else uses during this call */
     static synchronized OverflowFile open(Path name, SpaceGuard space) throws IOException {
-        RandomAccessFile file = new RandomAccessFile(name.toFile(), "rw");
+        RandomAccessFile file = new RandomAccessFile(own(name).toFile(), "rw");
         try {
-            Files.delete(name);
+            Files.delete(own(name));
             return new OverflowFile(file, space);
         } catch (IOException e) {
             file.close();

@@ -4,6 +4,7 @@ import static dev.akkad.base.Checks.check;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.heap.HeapPlan;
+import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.mvcc.ChecksumVisitor;
 import dev.akkad.mvcc.IndexCacheStorage;
 import dev.akkad.mvcc.RecentLists;
@@ -66,6 +67,7 @@ public final class TableStore implements CheckpointStore {
     private final Tables tables;
     private final RecentLists recentLists = new WeakLists();
     private final SpaceGuard space;
+    private final Optional<IndexCacheStorage> indexCache;
     private final Buckets buckets;
     private final PendingRevisions revisions = new PendingRevisions();
     private final StagingArea staging = new StagingArea();
@@ -84,7 +86,12 @@ public final class TableStore implements CheckpointStore {
 
     /** Opens the store at its durable state, and locks out its previous writer. */
     public TableStore(Tables tables, SpaceGuard space) throws IOException {
+        this(tables, space, Optional.of(new IndexCacheFile(tables, space)));
+    }
+
+    private TableStore(Tables tables, SpaceGuard space, Optional<IndexCacheStorage> indexCache) throws IOException {
         this.tables = tables;
+        this.indexCache = indexCache;
         this.space = space;
         // Lock it out first: a late batch from the previous writer would change the state that is read here.
         tables.takeOver(this);
@@ -94,6 +101,21 @@ public final class TableStore implements CheckpointStore {
         this.appliedIndex = durable.index();
         this.appliedTerm = durable.term();
         this.buckets = new Buckets(view.buckets());
+    }
+
+    /**
+     * Lets {@code changes} stage on the tables, and returns the records that its whole batches would leave. Writes
+     * nothing: the store has no index cache, which a load may delete.
+     */
+    public static StoreView preview(Tables tables, Consumer<MachineStore> changes) throws IOException {
+        try (TableStore store = new TableStore(tables, SpaceGuard.without(tables.directory()), Optional.empty())) {
+            changes.accept(store);
+            StagedBatch all = new StagedBatch();
+            for (Part part; (part = store.staging.seal()) != null; ) {
+                all.addAll(part.batch());
+            }
+            return new StagedView(tables.view(), all, store.appliedIndex, store.appliedTerm);
+        }
     }
 
     @Override
@@ -179,7 +201,7 @@ public final class TableStore implements CheckpointStore {
 
     @Override
     public Optional<IndexCacheStorage> indexCacheStorage() {
-        return Optional.of(new IndexCacheFile(tables, space));
+        return indexCache;
     }
 
     @Override

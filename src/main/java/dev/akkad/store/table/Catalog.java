@@ -1,6 +1,7 @@
 package dev.akkad.store.table;
 
 import static dev.akkad.store.level.Checksums.crc32c;
+import static dev.akkad.store.level.Tenancy.own;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
@@ -147,7 +148,8 @@ final class Catalog {
     void append(Edit edit) throws IOException {
         byte[] record = record(bytes, edit);
         isInDoubt = true;
-        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+        try (RandomAccessFile file = new RandomAccessFile(own(path).toFile(), "rw")) {
+            own(path); // again, because the directory may have been replaced just before the file was opened
             if (file.length() != bytes) {
                 throw new IOException("catalog " + path + " was changed or deleted while in use");
             }

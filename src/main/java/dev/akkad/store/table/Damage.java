@@ -1,5 +1,7 @@
 package dev.akkad.store.table;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +37,7 @@ final class Damage {
         Consumer<IOException> listener = member;
         if (listener != null && first.compareAndSet(null, failure)) {
             try {
-                Files.write(marker, new byte[0]);
+                Files.write(own(marker), new byte[0]);
             } catch (IOException e) {
                 LOG.warn("cannot write {}: {}", marker, e.toString());
             }
@@ -53,7 +55,7 @@ final class Damage {
         if (Files.exists(marker)) {
             LOG.info("verifying all stored values before serving, because {} exists", marker);
             upkeep.scrub(Long.MAX_VALUE);
-            Files.delete(marker);
+            Files.delete(own(marker));
         }
     }
 }

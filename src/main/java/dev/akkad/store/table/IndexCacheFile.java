@@ -1,5 +1,7 @@
 package dev.akkad.store.table;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import dev.akkad.mvcc.IndexCacheException;
 import dev.akkad.mvcc.IndexCacheStorage;
 import dev.akkad.store.level.SpaceGuard;
@@ -60,8 +62,8 @@ public final class IndexCacheFile implements IndexCacheStorage {
     }
 
     static boolean deleteIn(Path directory) throws IOException {
-        Files.deleteIfExists(directory.resolve(PARTIAL_NAME));
-        return Files.deleteIfExists(directory.resolve(NAME));
+        Files.deleteIfExists(own(directory.resolve(PARTIAL_NAME)));
+        return Files.deleteIfExists(own(directory.resolve(NAME)));
     }
 
     /** The directory of closed tables may be in deletion, or another process's. Closing them waits for this lock. */
@@ -132,7 +134,7 @@ public final class IndexCacheFile implements IndexCacheStorage {
         private long allowedBytes;
 
         Output() throws IOException {
-            file = new FileOutputStream(partial.toFile());
+            file = new FileOutputStream(own(partial).toFile());
             out = new DataOutputStream(new BufferedOutputStream(file, BUFFER_BYTES));
         }
 
@@ -167,7 +169,7 @@ public final class IndexCacheFile implements IndexCacheStorage {
             whileOpen(() -> {
                 sync();
                 file.close();
-                return Files.move(partial, path, StandardCopyOption.ATOMIC_MOVE);
+                return Files.move(own(partial), path, StandardCopyOption.ATOMIC_MOVE);
             });
         }
 
@@ -177,7 +179,7 @@ public final class IndexCacheFile implements IndexCacheStorage {
                 try {
                     file.close();
                     if (!tables.isClosed()) {
-                        Files.deleteIfExists(partial);
+                        Files.deleteIfExists(own(partial));
                     }
                 } catch (IOException e) {
                     throw new IndexCacheException(e);

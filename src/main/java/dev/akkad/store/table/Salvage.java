@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a damaged store without its damaged records. The earlier versions of their keys are left out too: a history
- * must have no gap, and an old value must not pass for the current one. Used once.
+ * must have no gap, and an old value must not pass for the current one.
  */
 public final class Salvage {
     /** Hears of all that is left out. */
@@ -34,9 +34,14 @@ public final class Salvage {
     private record Version(long createRevision, long version) {}
 
     private final Listener listener;
+    private boolean hasLeftOut;
 
     public Salvage(Listener listener) {
         this.listener = listener;
+    }
+
+    public boolean hasLeftOut() {
+        return hasLeftOut;
     }
 
     /** Without a usable index it reads the blocks, which have all that the index has. */
@@ -80,6 +85,7 @@ public final class Salvage {
             }
             entries = entries.plusDamaged(listing.first(), next, Math.max(1, count), end - at, slots);
             if (count == 0 || removed.nextClearBit(slot) < slot + count) {
+                hasLeftOut = true;
                 listener.unreadable(file.path, slots.revision(slot).main());
             }
             if (count == 0) {
@@ -105,6 +111,7 @@ public final class Salvage {
                         KeyValueCodec.decodeWithoutValue(head.withoutValue()).key();
                 if (head.revision().compareTo(keptFrom.getOrDefault(key, Tables.FIRST)) < 0) {
                     gone.set(table.find(head.revision()));
+                    hasLeftOut = true;
                     listener.leftOut(key, head.revision().main(), damaged.contains(head.revision()));
                 }
             }

@@ -1,5 +1,7 @@
 package dev.akkad.store.table;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import dev.akkad.store.level.DamagedException;
 import dev.akkad.store.level.Directories;
 import java.io.IOException;
@@ -42,7 +44,7 @@ final class TableDirectory {
     /** Its name is durable once the directory is synced. */
     TableFile create() throws IOException {
         long number = highest.incrementAndGet();
-        Files.createFile(TableFile.path(path, number));
+        Files.createFile(own(TableFile.path(path, number)));
         return new TableFile(path, number, damage);
     }
 
@@ -59,7 +61,7 @@ final class TableDirectory {
     void deleteUnlistedExcept(List<TableFile> kept) throws IOException {
         for (Path file : List.copyOf(unlisted)) {
             if (kept.stream().noneMatch(table -> table.path.equals(file))) {
-                Files.deleteIfExists(file);
+                Files.deleteIfExists(own(file));
                 unlisted.remove(file);
             }
         }
@@ -69,7 +71,7 @@ final class TableDirectory {
     void deleteUnlisted(int count) throws IOException {
         Path file;
         for (int i = 0; i < count && (file = unlisted.poll()) != null; i++) {
-            Files.deleteIfExists(file);
+            Files.deleteIfExists(own(file));
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.akkad.store.table;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import dev.akkad.mvcc.Revision;
 import dev.akkad.store.level.SpaceGuard;
 import java.io.IOException;
@@ -82,7 +84,7 @@ public final class TableUpkeep {
             return writer.finish(true);
         } catch (IOException | RuntimeException e) {
             file.release();
-            Files.deleteIfExists(file.path);
+            Files.deleteIfExists(own(file.path));
             throw e;
         }
     }

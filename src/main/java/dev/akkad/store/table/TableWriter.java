@@ -1,5 +1,7 @@
 package dev.akkad.store.table;
 
+import static dev.akkad.store.level.Tenancy.own;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,7 +32,13 @@ final class TableWriter implements Closeable {
         this.entries = Objects.requireNonNull(table.entries());
         this.position = table.bytes();
         this.syncedPosition = position;
-        this.channel = FileChannel.open(table.file().path, StandardOpenOption.WRITE);
+        this.channel = FileChannel.open(own(path()), StandardOpenOption.WRITE);
+        try {
+            own(path()); // again, because the directory may have been replaced just before the file was opened
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
     }
 
     void append(Row row) throws IOException {

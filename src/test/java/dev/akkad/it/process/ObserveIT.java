@@ -11,6 +11,7 @@ import dev.akkad.Group;
 import dev.akkad.Judges;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.api.GrpcClient;
+import dev.akkad.backup.Tools;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.Bulk;
 import dev.akkad.it.cluster.ClusterMember;
@@ -409,6 +410,27 @@ final class ObserveIT {
             return files.map(file -> file.getFileName().toString()).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void anIdleMemberWhoseDirectoryIsReplacedExitsAndLeavesTheNewOneAlone() throws IOException {
+        try (TestCluster cluster = TestCluster.of(1)) {
+            ClusterMember member = cluster.member(0);
+            Path file = directory.resolve("snapshot.db");
+            Path restored = directory.resolve("restored");
+            cluster.etcdctl().run("snapshot", "save", file.toString()).ok();
+            Tools.akkadutl("snapshot", "restore", file, "--data-dir", restored).ok();
+            Map<Path, String> before = FileTree.hashes(restored);
+
+            member.pause(); // so that it finds no empty place between the two moves
+            Files.move(member.dataDirectory(), directory.resolve("old"));
+            Files.move(restored, member.dataDirectory());
+            member.resume();
+
+            assertThat(member.awaitEnd(LIMIT)).isEqualTo(ExitCode.DISK);
+            assertThat(member.log()).contains("was replaced while in use");
+            assertThat(FileTree.hashes(member.dataDirectory())).isEqualTo(before);
         }
     }
 

@@ -49,7 +49,7 @@ final class JournalHistoryTest {
 
     private List<Long> all() throws IOException {
         List<Long> sequences = new ArrayList<>();
-        new HistoryReplay(Journals.verify(root), record -> sequences.add(record.sequence())).run(history);
+        HistoryReplay.all(Journals.verify(root), history, record -> sequences.add(record.sequence()));
         return sequences;
     }
 

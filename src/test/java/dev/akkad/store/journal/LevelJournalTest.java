@@ -148,7 +148,7 @@ final class LevelJournalTest {
 
         assertThat(replay(driver)).isEqualTo(records(1, 7));
         List<Record> dumped = new ArrayList<>();
-        new HistoryReplay(Journals.verify(root), dumped::add).run(root.resolve("history"));
+        HistoryReplay.all(Journals.verify(root), root.resolve("history"), dumped::add);
         assertThat(dumped).isEqualTo(records(1, 7));
     }
 
