@@ -28,6 +28,7 @@ public final class Runner {
             "save",
             "restore",
             "recover",
+            "rehearse",
             "import",
             "export",
             "run");

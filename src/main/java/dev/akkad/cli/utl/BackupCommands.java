@@ -13,6 +13,7 @@ import dev.akkad.backup.Spans;
 import dev.akkad.backup.TargetRecord;
 import dev.akkad.backup.Verification;
 import dev.akkad.backup.age.Identities;
+import dev.akkad.backup.storage.ReadOnlyStorage;
 import dev.akkad.backup.storage.Storage;
 import dev.akkad.backup.storage.Targets;
 import dev.akkad.input.FileText;
@@ -69,6 +70,7 @@ final class BackupCommands {
                             .with(BackupFlags.STORAGE)
                             .examples("backup holds backup.yml", "as members ask before they found a cluster"),
                     BackupRestore.COMMAND,
+                    Rehearsal.COMMAND,
                     Command.<Job>of(
                                     "prune",
                                     "<target>",
@@ -122,7 +124,18 @@ final class BackupCommands {
     }
 
     static <T> T read(Job job, String target, Reading<T> reading) throws Failure, IOException {
-        try (Storage storage = Targets.open(target, job.flags(), job::remark);
+        return readAndClose(job, Targets.open(target, job.flags(), job::remark), reading);
+    }
+
+    /** Reads the only argument's backup through a view that cannot change it. */
+    static <T> T readOnly(Job job, Reading<T> reading) throws Failure, IOException {
+        requireWords(job, 1);
+        Storage storage = Targets.open(job.words().get(0), job.flags(), job::remark);
+        return readAndClose(job, new ReadOnlyStorage(storage), reading);
+    }
+
+    private static <T> T readAndClose(Job job, Storage storage, Reading<T> reading) throws Failure, IOException {
+        try (storage;
                 CommandWorkspace workspace =
                         new CommandWorkspace(job.io(), CommandWorkspace.workDirectory(job.flags()), () -> "")) {
             Repository repository = job.flags().isGiven("identity")

@@ -246,6 +246,18 @@ final class BackupRestore {
         return report(bump);
     }
 
+    /**
+     * Keeps the revisions, so that the result can be compared with the backup.
+     *
+     * @return with the snapshot that it really began with
+     */
+    static Points.Point exactCopy(Job job, Replay replay, Path directory, RestoredMember member)
+            throws Failure, IOException {
+        BackupRestore restore = new BackupRestore(job, replay);
+        restore.fill(directory, member, 0, revision -> {});
+        return restore.state(0).point();
+    }
+
     private Lineage parent() throws IOException {
         Origin origin = Origin.of(replay.repository().header(base));
         return origin.lineage().inCluster(origin.clusterId());

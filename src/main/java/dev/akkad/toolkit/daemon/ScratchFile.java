@@ -50,7 +50,7 @@ public final class ScratchFile implements Closeable {
         return channel;
     }
 
-    private static IOException unwritable(Path directory, IOException e) {
+    static IOException unwritable(Path directory, IOException e) {
         return new IOException("cannot write a temporary file in " + directory + " (--work-dir): " + FileText.of(e), e);
     }
 

@@ -33,8 +33,7 @@ final class OperationsIT {
     private static final Pattern ON_EVERY_HOST = Pattern.compile("(?ms)^# On every host.*?(?=^```$)");
 
     /** These continue each other on a cluster of their own, with TLS and authentication. */
-    private static final List<Path> RECOVERY =
-            pages("operate/backup", "repair/undo", "repair/restore", "operate/rehearse-a-restore");
+    private static final List<Path> RECOVERY = pages("operate/backup", "repair/undo", "repair/restore");
 
     /** These continue each other on one plain cluster. */
     private static final List<Path> ROUTINE = pages(

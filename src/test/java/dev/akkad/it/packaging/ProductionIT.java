@@ -30,6 +30,7 @@ final class ProductionIT {
     static final List<Path> PAGES = List.of(
             Path.of("docs/deploy/production.md"),
             Path.of("docs/operate/maintain.md"),
+            Path.of("docs/operate/rehearse-a-restore.md"),
             Path.of("docs/repair/stolen-keys.md"),
             Path.of("docs/repair/recover.md"));
 

@@ -220,6 +220,9 @@ final class Procedures {
             }
         }
         site.run("akkadutl backup verify backups" + identities()).ok();
+        String rehearsed =
+                site.run("akkadutl backup rehearse backups" + identities()).ok();
+        assertThat(Operator.number(rehearsed, "restored revision (\\d+)")).isGreaterThanOrEqualTo(stored);
     }
 
     private static long compacted(String hash) {
