@@ -33,11 +33,23 @@ record DirectoryWitness(Path root, List<Path> others) implements WitnessObjects 
 
     private static final String MODE = "unix:mode";
 
-    /** The folder gets the witness's own mode, whatever the umask, because the members may be different users. */
+    /** Without setuid and setgid, which systemd forbids. A folder has inherited its group before its mode is set. */
+    private static final int PERMISSIONS_AND_STICKY_BIT = 01777;
+
+    /**
+     * The folder gets the witness's own permissions, whatever the umask, because the members may be different users. It
+     * gets its name only then, because a folder that the other cannot read would fail all its listings.
+     */
     @Override
     public void createFolder(String folder) throws IOException {
         Path real = checkedRoot();
-        Files.setAttribute(Files.createDirectory(real.resolve(folder)), MODE, Files.getAttribute(real, MODE));
+        Path unnamed = Files.createDirectory(real.resolve(UPLOAD + UUID.randomUUID()));
+        try {
+            Files.setAttribute(unnamed, MODE, (int) Files.getAttribute(real, MODE) & PERMISSIONS_AND_STICKY_BIT);
+            Files.move(unnamed, real.resolve(folder));
+        } finally {
+            Files.deleteIfExists(unnamed);
+        }
         Directories.sync(real);
     }
 

@@ -89,6 +89,17 @@ final class DirectoryWitnessTest {
                 .isEqualTo(PosixFilePermissions.fromString("rw-r--r--"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"2775, 775", "3770, 1770", "1777, 1777"})
+    void aFolderGetsNoBitThatSystemdForbids(String ofWitness, String ofFolder) throws IOException {
+        Files.setAttribute(root, "unix:mode", Integer.parseInt(ofWitness, 8));
+        marked();
+
+        assertThat(Directories.list(root)).containsExactly(root.resolve(FOLDER));
+        assertThat(Integer.toOctalString((int) Files.getAttribute(root.resolve(FOLDER), "unix:mode") & 07777))
+                .isEqualTo(ofFolder);
+    }
+
     @Test
     void aLinkIntoTheDataIsRefused() throws IOException {
         Path data = Files.createDirectory(root.resolve("data")).toRealPath();
