@@ -22,7 +22,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class WitnessFile {
     /** It includes the time to load the SDK and to find credentials. */
-    private static final Duration DEADLINE = Duration.ofSeconds(20);
+    private static final Duration S3_DEADLINE = Duration.ofSeconds(20);
+
+    /** A directory has no other time-out, so "Healthy" outlasts one that hangs by this and the checks' interval. */
+    private static final Duration DIRECTORY_DEADLINE = Duration.ofSeconds(10);
 
     private static final Duration S3_FIRST_TIMEOUT = Duration.ofSeconds(1);
     private static final int S3_THREADS_MAX = 8;
@@ -57,13 +60,14 @@ public final class WitnessFile {
         if (bucket.isPresent()) {
             S3Settings settings = S3Settings.of(flags, Typed.environment());
             return new ThreadedWitness(
-                    new S3Witness(settings, bucket.get(), S3_FIRST_TIMEOUT), S3_THREADS_MAX, DEADLINE);
+                    new S3Witness(settings, bucket.get(), S3_FIRST_TIMEOUT), S3_THREADS_MAX, S3_DEADLINE);
         }
         List<Path> directories = others.stream()
                 .filter(other -> Targets.bucket(other).isEmpty())
                 .map(other -> TypedPaths.of(other).toAbsolutePath().normalize())
                 .toList();
-        return new ThreadedWitness(new DirectoryWitness(Targets.directory(target, flags), directories), 1, DEADLINE);
+        return new ThreadedWitness(
+                new DirectoryWitness(Targets.directory(target, flags), directories), 1, DIRECTORY_DEADLINE);
     }
 
     /** Only one member needs to have that file, and a mistake in it stops none. */
