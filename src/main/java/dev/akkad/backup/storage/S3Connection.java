@@ -213,6 +213,10 @@ final class S3Connection implements Closeable {
             if (code.equals("AccessDenied")) {
                 throw new AccessDeniedException(url, null, reason);
             }
+            if (e.statusCode() == HttpURLConnection.HTTP_NOT_IMPLEMENTED && reason.matches("(?i).*md5.*")) {
+                throw new IOException(url + ": the storage refuses Content-MD5, which guards every write; choose a"
+                        + " general purpose bucket instead of one of S3 Express (" + reason + ")");
+            }
             boolean isRefusal = Set.of(301, 401, 403, 404).contains(e.statusCode()) && !code.contains("Quota");
             throw isRefusal ? new FileSystemException(url, null, reason) : new IOException(url + ": " + reason);
         } catch (SdkException | UncheckedIOException | IllegalArgumentException e) {

@@ -31,6 +31,7 @@ final class S3Upload extends OutputStream {
     private static final int BAD_REQUEST = 400;
     private static final Pattern UNSUPPORTED =
             Pattern.compile("notimplemented|unsupportedheader|if-none-match|conditional");
+    private static final Pattern OTHER_HEADERS = Pattern.compile("md5|encryption|kms");
 
     private final S3Connection connection;
     private final String bucket;
@@ -131,12 +132,16 @@ final class S3Upload extends OutputStream {
         }
     }
 
-    /** Providers say so by the status, by the code, or only by naming the header. */
+    /**
+     * Providers say so by the status, by the code, or only by naming the header. They refuse a write's other headers
+     * with the same status, but then name those.
+     */
     static boolean refusesConditions(S3Exception e) {
         AwsErrorDetails details = e.awsErrorDetails();
         String text = (details.errorCode() + " " + details.errorMessage()).toLowerCase(Locale.ROOT);
-        return e.statusCode() == NOT_IMPLEMENTED
+        boolean isUnsupported = e.statusCode() == NOT_IMPLEMENTED
                 || e.statusCode() == BAD_REQUEST && UNSUPPORTED.matcher(text).find();
+        return isUnsupported && !OTHER_HEADERS.matcher(text).find();
     }
 
     private <T> T call(Function<S3Client, T> request) throws IOException {

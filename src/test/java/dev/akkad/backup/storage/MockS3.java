@@ -21,6 +21,8 @@ public final class MockS3 implements AutoCloseable {
         CORRECT,
         IGNORE_CONDITIONS,
         REFUSE_CONDITIONS,
+        REFUSE_CHECKSUMS,
+        REFUSE_ENCRYPTION,
         CONFLICT,
         FAIL,
         LOSE_ANSWER,
@@ -95,6 +97,8 @@ public final class MockS3 implements AutoCloseable {
                 answer(exchange, 200, "");
             }
             case REFUSE_CONDITIONS -> refuse(exchange, 501, "NotImplemented");
+            case REFUSE_CHECKSUMS -> lack(exchange, "This bucket does not support Content Md5 header.");
+            case REFUSE_ENCRYPTION -> lack(exchange, "Server side encryption specified but KMS is not configured");
             case CONFLICT -> refuse(exchange, 409, "ConditionalRequestConflict");
             case FAIL -> refuse(exchange, 503, "SlowDown");
             case LOSE_ANSWER -> {
@@ -107,6 +111,10 @@ public final class MockS3 implements AutoCloseable {
 
     private static void refuse(HttpExchange exchange, int status, String code) throws IOException {
         answer(exchange, status, "<Error><Code>" + code + "</Code></Error>");
+    }
+
+    private static void lack(HttpExchange exchange, String message) throws IOException {
+        answer(exchange, 501, "<Error><Code>NotImplemented</Code><Message>" + message + "</Message></Error>");
     }
 
     private static void answer(HttpExchange exchange, int status, String body) throws IOException {

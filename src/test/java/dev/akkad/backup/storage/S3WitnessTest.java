@@ -64,6 +64,8 @@ final class S3WitnessTest {
     @ParameterizedTest
     @CsvSource({
         "REFUSE_CONDITIONS, refuses writes with If-None-Match, false",
+        "REFUSE_CHECKSUMS, 'refuses Content-MD5, which guards every write; choose a general purpose bucket', false",
+        "REFUSE_ENCRYPTION, KMS is not configured, false",
         "CONFLICT, another write is under way, false",
         "FAIL, HTTP 503, false",
         "LOSE_ANSWER, s3://bucket/w/f/1, true"
