@@ -1,17 +1,23 @@
 package dev.akkad.setup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.akkad.store.DataDir;
 import dev.akkad.store.directory.DataDirLayout;
 import dev.akkad.store.directory.IdentityFile;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
-/** Why a folder must not be installed on a host. Each method throws its reason. */
+/** Why a folder must not be installed on a host. Each requirement throws its reason. */
 record InstallChecks(Draft folder, Draft host) {
+    private static final int SHARE_SECONDS_MAX = 5;
+
     /** Whose the settings in {@code /etc/akkad} are, or were before a clean-up. */
     enum Owner {
         NOBODY,
@@ -103,6 +109,26 @@ record InstallChecks(Draft folder, Draft host) {
         WitnessPlan.requireUsable(witness, SettingsText.read(host, Installation.SETTINGS + BackupPlan.NAME));
         requireVisible(witness.orEmpty("target"), WitnessPlan.NAME);
         return witness.orEmpty("target");
+    }
+
+    /**
+     * Where this path of the host leads. Empty if it is no directory, or if its share fails or hangs. Another process
+     * looks, because a thread that waits for a share can keep this one from exiting.
+     */
+    Optional<String> realDirectory(String path) throws IOException, InterruptedException {
+        Path root = host.path("").toRealPath();
+        Process search = new ProcessBuilder("realpath", root + path + "/.")
+                .redirectError(Redirect.DISCARD)
+                .start();
+        try {
+            if (!search.waitFor(SHARE_SECONDS_MAX, TimeUnit.SECONDS) || search.exitValue() != 0) {
+                return Optional.empty();
+            }
+            String real = new String(search.getInputStream().readAllBytes(), UTF_8).stripTrailing();
+            return Optional.of("/" + root.relativize(Path.of(real)));
+        } finally {
+            search.destroyForcibly();
+        }
     }
 
     private static void requireVisible(String target, String file) throws IOException {

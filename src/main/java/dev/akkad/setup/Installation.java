@@ -3,7 +3,6 @@ package dev.akkad.setup;
 import dev.akkad.store.DataDir;
 import dev.akkad.toolkit.parser.Failure;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +10,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -79,7 +79,7 @@ public final class Installation {
         updateSettings(wanted);
         String target = runsBackup ? targetIn(SettingsText.read(host, SETTINGS + BackupPlan.NAME)) : "";
         checks.requireUsableTarget(target, runsBackup && !services.wasStarted(Units.BACKUP));
-        if (target.startsWith("/") && !Files.isDirectory(Path.of(target))) {
+        if (target.startsWith("/") && checks.realDirectory(target).isEmpty()) {
             lines.add("The backup, and a new cluster, wait until the user akkad has the directory " + target + ".");
         }
         updateUnits(Units.files(target, checkedWitness()));
@@ -137,7 +137,7 @@ public final class Installation {
         updater.presumeLists(wanted);
         boolean ranBackup = runsBackup(original.settings(), name);
         String target = ranBackup ? targetIn(updater.writtenSettings(BackupPlan.NAME)) : "";
-        units.presume(new Contents(Map.of(), Units.files(target, "")));
+        units.presume(new Contents(Map.of(), Units.filesOfRelease020(target)));
         if (host.exists(Units.MEMBER_DROP_IN)) {
             services.noteStarted(Units.MEMBER);
             if ((ranBackup || runsBackup) && host.text(Units.BACKUP_VARIABLES).contains(Units.BACKUP_TARGET)) {
@@ -171,19 +171,19 @@ public final class Installation {
         }
     }
 
-    /** Its target, as the member on this host will read it; empty if there is none. */
-    private String checkedWitness() throws IOException {
+    /** Its target, as the member on this host will find it; empty if there is none. */
+    private String checkedWitness() throws IOException, InterruptedException {
         String named = SettingsText.read(host, SETTINGS + MemberFile.NAME).orEmpty(WitnessPlan.KEY);
         if (named.isEmpty()) {
             return "";
         }
         String witness = checks.requireUsableWitness(
                 Path.of("/" + SETTINGS).resolve(named).normalize().toString().substring(1));
-        if (witness.startsWith("/") && !Files.isDirectory(host.path(witness.substring(1)))) {
-            lines.add("The pair has no failover until the user akkad has the shared directory " + witness
-                    + ". Then restart the member, so that systemd lets it write there.");
+        Optional<String> real = witness.startsWith("/") ? checks.realDirectory(witness) : Optional.of(witness);
+        if (real.isEmpty()) {
+            lines.add("The pair has no failover until the user akkad has the shared directory " + witness + ".");
         }
-        return witness;
+        return real.orElse(witness);
     }
 
     private void updateUnits(Map<String, byte[]> wanted) throws IOException {

@@ -2,9 +2,11 @@ package dev.akkad.setup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The files that point the packaged services at an installed folder. Their names are relative to the root. */
 final class Units {
@@ -25,15 +27,38 @@ final class Units {
             ExecStart=/usr/bin/akkad --config-file /etc/akkad/akkad.yml
             UnsetEnvironment=ETCD_DATA_DIR
             """;
-    /** With the dash, and without RequiresMountsFor, because a pair must start while its witness is away. */
-    private static final String WITNESS_TEXT = "ReadWritePaths=\"-%s\"\n";
 
+    /**
+     * A pair must start while its witness is away, but systemd fails or hangs with any path that a unit names. So the
+     * unit cannot name what is writable. Neither can it name a parent, because any of them may be the mount point.
+     */
+    private static final String WITNESS_TEXT = """
+            # The witness is not named here, so that the member starts while its share fails or hangs.
+            ProtectSystem=no
+            ReadOnlyPaths=%s
+            """;
+
+    /** Not /mnt, /media or /srv, which may themselves be shares that fail together with the witness's. */
+    private static final List<String> SYSTEM_TREES = List.of("/boot", "/efi", "/etc", "/opt", "/run", "/usr", "/var");
+
+    /**
+     * The backup must not write into an empty mount point. As its own dependency, a mount that has failed once would
+     * keep it from ever starting, whereas systemd repeats a command that fails. The first command must run while the
+     * directory is missing, hence the dash before its path. The second then requires it.
+     */
     private static final String BACKUP_TEXT = """
+            [Service]
+            ExecStartPre=+:/usr/bin/systemd-run --quiet --collect --service-type=oneshot --property %s /bin/true
+            ExecStartPre=:/bin/ls -d %s
+            ReadWritePaths=%s
+            """;
+
+    private static final String BACKUP_TEXT_OF_020 = """
             [Unit]
-            RequiresMountsFor="%s"
+            RequiresMountsFor=%s
 
             [Service]
-            ReadWritePaths="%<s"
+            ReadWritePaths=%<s
             """;
 
     private Units() {}
@@ -48,14 +73,34 @@ final class Units {
             files.put(BACKUP_VARIABLES, BACKUP_TARGET.getBytes(UTF_8));
         }
         if (target.startsWith("/")) {
-            files.put(BACKUP_DROP_IN, BACKUP_TEXT.formatted(escaped(target)).getBytes(UTF_8));
+            String backup = BACKUP_TEXT.formatted(
+                    word("RequiresMountsFor=" + quoted(target)), word(target), word("-" + target));
+            files.put(BACKUP_DROP_IN, backup.getBytes(UTF_8));
         }
-        String member = witness.startsWith("/") ? MEMBER_TEXT + WITNESS_TEXT.formatted(escaped(witness)) : MEMBER_TEXT;
+        String member = witness.startsWith("/") ? MEMBER_TEXT + sandboxFor(Path.of(witness)) : MEMBER_TEXT;
         files.put(MEMBER_DROP_IN, member.getBytes(UTF_8));
         return files;
     }
 
-    private static String escaped(String path) {
-        return path.replace("\\", "\\\\").replace("\"", "\\\"").replace("%", "%%");
+    /** That release kept no records, so only this tells its files from edited ones. */
+    static Map<String, byte[]> filesOfRelease020(String target) {
+        Map<String, byte[]> files = files(target, "");
+        files.replace(BACKUP_DROP_IN, BACKUP_TEXT_OF_020.formatted(word(target)).getBytes(UTF_8));
+        return files;
+    }
+
+    private static String sandboxFor(Path witness) {
+        return WITNESS_TEXT.formatted(SYSTEM_TREES.stream()
+                .filter(tree -> !witness.normalize().startsWith(tree))
+                .map(tree -> "-" + tree)
+                .collect(Collectors.joining(" ")));
+    }
+
+    private static String word(String text) {
+        return quoted(text).replace("%", "%%");
+    }
+
+    private static String quoted(String text) {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 }

@@ -126,8 +126,13 @@ final class InstallationTest implements HostSystem {
         assertThat(install("n2")).contains("no failover until", "started akkad.");
         assertThat(host.path(Units.MEMBER_DROP_IN))
                 .content()
-                .endsWith("ReadWritePaths=\"-/mnt/w%%\"\n")
-                .doesNotContain("Requires");
+                .endsWith("ProtectSystem=no\nReadOnlyPaths=-/boot -/efi -/etc -/opt -/run -/usr -/var\n")
+                .doesNotContain("/mnt", "Requires");
+
+        Files.createSymbolicLink(
+                Files.createDirectory(host.path("mnt")).resolve("w%"), Files.createDirectories(host.path("var/nfs")));
+        assertThat(install("n2")).doesNotContain("no failover");
+        assertThat(host.path(Units.MEMBER_DROP_IN)).content().endsWith("-/run -/usr\n");
     }
 
     @Test
@@ -165,7 +170,7 @@ final class InstallationTest implements HostSystem {
         processes.put("akkad", 7L);
         assertThat(install("n1")).contains("started akkad and akkad-backup.", "restart is due");
         assertThat(host.get(SETTINGS, "name")).isEqualTo("n1");
-        assertThat(host.path(Units.BACKUP_DROP_IN)).content().contains("ReadWritePaths=\"/mnt/a\\\"b\\\\c%%\"");
+        assertThat(host.path(Units.BACKUP_DROP_IN)).content().contains("ReadWritePaths=\"-/mnt/a\\\"b\\\\c%%\"");
     }
 
     @Test
@@ -225,8 +230,8 @@ final class InstallationTest implements HostSystem {
         host.replace(SETTINGS, "data-dir: data", "data-dir: /var/lib/akkad/data");
         host.replace(SETTINGS, "audit-log: audit.log\n", "client-crl-file: /etc/own.crl\n");
         Draft draft = new Draft(root());
-        for (var file :
-                Units.files(member.equals("n1") ? "/mnt/backup" : "", "").entrySet()) {
+        for (var file : Units.filesOfRelease020(member.equals("n1") ? "/mnt/backup" : "")
+                .entrySet()) {
             draft.write(file.getKey(), file.getValue());
         }
         draft.commit();
