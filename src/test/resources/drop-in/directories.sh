@@ -36,4 +36,4 @@ mv elsewhere unmounted
 launch 0 --wal-dir elsewhere
 logs 0 'which is not there'
 launch 2
-logs 2 'akkadutl snapshot restore backup.db'
+logs 2 'akkadutl snapshot restore backup.db --bump-revision 0'

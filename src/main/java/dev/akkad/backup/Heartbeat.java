@@ -30,7 +30,7 @@ public record Heartbeat(
     private static final Pattern FORM =
             Pattern.compile("heartbeat-N-N-N-N-(idle|busy)-N-N-N".replace("N", "(\\d{1,18})"));
 
-    static Optional<Heartbeat> parse(String name) {
+    public static Optional<Heartbeat> parse(String name) {
         Matcher parts = FORM.matcher(name);
         IntToLongFunction number = group -> Long.parseLong(parts.group(group));
         return parts.matches()

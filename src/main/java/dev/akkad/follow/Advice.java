@@ -197,7 +197,7 @@ final class Advice {
             return name + ".db";
         }
         String file = name + "-" + version + ".db";
-        hint.append(line(List.of("akkadutl snapshot restore", name + ".db", "--data-dir=" + name)))
+        hint.append(line(List.of("akkadutl snapshot restore", name + ".db", "--data-dir=" + name, "--bump-revision=0")))
                 .append(line(List.of("akkadutl snapshot save", name, file, "--cluster-version=" + version)));
         return file;
     }

@@ -3,6 +3,7 @@ package dev.akkad.kubernetes;
 import dev.akkad.backup.Catalog;
 import dev.akkad.backup.Name;
 import dev.akkad.backup.Points;
+import dev.akkad.backup.Pulse;
 import dev.akkad.backup.Repository;
 import dev.akkad.backup.storage.Storage;
 import dev.akkad.backup.storage.Targets;
@@ -67,6 +68,16 @@ final class BackupAccess {
             return Targets.open(target, flags, log::say);
         } catch (Failure e) {
             throw new IOException(e.text(), e);
+        }
+    }
+
+    /** Whether the backup shows that its cluster serves, perhaps in another namespace or Kubernetes cluster. */
+    boolean advances() throws IOException, InterruptedException {
+        if (look().ends().isEmpty()) {
+            return false;
+        }
+        try (Storage storage = open()) {
+            return Pulse.advances(storage);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.akkad.backup.Name;
 import dev.akkad.backup.Origin;
 import dev.akkad.backup.Points;
 import dev.akkad.backup.Repository;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.lineage.Position;
 import java.io.IOException;
 import java.util.List;
@@ -12,9 +13,6 @@ import java.util.Optional;
 
 /** What a founder restores. Unless an operator chooses, that is only the recent state of the lost cluster. */
 record BackupChoice(long generation, long revision, long bump) {
-    /** More revisions than a cluster writes after it was last seen. */
-    static final long BUMP = 1_000_000_000;
-
     /** @throws IOException with the reason if there is nothing, or no clear choice */
     static BackupChoice of(Repository repository, Bootstrap bootstrap, ClusterState state) throws IOException {
         Catalog catalog = repository.restorableCatalog();
@@ -37,7 +35,8 @@ record BackupChoice(long generation, long revision, long bump) {
             requireNoRival(Origin.of(repository.header(point.snapshot())).at(point.revision()), points.ends(), state);
         }
         long highest = Math.max(new Points(repository, catalog, 0).highest(), state.latestRevision());
-        return new BackupChoice(point.snapshot().generation(), point.revision(), highest - point.revision() + BUMP);
+        return new BackupChoice(
+                point.snapshot().generation(), point.revision(), highest - point.revision() + Lineage.REVISION_GAP);
     }
 
     private static void requireNoRival(Position chosen, List<Points.End> ends, ClusterState state) throws IOException {

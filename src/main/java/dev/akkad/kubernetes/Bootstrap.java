@@ -1,5 +1,12 @@
 package dev.akkad.kubernetes;
 
+import dev.akkad.member.recovery.Candidate;
+import dev.akkad.member.recovery.Evidence;
+import dev.akkad.member.recovery.Kin;
+import dev.akkad.member.recovery.RecoveryRules;
+import java.util.Optional;
+import java.util.Set;
+
 /**
  * A request to begin the cluster anew with one member, which all others then join empty. Messages call it an order.
  *
@@ -31,6 +38,15 @@ record Bootstrap(
 
     static Bootstrap automatic(long incarnation, String founder, Source source) {
         return new Bootstrap(incarnation, founder, source, true, 0, 0, DataDirectory.IN_PLACE, false, false);
+    }
+
+    /** Why it must not be carried out. {@code --replace} confirms whatever is seen, for this one order. */
+    Optional<RecoveryRules.Refuse> refusal(Evidence seen) {
+        Candidate data = Candidate.of(Kin.UNKNOWN, incarnation, Set.of());
+        return RecoveryRules.decide(data, seen, /* isFirstLook= */ false, any -> replaces)
+                        instanceof RecoveryRules.Refuse refuse
+                ? Optional.of(refuse)
+                : Optional.empty();
     }
 
     String describe() {

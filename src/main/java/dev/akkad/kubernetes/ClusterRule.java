@@ -1,6 +1,7 @@
 package dev.akkad.kubernetes;
 
 import dev.akkad.kubernetes.Bootstrap.Source;
+import dev.akkad.member.recovery.Evidence;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +83,8 @@ record ClusterRule(ClusterState state, Volumes volumes, Supplier<BackupView> bac
         if (state.forcing().isPresent()) {
             return new Continue(bootstrap);
         }
-        if (view instanceof ClusterView.Serving && !bootstrap.replaces()) {
+        if (view instanceof ClusterView.Serving
+                && bootstrap.refusal(Evidence.of(view.sightings(), false)).isPresent()) {
             return Cancel.MAJORITY_RETURNED;
         }
         if (bootstrap.isAutomatic() && hasDataThatCount()) {

@@ -1,12 +1,21 @@
 package dev.akkad.kubernetes;
 
 import dev.akkad.lineage.Position;
+import dev.akkad.member.recovery.Sighting;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** What a linearizable read of the cluster has found. */
 sealed interface ClusterView {
+    /** Members that answer with an error may have a majority. */
+    default List<Sighting> sightings() {
+        if (this instanceof Refusing refusing) {
+            return List.of(Sighting.serving("its service, as far as this error tells: " + refusing.reason()));
+        }
+        return this instanceof Serving ? List.of(Sighting.serving("its service")) : List.of();
+    }
+
     record Serving(Position position, List<Member> members) implements ClusterView {
         List<String> voters() {
             return members.stream().filter(Member::isVoter).map(Member::pod).toList();

@@ -7,6 +7,8 @@ import dev.akkad.client.Client;
 import dev.akkad.client.Deadline;
 import dev.akkad.client.RpcException;
 import dev.akkad.input.Typed;
+import dev.akkad.member.recovery.Evidence;
+import dev.akkad.member.recovery.RecoveryRules;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.StartupException;
 import dev.akkad.toolkit.parser.Failure;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Carries out a {@link Bootstrap}: makes the data of a cluster of one, with the programs that operators use. */
@@ -108,6 +111,12 @@ final class Founder {
 
     private void restore(Bootstrap bootstrap, ClusterState state, Path directory)
             throws IOException, InterruptedException {
+        // An operator's order has passed the same rules already.
+        Optional<RecoveryRules.Refuse> refusal =
+                bootstrap.refusal(Evidence.of(List.of(), bootstrap.isAutomatic() && backup.advances()));
+        if (refusal.isPresent()) {
+            throw new IOException(refusal.get().seen());
+        }
         List<String> command = new ArrayList<>(List.of("akkadutl", "backup", "restore", backup.target()));
         try (Storage storage = backup.open()) {
             command.addAll(

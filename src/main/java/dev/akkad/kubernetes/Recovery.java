@@ -4,6 +4,9 @@ import dev.akkad.backup.Points;
 import dev.akkad.backup.Repository;
 import dev.akkad.backup.storage.Storage;
 import dev.akkad.client.Deadline;
+import dev.akkad.member.recovery.Evidence;
+import dev.akkad.member.recovery.RecoveryRules;
+import dev.akkad.member.recovery.Sighting;
 import dev.akkad.toolkit.parser.Failure;
 import dev.akkad.toolkit.parser.Values;
 import dev.akkad.toolkit.session.Session;
@@ -58,11 +61,12 @@ public final class Recovery {
 
     private void recover() throws Failure, IOException, InterruptedException {
         Bootstrap bootstrap = bootstrap(session.word(0));
-        if (!bootstrap.replaces()
-                && state.bootstrap().isEmpty()
-                && volumes.pods().stream().anyMatch(Pod::isRunning)) {
-            requireNoMajority(new Members(session.newClient(session.client().copy())));
-            requireNoneReady(release.volumes().pods());
+        Optional<RecoveryRules.Refuse> refusal = bootstrap.refusal(look());
+        if (refusal.isPresent()) {
+            throw Failure.error("this would replace a cluster that may still live. "
+                            + refusal.get().seen())
+                    .withHint("akkadctl: nothing was changed; a member stays ready for half a minute after it has lost"
+                            + " the majority. To replace the cluster's data all the same, add --replace");
         }
         Map<String, List<DataDirectory>> directories = volumes.directories(state, release.peers()::revision);
         String plan =
@@ -178,26 +182,27 @@ public final class Recovery {
                 flags.isSet("discard-newer"));
     }
 
-    private static void requireNoMajority(Members members) throws Failure, InterruptedException {
-        for (int i = 0; i < LOOKS; i++) {
-            ClusterView view = members.look();
-            if (view instanceof ClusterView.Serving) {
-                throw Failure.error("the cluster has a majority, and needs no recovery")
-                        .withHint("akkadctl: to replace its data all the same, add --replace");
-            } else if (view instanceof ClusterView.Refusing refusing) {
-                throw Failure.error("cannot tell whether the cluster has a majority: " + refusing.reason());
-            }
-        }
+    /** While an order is pending, the controller has stopped the members or is about to. */
+    private Evidence look() throws Failure, IOException, InterruptedException {
+        boolean mayServe =
+                state.bootstrap().isEmpty() && volumes.pods().stream().anyMatch(Pod::isRunning);
+        List<Sighting> members =
+                mayServe ? sight(new Members(session.newClient(session.client().copy()))) : List.of();
+        return Evidence.of(members, members.isEmpty() && backup.advances());
     }
 
-    /** The members' own word, in case this pod cannot reach them. */
-    private static void requireNoneReady(List<Pod> pods) throws Failure {
-        for (Pod pod : pods) {
-            if (pod.isAvailable()) {
-                throw Failure.error(pod.name() + " is ready, so the cluster seems to have a majority")
-                        .withHint("akkadctl: a member stays ready for half a minute after it has lost the majority");
+    /** The pods' readiness counts too, in case that this pod cannot reach them. */
+    private List<Sighting> sight(Members members) throws IOException, InterruptedException {
+        for (int i = 0; i < LOOKS; i++) {
+            List<Sighting> answer = members.look().sightings();
+            if (!answer.isEmpty()) {
+                return answer;
             }
         }
+        return release.volumes().pods().stream()
+                .filter(Pod::isAvailable)
+                .map(pod -> Sighting.serving(pod.name()))
+                .toList();
     }
 
     private void await(Bootstrap bootstrap) throws Failure, IOException, InterruptedException {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param id random; 0 until the members have agreed on it
  * @param snapshot the hash of the snapshot with which its log began, or {@link #NO_SNAPSHOT}
  * @param revision the last that it shares with its parent or snapshot
- * @param bump what a promotion added to that revision
+ * @param bump what a promotion or a forcing added to that revision
  * @param index after a forcing, the last entry that it shares with its parent
  * @param timeMillis when it got its id, by the clock of the member that proposed that
  * @param clusterId recorded only for an ancestor, which may have no id
@@ -43,6 +43,9 @@ public record Lineage(
 
     /** No snapshot has this hash. */
     public static final long NO_SNAPSHOT = 1;
+
+    /** More revisions than a cluster loses in a recovery. A new history skips so many, so that none is used twice. */
+    public static final long REVISION_GAP = 1_000_000_000;
 
     public static final Lineage UNKNOWN = of(0, 0);
     public static final Lineage FOUNDED = new Lineage(0, Kind.FOUNDED, NO_SNAPSHOT, 0, 0, 0, 0, 0, null);
@@ -84,6 +87,10 @@ public record Lineage(
     /** The same before its entry is applied, when the last revision is not known yet. */
     public Lineage forcedInLog(long nextId, long lastIndex, long atMillis) {
         return forced(nextId, 0, lastIndex, atMillis);
+    }
+
+    public Lineage withBump(long added) {
+        return new Lineage(id, kind, snapshot, revision, added, index, timeMillis, clusterId, parent);
     }
 
     /** A standby branches from its source only now. Its log goes on, and so does its id. */

@@ -118,6 +118,10 @@ final class RequestApplier implements Applier {
 
     private Outcome setHistory(Request.SetHistory set) {
         meta.lineage().apply(set, keyspace.revision());
+        if (set.step() == Request.SetHistory.Step.FORCE && set.lineage().bump() > 0) {
+            keyspace.bump(set.lineage().bump());
+            return compact(new Request.Compact(keyspace.revision(), false));
+        }
         return done();
     }
 

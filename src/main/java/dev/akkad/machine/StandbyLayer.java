@@ -91,6 +91,9 @@ final class StandbyLayer implements Applier {
             }
             return status();
         }
+        if (request instanceof Request.SetHistory set && !state.isServing()) { // a copy keeps its source's revisions
+            return below.apply(new Request.SetHistory(set.step(), set.lineage().withBump(0)));
+        }
         EtcdError refusal = state.mode().refusal();
         return refusal != null && changesCopy(request) ? new Outcome.Refused(refusal) : below.apply(request);
     }

@@ -61,7 +61,7 @@ public interface Member extends MemberAccess {
         return Optional.empty();
     }
 
-    /** Whether the other member of its pair has taken over, and this one's promotion is not confirmed yet. */
+    /** Whether it has been absent from its pair, and is not promoted yet or may still lack its clients. */
     default boolean isRejoining() {
         return false;
     }

@@ -158,6 +158,9 @@ final class Core {
         if (dropsOlderEvents && log.runsAhead()) {
             emit(new RaftEvent.Committed(log.committedIndex(), false, true));
         }
+        if (dropsOlderEvents && !log.notes().isEmpty()) {
+            emit(log.noting(log.notes()));
+        }
     }
 
     void become(Role next) {

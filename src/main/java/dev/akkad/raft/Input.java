@@ -66,6 +66,9 @@ public sealed interface Input {
     /** Write a record without effect, to learn whether the disk works; see {@link PairView#syncedToken}. */
     record Sync(long token) implements Input {}
 
+    /** Replace the {@link RaftLog#notes}. */
+    record Note(Bytes notes) implements Input {}
+
     /**
      * This member owns the witness's claim for that pairing.
      *

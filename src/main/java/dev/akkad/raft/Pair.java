@@ -1,5 +1,6 @@
 package dev.akkad.raft;
 
+import dev.akkad.base.Bytes;
 import java.util.OptionalLong;
 
 /**
@@ -15,6 +16,7 @@ final class Pair {
     /** The change of voters since which nobody can have gone on without this member. */
     private long checkedChange;
 
+    private long noteSequence;
     private long syncToken;
     private long syncSequence = Long.MAX_VALUE;
 
@@ -90,12 +92,15 @@ final class Pair {
         }
     }
 
-    /** Repeats what the journal says already. */
+    void note(Bytes notes) {
+        if (!notes.equals(core.log.notes())) {
+            core.emit(core.log.noting(notes));
+            noteSequence = core.durability.nextSequence();
+        }
+    }
+
     void sync(long token) {
-        RaftLog log = core.log;
-        boolean hasBarrier = log.barrier() != ApplyBarrier.NONE;
-        core.emit(new RaftEvent.Committed(
-                hasBarrier ? log.barrier() : log.committedIndex(), hasBarrier, log.runsAhead()));
+        core.emit(core.log.noting(Bytes.EMPTY));
         syncToken = token;
         syncSequence = core.durability.nextSequence();
     }
@@ -117,7 +122,9 @@ final class Pair {
                 core.durability.index(),
                 core.log.lastIndex(),
                 peer == null ? 0 : peer.match(),
-                core.durability.persisted() >= syncSequence ? OptionalLong.of(syncToken) : OptionalLong.empty());
+                core.durability.persisted() >= syncSequence ? OptionalLong.of(syncToken) : OptionalLong.empty(),
+                core.log.notes(),
+                core.durability.persisted() >= noteSequence);
     }
 
     private OptionalLong leaderSilentTicks() {

@@ -1,5 +1,6 @@
 package dev.akkad.raft;
 
+import dev.akkad.base.Bytes;
 import java.util.OptionalLong;
 
 /**
@@ -11,6 +12,7 @@ import java.util.OptionalLong;
  * @param silentTicks since the leader was heard, or on the leader its peer; empty without a leader
  * @param peerMatch the last index that this leader knows to be durable at its peer
  * @param syncedToken that of the last {@link Input.Sync}, once its record is durable
+ * @param notes as {@link RaftLog#notes}
  */
 public record PairView(
         long self,
@@ -25,7 +27,9 @@ public record PairView(
         long durable,
         long lastIndex,
         long peerMatch,
-        OptionalLong syncedToken) {
+        OptionalLong syncedToken,
+        Bytes notes,
+        boolean areNotesDurable) {
 
     public WitnessState witness() {
         return membership.witness();

@@ -43,6 +43,7 @@ public final class Raft {
             .on(Input.SlowDisk.class, run((r, i) -> r.core.ahead.want(i.isSlow())))
             .on(Input.Recovered.class, run((r, i) -> r.core.ahead.recovered(i.index())))
             .on(Input.Sync.class, run((r, i) -> r.core.pair.sync(i.token())))
+            .on(Input.Note.class, run((r, i) -> r.core.pair.note(i.notes())))
             .on(Input.TakeOver.class, run((r, i) -> r.core.pair.takeOver(i)))
             .on(Input.StartChecked.class, run((r, i) -> r.core.pair.startChecked(i.changeIndex())))
             .on(Input.ChangePair.class, run((r, i) -> r.core.pair.change(i)))

@@ -1,5 +1,6 @@
 package dev.akkad.raft;
 
+import dev.akkad.base.Bytes;
 import dev.akkad.base.LaterField;
 import java.util.List;
 
@@ -24,11 +25,17 @@ public sealed interface RaftEvent {
      *
      * @param isBarrier whether no later entry is applied until another event changes the log or its commit index
      * @param runsAhead whether entries may be applied before the journal has them, until the next such event
+     * @param notes replace the {@link RaftLog#notes}, unless they are empty
      */
     record Committed(
             long index,
             @LaterField boolean isBarrier,
-            @LaterField boolean runsAhead) implements RaftEvent {
+            @LaterField boolean runsAhead,
+            @LaterField Bytes notes) implements RaftEvent {
+        public Committed(long index, boolean isBarrier, boolean runsAhead) {
+            this(index, isBarrier, runsAhead, Bytes.EMPTY);
+        }
+
         public Committed(long index) {
             this(index, false, false);
         }

@@ -3,6 +3,7 @@ package dev.akkad.raft;
 import static dev.akkad.base.Checks.check;
 import static dev.akkad.base.Checks.violation;
 
+import dev.akkad.base.Bytes;
 import dev.akkad.base.Dispatch;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,7 @@ public final class RaftLog {
     private Membership membership = Membership.NONE;
     private long committedIndex;
     private boolean runsAhead;
+    private Bytes notes = Bytes.EMPTY;
     private long barrier = ApplyBarrier.NONE;
     private final EntryRing entries = new EntryRing();
     // The resulting membership, by the index of each CONFIG entry in the log.
@@ -173,6 +175,17 @@ public final class RaftLog {
         return next == null ? Long.MAX_VALUE : next;
     }
 
+    /** What this member remembers besides Raft's state. It is opaque here, and no other member gets it. */
+    public Bytes notes() {
+        return notes;
+    }
+
+    /** The event that records these notes, and otherwise repeats what the journal says already. */
+    public RaftEvent noting(Bytes next) {
+        boolean hasBarrier = barrier != ApplyBarrier.NONE;
+        return new RaftEvent.Committed(hasBarrier ? barrier : committedIndex, hasBarrier, runsAhead, next);
+    }
+
     /** Whether the events so far allow the member to run ahead of its disk. */
     public boolean runsAhead() {
         return runsAhead;
@@ -284,6 +297,7 @@ public final class RaftLog {
     private RaftLog committed(RaftEvent.Committed event) {
         committedIndex = Math.max(committedIndex, event.index());
         runsAhead = event.runsAhead();
+        notes = event.notes().isEmpty() ? notes : event.notes();
         barrier = event.isBarrier() ? event.index() : ApplyBarrier.NONE;
         return this;
     }

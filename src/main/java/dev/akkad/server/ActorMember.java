@@ -13,6 +13,7 @@ import dev.akkad.machine.request.StandbyState;
 import dev.akkad.member.ExitReason;
 import dev.akkad.member.InitialAuthState;
 import dev.akkad.member.meter.Guard;
+import dev.akkad.member.node.HostedMember;
 import dev.akkad.member.node.LastWrites;
 import dev.akkad.member.node.MemberNode;
 import dev.akkad.member.node.MemberSystem;
@@ -29,6 +30,7 @@ import dev.akkad.server.flags.StartupException;
 import dev.akkad.server.log.ExitLog;
 import dev.akkad.store.DataDir;
 import dev.akkad.store.directory.Identity;
+import dev.akkad.store.directory.RebuildFiles;
 import dev.akkad.store.directory.Supersession;
 import java.io.IOException;
 import java.util.List;
@@ -147,7 +149,7 @@ public final class ActorMember implements RunningMember {
                         settings.peer().isAddressNamed(),
                         directory,
                         lab.portDecorator(),
-                        hosted -> hosted.witness(witness, settings.witness().forcesWithoutFence()),
+                        hosted -> prepare(hosted, settings, witness, started),
                         (exitReason, reason) -> {
                             if (exitReason == ExitReason.DAMAGED || exitReason == ExitReason.REPLACED) {
                                 var unused = started.thenAccept(system -> disqualified.complete(new Disqualification(
@@ -187,6 +189,18 @@ public final class ActorMember implements RunningMember {
             }
         } catch (IOException e) {
             throw StartupException.directory(e);
+        }
+    }
+
+    private static void prepare(
+            HostedMember hosted,
+            ServerSettings settings,
+            Optional<WitnessStore> witness,
+            CompletableFuture<MemberSystem> started) {
+        hosted.witness(witness);
+        hosted.recovery(settings.recovery(), new MemberLookout(settings, started));
+        if (new RebuildFiles(settings.dataDir()).isMarked()) {
+            hosted.markDamaged();
         }
     }
 

@@ -155,7 +155,7 @@ final class PilotedMember implements RunningMember, Pilot.Host {
 
     @Override
     public void startMember(Map<String, Long> witnessed) throws IOException {
-        new Recovery(settings).confirm();
+        new Recovery(settings).unmark();
         RunningMember member;
         try {
             member = factory.start(settings);
@@ -177,6 +177,13 @@ final class PilotedMember implements RunningMember, Pilot.Host {
         member.page().thenAccept(page::complete);
         member.ready()
                 .thenRun(() -> later(Duration.ZERO, () -> {
+                    RebuildFiles files = new RebuildFiles(settings.dataDir());
+                    if (settings.reconfiguration().alone()
+                            && current.equals(Optional.of(member))
+                            && afterStop.isEmpty()
+                            && files.isMarked()) {
+                        files.unmark(); // only now, because a forcing may be refused
+                    }
                     pilot.onReady();
                     ready.complete(null);
                 }));

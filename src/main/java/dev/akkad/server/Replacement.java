@@ -34,7 +34,7 @@ final class Replacement {
     static void advise(ServerSettings settings, ClusterInfo.Answer roster, MemberRecord member, boolean isDuplicate) {
         List<String> lines = isDuplicate
                 ? linesForDuplicate(roster, member, settings)
-                : lines(roster, member.id(), settings.name(), settings.witness().file() != null);
+                : lines(roster, member.id(), settings.name(), settings.witnessFile() != null);
         if (!lines.isEmpty()) {
             LOG.warn("the commands below need ETCDCTL_USER exported if authentication is on, and with TLS"
                     + " ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY");

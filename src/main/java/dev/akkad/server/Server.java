@@ -75,11 +75,10 @@ public final class Server {
         return settings.reconfiguration().autopilot().enabled();
     }
 
-    /** An operator who starts marked data without autopilot, or forces a cluster from them, has chosen them. */
+    /** An operator who starts marked data without autopilot has chosen them. */
     private static void unmarkIfChosen(ServerSettings settings) {
         RebuildFiles files = new RebuildFiles(settings.dataDir());
-        if (files.isMarked()
-                && (!hasAutopilot(settings) || settings.reconfiguration().alone())) {
+        if (files.isMarked() && !hasAutopilot(settings)) {
             LOG.warn("starting from data that autopilot has found damaged");
             try {
                 files.unmark();

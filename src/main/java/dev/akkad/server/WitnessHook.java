@@ -19,8 +19,7 @@ final class WitnessHook {
 
     /** A wiped survivor would serve an empty cluster, and its waiting peer is no leader that could summon it. */
     static void requireNoLoneFounder(ServerSettings settings) {
-        if (settings.witness().file() != null
-                && settings.peer().initialCluster().size() == 1) {
+        if (settings.witnessFile() != null && settings.peer().initialCluster().size() == 1) {
             throw StartupException.settings(
                     "a member with --witness-file founds no cluster alone, because it cannot tell whether it has"
                             + " lost the data of a pair; name both members in --initial-cluster");
@@ -29,7 +28,7 @@ final class WitnessHook {
 
     /** Reads the file, and does not touch the storage. */
     static Optional<WitnessStore> open(ServerSettings settings) {
-        Path file = settings.witness().file();
+        Path file = settings.witnessFile();
         if (file == null) {
             return Optional.empty();
         }

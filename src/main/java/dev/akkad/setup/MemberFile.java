@@ -30,7 +30,7 @@ final class MemberFile {
             "initial-cluster-token",
             "initial-cluster-state",
             "force-new-cluster",
-            "force-without-fence");
+            "confirm-recovery");
 
     static final Set<String> DERIVED_KEYS = Set.of("initial-cluster", REVOCATIONS_KEY, "backup-file", "backup-member");
 

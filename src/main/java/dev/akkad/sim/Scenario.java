@@ -2,15 +2,11 @@ package dev.akkad.sim;
 
 import dev.akkad.base.EnumNames;
 import dev.akkad.sim.lineage.OperatorActs;
-import dev.akkad.sim.loop.Chance;
 import dev.akkad.sim.options.DataLoss;
-import dev.akkad.sim.options.Fault;
 import dev.akkad.sim.options.Options;
 import dev.akkad.sim.pair.PairScript;
 import dev.akkad.sim.script.CatchUps;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Settings and fault rates that provoke one kind of bug: a classic of consensus, or one that etcd had (named after its
@@ -506,23 +502,36 @@ public enum Scenario {
             Defect.RIVAL_OBEYED,
             Defect.RIVALS_GO_ON,
             Defect.LOST_CLAIM_IGNORED),
+    /** An operator restores, forces and rolls back a member of a pair, at any time and with any witness. */
+    PAIR_OPERATOR(
+            PairScript.OPERATOR,
+            Defect.SERVING_CLUSTER_REPLACED,
+            Defect.HEARTBEAT_IGNORED,
+            Defect.EMPTY_WITNESS_TRUSTED,
+            Defect.FOREIGN_WITNESS_FENCED,
+            Defect.INHERITED_WITNESS_FENCED,
+            Defect.CONFIRMATION_REUSED,
+            Defect.FELLOW_UNAWAITED,
+            Defect.FORCING_REUSES_REVISIONS),
+    /** One of three voters starts with {@code --force-new-cluster} while the others could serve without it. */
+    PAIR_LEFT_SETTING(PairScript.LEFT_SETTING, Defect.FORCED_TWICE, Defect.LEADERLESS_MAJORITY_REPLACED),
+    /** The survivor of a pair is rolled back to before its claim. */
+    PAIR_ROLLBACK(PairScript.ROLLBACK, Defect.CLAIM_ADOPTED, Defect.LOSER_VOTES, Defect.VOTES_UNCHECKED),
+    /** The loser of a claim restarts, and the witness has lost that claim. */
+    PAIR_RESTARTED_LOSER(PairScript.RESTARTED_LOSER, Defect.LOSS_FORGOTTEN),
+    /** A member of a pair returns with a copy of the witness. */
+    PAIR_COPIED_WITNESS(PairScript.COPIED_WITNESS, Defect.CLAIMS_IN_A_COPY, Defect.TOKEN_FORGOTTEN),
+    /** A member of a pair restarts, and cannot write its token. */
+    PAIR_NO_TOKEN(PairScript.NO_TOKEN, Defect.HEALTHY_WITHOUT_TOKENS),
+    /** A member of a pair returns after its clients have begun to dial it rarely. */
+    PAIR_LATE_RETURN(PairScript.LATE_RETURN, Defect.REDIAL_UNAWAITED),
+    /** A pair is set up on storage that checks a condition, and writes a moment later. */
+    PAIR_UNLOCKED_STORAGE(PairScript.UNLOCKED_STORAGE, Defect.PROBE_SENT_ONCE),
     /** Transactions compare keys that do not exist. */
     GUARDS("keys=20 read-percent=10", Defect.COMPARE_MISSING_HOLDS);
 
     /** Each defect of a scenario must be found within this many seeds. */
     public static final int SEEDS_MAX = 20;
-
-    /** The base of all scenarios: short, busy, and without other faults. */
-    private static final String COMMON =
-            "seconds=15 members=3 clients=6 think-millis=20 keys=4 read-percent=40 watchers=1"
-                    + " leases=0 compact-millis=0 client-timeout-millis=1000 client-loss-permille=0 link-min-micros=500"
-                    + " link-mean-micros=1000 loss-permille=0 duplicate-permille=0 reorder-permille=0"
-                    + " replay-permille=0 ghosts=0 disk-micros=500 tick-millis=20 election-ticks=10"
-                    + " snapshot-entries=1000 catch-up-entries=50 progress-millis=1000 throughput=1 drift-permille=0"
-                    + " kubernetes=0 minority=0 outages=1 answers=1 opening-millis=0 nested-permille=0"
-                    + " kept-millis=0 compare-millis=0 greedy-permille=0 queues=0 quota-bytes=0 users=0"
-                    + " link-kilobits=0 fast-failover=0"
-                    + " forced-alone=0 checkpoint-millis=0 former-percent=0 freeze-percent=0 dead-urls=0";
 
     private final String overrides;
     private final Set<Defect> defects;
@@ -558,19 +567,6 @@ public enum Scenario {
     }
 
     public Options options(long seed) {
-        Map<String, Long> given = new TreeMap<>();
-        for (Fault fault : Fault.values()) {
-            given.put(fault.key(), 0L);
-        }
-        for (String part : (COMMON + " " + overrides).split(" ", -1)) {
-            int at = part.indexOf('=');
-            String key = part.substring(0, at);
-            String[] choices = part.substring(at + 1).split("\\|", -1);
-            given.put(
-                    key,
-                    Long.parseLong(
-                            choices[Chance.stream(seed, "choice of " + key).nextInt(choices.length)]));
-        }
-        return Options.of(seed, given);
+        return ScenarioOptions.draw(overrides, seed);
     }
 }

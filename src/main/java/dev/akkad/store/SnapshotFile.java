@@ -3,6 +3,8 @@ package dev.akkad.store;
 import dev.akkad.base.Bytes;
 import dev.akkad.machine.Machine;
 import dev.akkad.machine.MachineSettings;
+import dev.akkad.machine.request.MemberRecord;
+import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.mvcc.KeyValueCodec;
 import dev.akkad.mvcc.RevisionCodec;
@@ -21,8 +23,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
@@ -153,6 +157,19 @@ public final class SnapshotFile implements Closeable {
      */
     public Machine machine(boolean withKeys) throws IOException {
         return Machine.open(ScannedStore.of(database, withKeys), MachineSettings.DEFAULT);
+    }
+
+    /** The members of the cluster that it was taken from. */
+    public List<MemberRecord> members() throws IOException {
+        List<MemberRecord> members = new ArrayList<>();
+        try {
+            database.scan(
+                    MachineStore.Bucket.MEMBERS.etcdName(),
+                    (key, value) -> members.add(MemberRecord.decode(Bytes.wrap(value))));
+            return members;
+        } catch (IllegalArgumentException e) {
+            return List.of(); // a restore replaces these records, so their damage must not prevent it
+        }
     }
 
     /** Verifies every page, as bbolt's own check does. */

@@ -114,8 +114,12 @@ public final class Subject implements AutoCloseable {
             member.kill();
         }
         FileTree.delete(member.dataDirectory());
-        List<String> line = new ArrayList<>(
-                List.of("snapshot", "restore", snapshot.toString(), "--data-dir=" + member.dataDirectory()));
+        List<String> line = new ArrayList<>(List.of(
+                "snapshot",
+                "restore",
+                snapshot.toString(),
+                "--data-dir=" + member.dataDirectory(),
+                "--bump-revision=0"));
         line.addAll(List.of(flags));
         member.command(cluster.initialCluster()).stream()
                 .filter(flag ->

@@ -46,7 +46,8 @@ final class AkkadutlTest {
 
     private String restored(RealFiles real) throws IOException, InterruptedException {
         String directory = root.resolve("data").toString();
-        Ended restored = run("snapshot", "restore", real.copyTo(root).toString(), "--data-dir=" + directory);
+        Ended restored = run(
+                "snapshot", "restore", real.copyTo(root).toString(), "--data-dir=" + directory, "--bump-revision=0");
         assertThat(restored.err()).startsWith("restored ");
         assertThat(restored.exit()).isZero();
         return directory;
@@ -150,7 +151,7 @@ final class AkkadutlTest {
                 "snapshot status /nonexistent|1|stat /nonexistent: no such file or directory",
                 "snapshot restore|128|snapshot restore requires exactly one argument",
                 "snapshot restore /nonexistent|1|open /nonexistent: no such file or directory",
-                "snapshot restore x --bump-revision=5|128|--mark-compacted required if --bump-revision > 0",
+                "snapshot restore x --mark-compacted=false|128|--mark-compacted required if --bump-revision > 0",
                 "snapshot restore x --bump-revision=-5|128|--bump-revision=-5 (expected: not negative)",
                 "hashkv|128|hashkv requires exactly one argument",
                 "defrag|1|required flag(s) \"data-dir\" not set",

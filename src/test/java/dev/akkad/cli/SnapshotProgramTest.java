@@ -12,6 +12,7 @@ import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Response;
 import dev.akkad.machine.storage.MachineStore.Bucket;
 import dev.akkad.member.codec.EventCodec;
+import dev.akkad.member.recovery.Notes;
 import dev.akkad.mvcc.Revision;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.server.RestoredMember;
@@ -72,7 +73,7 @@ final class SnapshotProgramTest {
     @ParameterizedTest
     @EnumSource
     void theRestoredDataEqualsTheRealMembers(RealFiles real) throws IOException {
-        Ran ran = restore(real.copyTo(root));
+        Ran ran = restore(real.copyTo(root), "--bump-revision=0");
 
         assertThat(ran.err()).contains("restored ").contains(" at revision 23 into " + data());
         assertThat(ran.exitCode()).isZero();
@@ -111,7 +112,11 @@ final class SnapshotProgramTest {
             assertThat(machine.clusterVersion()).isEmpty();
             List<RaftEvent> events = new ArrayList<>();
             journal.replay(1, 10, record -> events.addAll(events(record)));
-            assertThat(events).singleElement().isInstanceOf(RaftEvent.SnapshotInstalled.class);
+            assertThat(events).hasExactlyElementsOfTypes(RaftEvent.SnapshotInstalled.class, RaftEvent.Committed.class);
+            assertThat(Notes.decode(((RaftEvent.Committed) events.get(1)).notes())
+                            .restore()
+                            .formerMembers())
+                    .hasSize(1);
         }
     }
 
@@ -120,6 +125,19 @@ final class SnapshotProgramTest {
             return EventCodec.decode(record.payload());
         } catch (IOException e) {
             throw new AssertionError(e);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--standby=false, 1000000023, 1000000023", "--standby, 23, " + RealFiles.COMPACTED})
+    void onlyAStandbyKeepsItsRevisionsByDefault(String flag, long revision, long compacted) throws IOException {
+        assertThat(restore(RealFiles.ETCD_3_5_30.copyTo(root), flag).exitCode()).isZero();
+
+        try (DataDir directory = DataDir.open(data());
+                CheckpointStore store = directory.openStore()) {
+            Machine machine = Machine.open(store, MachineSettings.DEFAULT);
+            assertThat(machine.revision()).isEqualTo(revision);
+            assertThat(machine.compactRevision()).isEqualTo(compacted);
         }
     }
 
@@ -150,8 +168,9 @@ final class SnapshotProgramTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "restore FILE --bump-revision 5 | 128 | --mark-compacted required if --bump-revision > 0",
-                "restore FILE --mark-compacted | 128 | --mark-compacted disallowed unless --bump-revision > 0",
+                "restore FILE --mark-compacted=false | 128 | --mark-compacted required if --bump-revision > 0",
+                "restore FILE --bump-revision 0 --mark-compacted | 128 | --mark-compacted disallowed unless"
+                        + " --bump-revision > 0",
                 "restore FILE --bump-revision -1 | 128 | --bump-revision=-1 (expected: not negative)",
                 "restore FILE --no-such-flag | 128 | unknown flag: --no-such-flag",
                 "restore | 128 | restore needs <file>",

@@ -95,6 +95,7 @@ final class Move {
             if (targetProgram == Program.ETCD) {
                 Subject.etcdutl(restore.toArray());
             } else {
+                restore.add("--bump-revision=0");
                 Tools.akkadutl(line(restore, flags)).ok();
             }
         }

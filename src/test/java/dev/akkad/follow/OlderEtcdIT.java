@@ -94,7 +94,8 @@ final class OlderEtcdIT {
     private Path converted(Path snapshot, String version) {
         Path data = directory.resolve("scratch");
         Path file = directory.resolve("converted.db");
-        Tools.akkadutl("snapshot", "restore", snapshot, "--data-dir=" + data).ok();
+        Tools.akkadutl("snapshot", "restore", snapshot, "--data-dir=" + data, "--bump-revision=0")
+                .ok();
         Tools.akkadutl("snapshot", "save", data, file, "--cluster-version=" + version)
                 .ok();
         return file;

@@ -63,7 +63,7 @@ final class BackupChoiceTest {
         sawRevisions(90, 120);
 
         assertThat(BackupChoice.of(repository(), AUTOMATIC, state))
-                .isEqualTo(new BackupChoice(1, 100, 4_900 + BackupChoice.BUMP));
+                .isEqualTo(new BackupChoice(1, 100, 4_900 + Lineage.REVISION_GAP));
     }
 
     @Test

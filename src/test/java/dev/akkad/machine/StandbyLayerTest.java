@@ -11,6 +11,7 @@ import dev.akkad.auth.Accounts;
 import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
 import dev.akkad.lease.Lease;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.AuthRequest;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.Principal;
@@ -148,6 +149,21 @@ final class StandbyLayerTest {
                         .map(op -> new StandbyRequest.Replayed(List.of(op), 0))
                         .toList(),
                 List.of());
+    }
+
+    @Test
+    void aForcingRaisesTheRevisionOnlyOfAClusterThatServes() {
+        Request forcing = new Request.SetHistory(
+                Request.SetHistory.Step.FORCE,
+                Lineage.UNKNOWN.forcedInLog(7, 1, 1).withBump(100));
+
+        kit.done(forcing);
+        assertThat(List.of(kit.machine.revision(), kit.machine.compactRevision()))
+                .containsOnly(101L);
+
+        moveTo(Mode.FENCED, Mode.STANDBY);
+        kit.done(forcing);
+        assertThat(kit.machine.revision()).isEqualTo(101);
     }
 
     private void moveTo(Mode... modes) {

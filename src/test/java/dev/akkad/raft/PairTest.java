@@ -149,6 +149,18 @@ final class PairTest {
     }
 
     @Test
+    void notesWaitForTheDiskAndOutliveTheirRecord() {
+        cluster.holdWrites(2).step(2, new Input.Note(Bytes.utf8("noted")));
+        assertThat(view(2).areNotesDurable()).isFalse();
+        cluster.releaseWrites(2);
+        assertThat(view(2).areNotesDurable()).isTrue();
+
+        cluster.step(2, new Input.Compact(view(2).committed()));
+
+        assertThat(cluster.member(2).disk.replay().notes()).isEqualTo(Bytes.utf8("noted"));
+    }
+
+    @Test
     void forcingEitherMemberDropsTheWitness() {
         takeOver(1);
         cluster.run(5);

@@ -34,7 +34,7 @@ class LocalOptionsTest {
         LocalOptions child = LocalOptions.parse(of("--pair").ofChild(1, Path.of("d")));
 
         assertThat(child.settings(Path.of("d")))
-                .extracting(settings -> settings.witness().file())
+                .extracting(settings -> settings.witnessFile())
                 .containsExactly(Path.of("d/witness.yml"), Path.of("d/witness.yml"));
         assertThatThrownBy(() -> of("--members=3", "--pair")).hasMessageContaining("--pair has two members");
     }

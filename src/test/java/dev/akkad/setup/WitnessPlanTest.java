@@ -37,8 +37,7 @@ final class WitnessPlanTest {
 
         for (String member : List.of("n1/", "n2/")) {
             assertThat(ServerSettings.of(List.of("--config-file=" + prod.path(member + "akkad.yml")), Map.of())
-                            .witness()
-                            .file())
+                            .witnessFile())
                     .isEqualTo(prod.path(member + "witness.yml"));
             assertThat(prod.get(member + "witness.yml", "s3-region")).isEqualTo(ofWitness);
             assertThat(prod.get(member + "backup.yml", "s3-region")).isEqualTo(ofBackup);

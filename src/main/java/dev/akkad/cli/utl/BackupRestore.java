@@ -31,6 +31,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
@@ -72,9 +73,6 @@ final class BackupRestore {
                     "backup restore /mnt/backup out.db --time '2027-01-05 10:41 +01:00'",
                     "for snapshot restore");
 
-    /** More revisions than a cluster writes after its last backup. */
-    private static final long BUMP_STEP = 1_000_000_000;
-
     /** Where a snapshot goes. */
     private interface Sink {
         void write(History history) throws Failure, IOException;
@@ -88,6 +86,7 @@ final class BackupRestore {
     private Name base;
 
     private String contents = "";
+    private Set<Long> settled = Set.of();
 
     private BackupRestore(Job job, Replay replay) throws Failure, IOException {
         this.job = job;
@@ -144,9 +143,9 @@ final class BackupRestore {
                 job,
                 hasMemberFlags ? job.words().size() : 1,
                 replay -> new BackupRestore(job, replay).toDirectory(directory, restored));
-        if (member.witness().file() != null) {
-            job.remark("warning: its first start fences the witness, which ends the former pair's failover;"
-                    + " for a rehearsal, start it without witness-file");
+        if (member.witnessFile() != null) {
+            job.remark("its first start fences the witness, unless the old cluster still serves;"
+                    + " to test the backup, use backup rehearse");
         }
     }
 
@@ -194,16 +193,21 @@ final class BackupRestore {
 
     static Points.Point recover(Job job, Replay replay, Recovery recovery) throws Failure, IOException {
         BackupRestore restore = new BackupRestore(job, replay);
+        String name = recovery.settings().name();
+        String givenUp = job.flags().text("instead-of");
+        RecoveryClaim.requireFree(replay, name, givenUp);
+        RecoveryGuard guard = new RecoveryGuard(job, replay, recovery, restore.parent());
+        restore.settled = guard.check();
+        if (recovery.hasData()) { // only now, so that nobody is told to move the data of a cluster that serves
+            throw Failure.error(recovery.settings().dataDir() + " still holds data")
+                    .withHint("akkadutl: --compare says whether the backup has more;"
+                            + " to recover, move that directory away");
+        }
         try {
             restore.fill(recovery.prepare(), recovery.alone(), restore.bump(), revision -> {});
-            String name = recovery.settings().name();
-            String givenUp = job.flags().text("instead-of");
-            Path witness = recovery.settings().witness().file();
-            if (witness != null) { // A fence cannot be undone, and the restore may have taken long.
-                RecoveryClaim.requireFree(replay, name, givenUp);
-                recovery.requirePublishable();
-                new RecoveryFence(witness, job.flags().isSet("force-without-fence")).write(job::println);
-            }
+            RecoveryClaim.requireFree(replay, name, givenUp);
+            recovery.requirePublishable();
+            guard.fence();
             RecoveryClaim.make(replay, name, givenUp);
             recovery.publish();
         } finally {
@@ -222,7 +226,8 @@ final class BackupRestore {
                 long revision = new Restore(
                                 Path.of(point.snapshot().toString()),
                                 true,
-                                new RestoreArea.Options(bump, false, parent()))
+                                new RestoreArea.Options(bump, false, parent()),
+                                settled)
                         .into(SnapshotFile.open(file.channel()), directory, member, bars);
                 restored.accept(revision);
             }
@@ -279,7 +284,7 @@ final class BackupRestore {
             return job.flags().number("bump-revision");
         }
         long highest = new Points(replay.repository(), replay.catalog(), 0).highest();
-        return (highest / BUMP_STEP + 2) * BUMP_STEP - point.revision();
+        return (highest / Lineage.REVISION_GAP + 2) * Lineage.REVISION_GAP - point.revision();
     }
 
     /** @param canDiscard whether the sink can take back what it got: with an index, damage shows only at the end */

@@ -70,7 +70,7 @@ final class LogDump {
             state = new HardState(vote.term(), vote.candidate());
             line("{\"type\":\"vote\",\"term\":" + vote.term() + ",\"candidate\":\"" + GoText.hex(vote.candidate())
                     + "\"}");
-        } else if (event instanceof RaftEvent.Committed committed) {
+        } else if (event instanceof RaftEvent.Committed committed && committed.index() > 0) {
             committed(committed.index());
             line("{\"type\":\"committed\",\"index\":" + committed.index() + "}");
         } else if (event instanceof RaftEvent.Bootstrapped founded) {

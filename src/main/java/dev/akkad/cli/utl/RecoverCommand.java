@@ -4,7 +4,6 @@ import dev.akkad.backup.Origin;
 import dev.akkad.backup.Points;
 import dev.akkad.backup.storage.BackupFile;
 import dev.akkad.base.Shell;
-import dev.akkad.input.FileText;
 import dev.akkad.server.Recovery;
 import dev.akkad.server.config.BackupLocation;
 import dev.akkad.server.config.ServerSettings;
@@ -35,8 +34,7 @@ final class RecoverCommand {
                     Flag.text("config-file", "", "Required. The member's settings, with autopilot and backup-file"),
                     Flag.bool("compare", "only say whether this stopped member or the backup has more"),
                     Flag.text("instead-of", "", "the member of an earlier recovery, whose data are gone again"),
-                    Flag.bool(
-                            "force-without-fence", "go on without a pair's witness; its members are stopped for good"),
+                    Flag.text("confirm-recovery", "", "the confirmation that a refusal has printed; it works once"),
                     BackupFlags.IDENTITY,
                     BackupFlags.WORK_DIR)
             .with(BackupRestore.POINT)
@@ -67,16 +65,13 @@ final class RecoverCommand {
             throw Failure.arguments("recover needs the settings backup-file and autopilot")
                     .withHint("akkadutl: without them, run backup restore for each member");
         }
-        if (job.flags().isSet("force-without-fence") && member.witness().file() == null) {
-            throw Failure.arguments("--force-without-fence needs the setting witness-file");
-        }
         Recovery recovery = new Recovery(member);
         if (job.flags().isSet("compare")) {
             if (!recovery.hasData()) {
                 throw Failure.error(member.dataDir() + " holds no data to compare");
             }
             Survivor survivor = Survivor.read(job, member.dataDir());
-            if (member.witness().file() != null) {
+            if (member.witnessFile() != null) {
                 job.println(Survivor.OF_A_PAIR);
             }
             job.println(BackupCommands.<String>read(job, backup.file().toString(), replay -> {
@@ -87,18 +82,6 @@ final class RecoverCommand {
             return;
         }
         requireOwnHost(member, backup);
-        try {
-            recovery.requireNoOtherMember();
-        } catch (IOException e) {
-            throw Failure.error(FileText.of(e))
-                    .withHint("akkadutl: a member may have more than the backup;"
-                            + " stop it, and run recover --compare there");
-        }
-        if (recovery.hasData()) {
-            throw Failure.error(member.dataDir() + " still holds data")
-                    .withHint("akkadutl: --compare says whether the backup has more;"
-                            + " to recover, move that directory away");
-        }
         BackupCommands.read(job, backup.file().toString(), replay -> BackupRestore.recover(job, replay, recovery));
         Ownership.advice(member.dataDir()).ifPresent(job::remark);
         job.println("Start the members that do not run yet, the others without data. They join " + member.name() + ".");

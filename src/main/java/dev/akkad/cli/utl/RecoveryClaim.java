@@ -7,7 +7,6 @@ import dev.akkad.backup.storage.Storage;
 import dev.akkad.input.FileText;
 import dev.akkad.toolkit.parser.Failure;
 import java.io.IOException;
-import java.util.Optional;
 
 /**
  * Notes in the backup which member is recovered from its newest generation. Two that were recovered while both were
@@ -20,15 +19,14 @@ final class RecoveryClaim {
 
     /** Refuses as {@link #make} would, and writes nothing. */
     static void requireFree(Replay replay, String member, String givenUp) throws Failure, IOException {
-        var unused = nextName(replay, member, givenUp);
+        var unused = freeName(replay, member, givenUp);
     }
 
     /** @param givenUp the member whose earlier claim does not count */
     static void make(Replay replay, String member, String givenUp) throws Failure {
         try {
-            Optional<String> name = nextName(replay, member, givenUp);
-            if (name.isPresent()
-                    && !replay.repository().storage().create(name.get(), out -> out.write(member.getBytes(UTF_8)))) {
+            String name = freeName(replay, member, givenUp);
+            if (!replay.repository().storage().create(name, out -> out.write(member.getBytes(UTF_8)))) {
                 throw Failure.error("another member is being recovered at this moment");
             }
         } catch (IOException e) { // A backup that can only be read must still bring the cluster back.
@@ -38,22 +36,30 @@ final class RecoveryClaim {
         }
     }
 
-    /** Empty if the member holds the last claim. */
-    private static Optional<String> nextName(Replay replay, String member, String givenUp) throws Failure, IOException {
+    /** It changes with each recovery. */
+    static String nextName(Replay replay) throws IOException {
+        return prefix(replay) + (count(replay) + 1);
+    }
+
+    private static String freeName(Replay replay, String member, String givenUp) throws Failure, IOException {
+        long claims = count(replay);
         Storage storage = replay.repository().storage();
-        String prefix = "recovery-" + replay.catalog().newestGeneration() + "-";
-        long claims = storage.list().keySet().stream()
-                .filter(name -> name.startsWith(prefix))
-                .count();
-        String holder = claims == 0 ? "" : new String(storage.head(prefix + claims, NAME_BYTES_MAX), UTF_8);
-        if (holder.equals(member)) {
-            return Optional.empty();
-        }
-        if (claims > 0 && !holder.equals(givenUp)) {
+        String holder = claims == 0 ? member : new String(storage.head(prefix(replay) + claims, NAME_BYTES_MAX), UTF_8);
+        if (!holder.equals(member) && !holder.equals(givenUp)) {
             throw Failure.error("the cluster has been recovered on " + holder + " already, which this member will join")
                     .withHint(
                             "akkadutl: only if the data of " + holder + " are gone again, add --instead-of " + holder);
         }
-        return Optional.of(prefix + (claims + 1));
+        return prefix(replay) + (claims + 1);
+    }
+
+    private static long count(Replay replay) throws IOException {
+        return replay.repository().storage().list().keySet().stream()
+                .filter(name -> name.startsWith(prefix(replay)))
+                .count();
+    }
+
+    private static String prefix(Replay replay) {
+        return "recovery-" + replay.catalog().newestGeneration() + "-";
     }
 }

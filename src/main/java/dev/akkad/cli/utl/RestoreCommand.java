@@ -35,20 +35,7 @@ public final class RestoreCommand {
 
     /** Draws progress bars on {@code io} and passes the closing messages to {@code report}. */
     static void restore(String file, Values flags, Io io, Consumer<String> report) throws Failure, IOException {
-        long bump = flags.number("bump-revision");
-        if (bump < 0) {
-            throw Failure.arguments("--bump-revision=" + bump + " (expected: not negative)");
-        }
-        if (bump > 0 != flags.isSet("mark-compacted")) {
-            throw Failure.arguments(
-                    bump == 0
-                            ? "--mark-compacted disallowed unless --bump-revision > 0"
-                            : "--mark-compacted required if --bump-revision > 0");
-        }
-        RestoreArea.Options options = new RestoreArea.Options(bump, flags.isSet("standby"));
-        if (options.standby() && bump > 0) {
-            throw Failure.arguments("--standby excludes --bump-revision: a standby keeps the revisions of its source");
-        }
+        RestoreArea.Options options = options(flags);
         String name = flags.text("name");
         Path directory =
                 TypedPaths.directory(flags.text("data-dir").isEmpty() ? name + ".etcd" : flags.text("data-dir"));
@@ -74,5 +61,21 @@ public final class RestoreCommand {
         report.accept(
                 "restored " + file + " at revision " + revision + " into " + directory + " for " + member.identity());
         Ownership.advice(directory).ifPresent(report);
+    }
+
+    private static RestoreArea.Options options(Values flags) throws Failure {
+        boolean isStandby = flags.isSet("standby");
+        long bump = isStandby && !flags.isGiven("bump-revision") ? 0 : flags.number("bump-revision");
+        if (bump < 0) {
+            throw Failure.arguments("--bump-revision=" + bump + " (expected: not negative)");
+        } else if (flags.isGiven("mark-compacted") && bump > 0 != flags.isSet("mark-compacted")) {
+            throw Failure.arguments(
+                    bump == 0
+                            ? "--mark-compacted disallowed unless --bump-revision > 0"
+                            : "--mark-compacted required if --bump-revision > 0");
+        } else if (isStandby && bump > 0) {
+            throw Failure.arguments("--standby excludes --bump-revision: a standby keeps the revisions of its source");
+        }
+        return new RestoreArea.Options(bump, isStandby);
     }
 }

@@ -34,7 +34,6 @@ final class SalvageReport implements Salvage.Listener {
         out.println(
                 records + gaps == 0
                         ? "nothing was left out"
-                        : "records left out: %d, unreadable places: %d; restore with --bump-revision"
-                                .formatted(records, gaps));
+                        : "records left out: %d, unreadable places: %d".formatted(records, gaps));
     }
 }

@@ -16,7 +16,7 @@ record Survivor(Position stored) {
         Otherwise go on as below, which loses whatever the other member wrote after the revision that you keep.\
         """;
 
-    private static final String FORCE = "Start it once with force-new-cluster: true, and then without.";
+    private static final String FORCE = "Start it with force-new-cluster: true.";
     private static final String RECOVER = "Move its data directory away, start it, and recover.";
 
     static Survivor read(Job job, Path directory) throws IOException {

@@ -186,7 +186,7 @@ public sealed interface Request {
         public enum Step {
             /** Gives the history this id and record, unless it has an id. */
             NAME,
-            /** Begins a forced history with this id, index and time. */
+            /** Begins a forced history with this id, index and time, and raises the revision by its bump. */
             FORCE,
             /** Names the source of a standby, which a promotion makes its parent. */
             FOLLOW

@@ -49,7 +49,9 @@ public final class LineageRecords {
         Lineage given = request.lineage();
         switch (request.step()) {
             case NAME -> name(given);
-            case FORCE -> set(lineage.forced(given.id(), revision, given.index(), given.timeMillis()));
+            case FORCE ->
+                set(lineage.forced(given.id(), revision, given.index(), given.timeMillis())
+                        .withBump(given.bump()));
             case FOLLOW -> store.put(Bucket.META, SOURCE, given.encode());
         }
     }

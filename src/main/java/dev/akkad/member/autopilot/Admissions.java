@@ -230,10 +230,7 @@ public final class Admissions implements JoinHandler, JoinRules.Leader {
         Machine machine = context.machineState().machine();
         long now = context.nowMillis();
         MemberChange add = new MemberChange(MemberChange.Kind.ADD_LEARNER, 0, List.of());
-        if (settings.reconfiguration().alone()) {
-            return Optional.of(
-                    "restart the leader without --force-new-cluster, which would split the cluster at its next start");
-        } else if (machine == null || !Collections.disjoint(Repair.alarmed(machine), List.of(0L, context.self()))) {
+        if (machine == null || !Collections.disjoint(Repair.alarmed(machine), List.of(0L, context.self()))) {
             return Optional.of("the leader's own data may be corrupt");
         } else if (settings.reconfiguration().strict()
                 && !HealthyPeers.areEnough(

@@ -3,8 +3,9 @@ package dev.akkad.member.belonging;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.lineage.Position;
 import dev.akkad.lineage.Relation;
+import dev.akkad.raft.Membership;
 
-/** Decides what becomes of a member after a peer has gone on without it, by {@code --force-new-cluster}. */
+/** Decides whether {@code --force-new-cluster} counts, and what becomes of the members that it has removed. */
 public final class ForcingRules {
     /**
      * The data of the removed member.
@@ -32,6 +33,19 @@ public final class ForcingRules {
     }
 
     private ForcingRules() {}
+
+    /**
+     * Whether the setting is ignored. It still counts where no other member can have a write that this one lacks, as
+     * with two voters and no witness, whose cluster manager may force at every start.
+     *
+     * @param isSpent whether the last start had it too
+     */
+    public static boolean isLeftBehind(boolean isSpent, Membership membership, long self) {
+        long otherVoters =
+                membership.voters().stream().filter(voter -> voter != self).count();
+        boolean isPair = membership.witness().exists() && membership.all().size() > 1;
+        return isSpent && (isPair || otherVoters >= membership.quorum());
+    }
 
     /** @param forcing the ancestor of {@code theirs} that has branched from this member's history */
     public static Fate fate(Data own, Lineage theirs, Lineage forcing, Leader leader) {

@@ -5,6 +5,7 @@ import static dev.akkad.member.codec.RaftValues.readMembership;
 import static dev.akkad.member.codec.RaftValues.writeHardState;
 import static dev.akkad.member.codec.RaftValues.writeMembership;
 
+import dev.akkad.base.Bytes;
 import dev.akkad.raft.RaftEvent;
 import java.util.List;
 
@@ -38,6 +39,9 @@ final class DirectEvents {
             out.kind("vote").number(e.term()).number(e.candidate());
         } else if (event instanceof RaftEvent.Committed e) {
             out.kind("config").number(e.index()).bool(e.isBarrier()).bool(e.runsAhead());
+            if (!e.notes().isEmpty()) {
+                out.bytes(e.notes());
+            }
         } else if (event instanceof RaftEvent.LogCompacted e) {
             writeHardState(out.kind("compact").number(e.index()).number(e.term()), e.hardState());
             writeMembership(out, e.membership());
@@ -56,7 +60,9 @@ final class DirectEvents {
             case "boot" -> new RaftEvent.Bootstrapped(readMembership(in));
             case "term" -> new RaftEvent.TermStarted(in.number());
             case "vote" -> new RaftEvent.VoteCast(in.number(), in.number());
-            case "config" -> new RaftEvent.Committed(in.number(), in.laterBool(), in.laterBool());
+            case "config" ->
+                new RaftEvent.Committed(
+                        in.number(), in.laterBool(), in.laterBool(), in.hasField() ? in.bytes() : Bytes.EMPTY);
             case "compact" ->
                 new RaftEvent.LogCompacted(in.number(), in.number(), readHardState(in), readMembership(in));
             case "snapshot" ->

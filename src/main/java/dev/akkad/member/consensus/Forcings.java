@@ -23,10 +23,12 @@ final class Forcings {
 
     private Forcings() {}
 
-    static List<RaftEvent> events(MemberEnvironment env, RaftLog log) {
+    /** @param bump what is added to the revision if a member is removed, which may have had later writes */
+    static List<RaftEvent> events(MemberEnvironment env, RaftLog log, long bump) {
+        boolean removes = log.membership().all().size() > 1;
         Lineage forced = Lineage.UNKNOWN.forcedInLog(
-                env.newHistoryId(), log.lastIndex(), env.clock().wallMillis());
-        Request request = new Request.SetHistory(Request.SetHistory.Step.FORCE, forced);
+                env.newRandomId(), log.lastIndex(), env.clock().wallMillis());
+        Request request = new Request.SetHistory(Request.SetHistory.Step.FORCE, forced.withBump(removes ? bump : 0));
         return ForceNewCluster.events(
                 log, env.settings().memberId(), EntryCodec.encode(env.nextId(), Principal.SELF, request));
     }

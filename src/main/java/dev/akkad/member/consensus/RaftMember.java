@@ -44,6 +44,7 @@ import dev.akkad.member.state.LeaderPriorities;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MutableRaftState;
+import dev.akkad.member.state.PairState;
 import dev.akkad.member.state.PeerState;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.raft.Input;
@@ -74,7 +75,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         INSTANCE
     }
 
-    /** Timer of {@link FoundingCheck} and {@link Fencing}, which wait for other members. */
+    /** Timer of {@link FoundingCheck} and {@link RecoveryCheck}, which wait for other members. */
     enum AskAgain implements RaftCommand.Internal {
         INSTANCE
     }
@@ -109,6 +110,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
     private final MutableRaftState raftState;
     private final MachineState machineState;
     private final InFlight inFlight;
+    private final PairState pair;
     private final ActorRef<GuardianCommand> guardian;
     private final Raft raft;
     private final TickCounter ticker;
@@ -186,6 +188,7 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         this.raftState = shared.raftState();
         this.machineState = shared.machineState();
         this.inFlight = shared.inFlight();
+        this.pair = shared.peerState().pair;
         this.guardian = guardian;
         this.journal = journal;
         this.timers = timers;
@@ -392,6 +395,9 @@ public final class RaftMember extends AbstractBehavior<RaftCommand> {
         }
         tick(ticker.passed());
         for (Message message : batch.messages()) {
+            if (pair.ignores(message.from(), raft.membership().witness())) {
+                continue;
+            }
             if (message instanceof Message.InstallSnapshot install && !keyspace.isInstallable(install)) {
                 senders.refuse(install); // a previous incarnation received it
                 continue;

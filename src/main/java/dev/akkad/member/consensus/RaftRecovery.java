@@ -8,10 +8,12 @@ import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.ExitReason;
+import dev.akkad.member.belonging.ForcingRules;
 import dev.akkad.member.journal.JournalReply;
 import dev.akkad.member.journal.RaftJournal;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.recovery.Notes;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.MutableRaftState;
@@ -19,6 +21,7 @@ import dev.akkad.member.state.PeerState;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The behavior of {@link RaftMember} during journal replay. Messages are dropped: peers retry, client requests stay
- * queued. {@link FoundingCheck} and {@link Fencing} wait in the same way.
+ * queued. {@link FoundingCheck} and {@link RecoveryCheck} wait in the same way.
  *
  * @param persist makes events durable
  * @param becoming creates the running behavior from the recovered log
@@ -62,23 +65,62 @@ record RaftRecovery(
             peerState.histories.replayed(0);
             return FoundingCheck.before(() -> run(log), this);
         }
-        return Fencing.before(() -> forceIfAsked(log), log, this);
+        boolean forces = forces(log);
+        if (raftState.mustForceNewCluster() && !forces && peerState.recovery.hasDamagedData()) {
+            return end(
+                    ExitReason.REFUSED,
+                    "its data are damaged; remove force-new-cluster, so that autopilot rebuilds it");
+        }
+        return RecoveryCheck.before(notes -> begin(log, forces, notes), log, forces, this);
     }
 
-    private Behavior<RaftCommand> forceIfAsked(RaftLog log) {
-        List<RaftEvent> alone = alone(log);
-        alone.forEach(log::apply);
+    private boolean forces(RaftLog log) {
+        if (!raftState.mustForceNewCluster()) {
+            return false;
+        }
+        boolean isSpent = Notes.decode(log.notes()).isForcingSpent();
+        if (ForcingRules.isLeftBehind(isSpent, log.membership(), env.settings().memberId())) {
+            LOG.warn("ignoring --force-new-cluster, which the last start had too, because the other voters could serve"
+                    + " without this member. To force again, first start it once without that setting");
+            return false;
+        }
+        return true;
+    }
+
+    /** One record holds a forcing and its notes, so no crash parts them. */
+    private Behavior<RaftCommand> begin(RaftLog log, boolean forces, Notes notes) {
+        List<RaftEvent> events = new ArrayList<>(forces ? alone(log) : List.of());
+        events.forEach(log::apply);
+        events.addAll(note(log, notes));
         Forcings.announce(log, peerState.histories);
-        if (alone.isEmpty()) {
+        if (events.isEmpty()) {
             return run(log);
         }
-        persist.accept(alone);
+        persist.accept(events);
         return persisting(() -> run(log));
+    }
+
+    /** Applies the event that it returns, if the notes have changed. */
+    private List<RaftEvent> note(RaftLog log, Notes notes) {
+        Notes before = Notes.decode(log.notes());
+        Notes next = notes.withForcingSpent(env.settings().reconfiguration().alone());
+        if (before.isForcingSpent() && !next.isForcingSpent()) {
+            LOG.info("this start is without --force-new-cluster, so the next one with it forces a new cluster");
+        }
+        List<RaftEvent> events = next.equals(before) ? List.of() : List.of(log.noting(next.encode()));
+        events.forEach(log::apply);
+        return events;
     }
 
     private Behavior<RaftCommand> run(RaftLog log) {
         raftState.journalRecovered();
-        boolean founds = bootstrapIfFounding(env.settings(), log);
+        peerState.recovery.markStarted();
+        List<RaftEvent> events = new ArrayList<>(bootstrapIfFounding(env.settings(), log));
+        boolean founds = !events.isEmpty();
+        events.addAll(note(log, Notes.decode(log.notes())));
+        if (!events.isEmpty()) {
+            persist.accept(events);
+        }
         // Under autopilot a founder without a journal cannot start once another is in a term. So its pre-vote must
         // not put another into one yet, or a crash could leave too few founders for any election.
         return founds && env.settings().autopilot().enabled()
@@ -86,24 +128,21 @@ record RaftRecovery(
                 : becoming.apply(log);
     }
 
-    /** A founder's empty log begins with the founders as its voters. Returns whether it was empty. */
-    private boolean bootstrapIfFounding(MemberSettings settings, RaftLog log) {
+    /** A founder's empty log begins with the founders as its voters. Applies the event that it returns. */
+    private static List<RaftEvent> bootstrapIfFounding(MemberSettings settings, RaftLog log) {
         boolean isEmpty = log.lastIndex() == 0 && log.membership().voters().isEmpty();
         if (isEmpty && !settings.founding().isEmpty()) {
             RaftEvent founded = new RaftEvent.Bootstrapped(Membership.ofVoters(
                     settings.founding().stream().map(MemberRecord::id).toList()));
             log.apply(founded);
-            persist.accept(List.of(founded));
-            return true;
+            return List.of(founded);
         }
-        return false;
+        return List.of();
     }
 
     private List<RaftEvent> alone(RaftLog log) {
-        if (!raftState.mustForceNewCluster()) {
-            return List.of();
-        }
-        List<RaftEvent> events = Forcings.events(env, log);
+        List<RaftEvent> events =
+                Forcings.events(env, log, peerState.recovery.settings().bump());
         LOG.warn(
                 "forcing a new one-member cluster; previous membership: voters {}, learners {}",
                 log.membership().voters().stream().map(Long::toHexString).toList(),

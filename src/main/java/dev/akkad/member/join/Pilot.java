@@ -109,6 +109,11 @@ public final class Pilot {
     private final RandomGenerator nonces;
     private final AutopilotLog log = new AutopilotLog();
 
+    private boolean hasStarted;
+
+    /** After that, {@code --force-new-cluster} has been carried out or ignored, and prevents no rebuild. */
+    private boolean hasServed;
+
     /** @param nonces no other process may draw the same */
     public Pilot(Flags flags, JoinFiles files, Host host, Clock clock, RandomGenerator nonces) {
         this.flags = flags;
@@ -130,12 +135,14 @@ public final class Pilot {
             return;
         }
         OptionalLong marked = files.markedHistory();
-        if (marked.isPresent()) {
+        // An operator who forces a cluster from damaged data has chosen them, for one attempt.
+        if (marked.isPresent() && (!flags.isAlone() || hasStarted)) {
             new Enrolment(State.DAMAGED, marked.getAsLong()).start();
             return;
         }
         try {
             if (files.hasLog()) {
+                hasStarted = true;
                 host.startMember(Map.of());
                 return;
             }
@@ -184,6 +191,7 @@ public final class Pilot {
 
     /** The member serves clients. */
     public void onReady() throws IOException {
+        hasServed = true;
         files.deleteNote();
     }
 
@@ -226,7 +234,7 @@ public final class Pilot {
         Enrolment(State state, long history) throws IOException {
             if (flags.others().isEmpty() && state != State.MAY_FOUND && state != State.SUPERSEDED) {
                 throw new IOException("cannot join: --initial-cluster names no other member");
-            } else if (flags.isAlone() && !flags.others().isEmpty()) {
+            } else if (flags.isAlone() && !hasServed && !flags.others().isEmpty()) {
                 throw new IOException("--force-new-cluster is for the member that still has its data");
             }
             this.history = history;

@@ -126,7 +126,8 @@ final class Applier {
             onAuthChanges(entry.index(), applied.authChanges());
         }
         if (machine.compactRevision() != compactedBefore) {
-            if (command.request() instanceof StandbyRequest.Transition) {
+            if (command.request() instanceof StandbyRequest.Transition
+                    || command.request() instanceof Request.SetHistory) {
                 publisher.revisionBumped();
             } else if (hub != null) {
                 hub.compacted(machine.compactRevision());

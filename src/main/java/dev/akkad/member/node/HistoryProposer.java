@@ -89,7 +89,7 @@ final class HistoryProposer {
     /** A history that is older than the record gets no time, which would make it look young. */
     private Lineage named(Lineage origin) {
         return origin.kind() == Lineage.Kind.UNKNOWN
-                ? Lineage.of(env.newHistoryId(), peerState.histories.snapshot())
-                : origin.named(env.newHistoryId(), env.clock().wallMillis());
+                ? Lineage.of(env.newRandomId(), peerState.histories.snapshot())
+                : origin.named(env.newRandomId(), env.clock().wallMillis());
     }
 }

@@ -9,14 +9,20 @@ import dev.akkad.member.ExitReason;
 import dev.akkad.member.consensus.JournalMeter;
 import dev.akkad.member.journal.JournalLogs;
 import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.recovery.Lookout;
+import dev.akkad.member.recovery.RecoverySettings;
+import dev.akkad.member.recovery.Sighting;
+import dev.akkad.member.recovery.Sighting.Activity;
 import dev.akkad.member.remote.PeerTransport;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.DeleteRoom;
 import dev.akkad.member.state.LogTail;
 import dev.akkad.member.state.MemberPorts;
+import dev.akkad.member.state.PeerHistories;
 import dev.akkad.member.supervision.Supervision;
 import dev.akkad.member.system.Mailboxes;
 import dev.akkad.member.time.Clock;
+import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.member.witness.WitnessStore;
 import dev.akkad.store.journal.JournalLog;
 import dev.akkad.store.records.CheckpointStore;
@@ -129,8 +135,35 @@ public final class HostedMember {
     }
 
     /** Call before {@link #start}. */
-    public void witness(Optional<WitnessStore> store, boolean forcesWithoutFence) {
-        context.peerState().pair.configure(store, forcesWithoutFence);
+    public void witness(Optional<WitnessStore> store) {
+        context.peerState().pair.configure(store);
+    }
+
+    /** Call before {@link #start}. */
+    public void recovery(RecoverySettings settings, Lookout lookout) {
+        context.peerState().recovery.configure(settings, lookout);
+    }
+
+    /** Call before {@link #start}, if autopilot has found its data damaged. */
+    public void markDamaged() {
+        context.peerState().recovery.markDamaged();
+    }
+
+    /** What it tells whoever wants to replace its cluster. Any thread may ask. */
+    public Sighting.Standing standing() {
+        PeerHistories histories = context.peerState().histories;
+        boolean mayTakeOver = context.raftState().witness().exists()
+                && node.pair()
+                        .map(PairStatus::state)
+                        .filter(state -> state != PairStatus.State.WAITING && state != PairStatus.State.SUSPENDED)
+                        .isPresent();
+        Activity activity = context.peerState().recovery.isStarting() ? Activity.STARTING : Activity.IDLE;
+        if (leader() != 0 || mayTakeOver) {
+            activity = Activity.SERVING;
+        } else if (context.raftState().mustForceNewCluster()) {
+            activity = Activity.FORCING;
+        }
+        return new Sighting.Standing(histories.announced(histories.lineage()), activity);
     }
 
     public Inspection inspection() {

@@ -94,6 +94,10 @@ public record MemberContext(
                 : machine.members().stream().map(MemberRecord::id).filter(id -> id != self);
     }
 
+    boolean isRejoining() {
+        return raftState.rejoining() == env.settings().memberId() || peerState.pair.awaitsRedial();
+    }
+
     public RaftMember.Shared forRaft() {
         return new RaftMember.Shared(env, raftState, machineState, inFlight, peerState, identities);
     }

@@ -161,7 +161,7 @@ public final class MemberNode implements Member {
 
     @Override
     public boolean isRejoining() {
-        return raftState.rejoining() == env.settings().memberId();
+        return member.isRejoining();
     }
 
     /** Transfers leadership if this member has it; completes when it no longer leads. */

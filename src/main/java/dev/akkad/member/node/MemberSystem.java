@@ -14,6 +14,7 @@ import dev.akkad.member.port.Inquiry;
 import dev.akkad.member.port.PeerPort;
 import dev.akkad.member.port.Probe;
 import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.recovery.Sighting;
 import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.ClusterNode;
 import dev.akkad.member.remote.OwnAddress;
@@ -37,6 +38,7 @@ import dev.akkad.store.journal.LevelJournal;
 import dev.akkad.store.state.TableStore;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,6 +115,7 @@ public final class MemberSystem {
                         peerPort::askToJoin,
                         () -> remote.isCertifiedFor(settings.autopilot().peerUrls()));
         peerPort.answerJoins(node.admissions());
+        peerPort.tell(hosted::standing);
         PeerTraffic traffic = peerPort.traffic();
         member.env().meters().peers().traffic(traffic::sentBytes, traffic::receivedBytes, traffic::otherClusters);
         try {
@@ -265,6 +268,14 @@ public final class MemberSystem {
 
     public Probe probe() {
         return peerPort.probe();
+    }
+
+    /** Asks these members, and those in the store, whether they serve. */
+    public CompletableFuture<List<Sighting>> sight(List<List<String>> named, boolean asksOwnUrl) {
+        Collection<List<String>> stored =
+                asksOwnUrl ? storedUrls.values() : storedPeers().orElse(List.of());
+        return peerPort.sight(
+                Stream.concat(stored.stream(), named.stream()).distinct().toList());
     }
 
     /** The peer URLs of each other member, as stored at the start; empty if the store had no membership. */

@@ -1,8 +1,8 @@
 package dev.akkad.member.pair;
 
 import dev.akkad.member.verdict.PairStatus.Obstacle;
+import dev.akkad.member.witness.WitnessClient.Owner;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * What a member has found in its witness.
@@ -11,17 +11,21 @@ import java.util.OptionalLong;
  * @param owner of the claim for the last pairing, if there is one
  * @param detail the storage's error
  */
-record Check(Optional<Obstacle> obstacle, OptionalLong owner, String detail) {
+record Check(Optional<Obstacle> obstacle, Optional<Owner> owner, String detail) {
     static Check of(Obstacle obstacle) {
-        return new Check(Optional.of(obstacle), OptionalLong.empty(), "");
+        return new Check(Optional.of(obstacle), Optional.empty(), "");
     }
 
     static Check failed(String error) {
-        return new Check(Optional.of(Obstacle.UNREACHABLE), OptionalLong.empty(), error);
+        return new Check(Optional.of(Obstacle.UNREACHABLE), Optional.empty(), error);
     }
 
-    static Check usable(OptionalLong owner) {
+    static Check usable(Optional<Owner> owner) {
         return new Check(Optional.empty(), owner, "");
+    }
+
+    boolean hasOtherOwnerThan(long member) {
+        return owner.filter(found -> found.member() != member).isPresent();
     }
 
     boolean has(Obstacle found) {

@@ -3,21 +3,27 @@ package dev.akkad.member.pair;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.akkad.lineage.Lineage;
+import dev.akkad.member.recovery.Notes;
 import dev.akkad.member.verdict.PairStatus.Obstacle;
 import dev.akkad.member.witness.Listing;
 import dev.akkad.member.witness.WitnessClient;
+import dev.akkad.member.witness.WitnessClient.Owner;
 import dev.akkad.raft.PairView;
 import dev.akkad.raft.WitnessState;
-import java.util.OptionalLong;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Checks the witness at the start, after each change, and then periodically. It also fences obsolete ids. */
 final class Checker {
-    private static final int INTERVAL = 30;
+    private static final int INTERVAL = 25;
+
+    /** Storage that hangs fails a request only much later. */
+    private static final int ANSWER_WAIT = 5;
 
     /** A sole voter learns of a fence only by its checks. */
-    private static final int SHORT_INTERVAL = 5;
+    static final int SHORT_INTERVAL = 5;
 
     private static final int RETRY_PAUSE_MAX = 2;
 
@@ -25,21 +31,19 @@ final class Checker {
     private record Subject(WitnessState witness, boolean isConfirmed, long history) {}
 
     private final WitnessClient witness;
-    private final boolean areFormerMembersStopped;
     private final Requests requests;
 
     private Subject subject = new Subject(WitnessState.NONE, false, 0);
     private Check last = Check.of(Obstacle.UNCHECKED);
     private boolean obeysConditions;
 
-    Checker(WitnessClient witness, Executor actor, boolean areFormerMembersStopped) {
+    Checker(WitnessClient witness, Executor actor) {
         this.witness = witness;
-        this.areFormerMembersStopped = areFormerMembersStopped;
         this.requests = new Requests(actor, RETRY_PAUSE_MAX);
     }
 
     /** Starts a check if one is due, and returns the last one for this view. */
-    Check poll(PairView view, Lineage lineage, double now) {
+    Check poll(PairView view, Lineage lineage, Notes notes, double now) {
         Subject current = new Subject(view.witness(), view.isConfirmed(), lineage.id());
         if (!current.equals(subject)) {
             last = current.witness().equals(subject.witness()) ? last : Check.of(Obstacle.UNCHECKED);
@@ -49,11 +53,12 @@ final class Checker {
         if (requests.isDue(now) && lineage.hasId()) {
             requests.send(
                     now,
-                    check(view, lineage),
+                    check(view, lineage, notes),
                     found -> onResult(current, view, found),
                     error -> last = Check.failed(error));
         }
-        return last;
+        boolean isOverdue = last.obstacle().isEmpty() && requests.pendingFor(now) > ANSWER_WAIT;
+        return isOverdue ? Check.failed("it does not answer") : last;
     }
 
     void checkSoon() {
@@ -75,64 +80,67 @@ final class Checker {
         }
     }
 
-    private CompletableFuture<Check> check(PairView view, Lineage lineage) {
+    private CompletableFuture<Check> check(PairView view, Lineage lineage, Notes notes) {
         return witness.list()
-                .thenCompose(listing -> fenceObsolete(listing, view, lineage).thenCompose(isForeign -> {
-                    Check unusable = Check.of(isForeign ? Obstacle.FOREIGN : Obstacle.NOT_SET_UP);
-                    boolean lacksPairing =
-                            view.isOneOfTwoVoters() && view.witness().lastChange() != WitnessState.Change.PAIRING;
-                    return switch (listing.standing(view.witness())) {
-                        case CURRENT -> lacksPairing ? completedFuture(unusable) : probe(listing, view);
-                        case UNMARKED -> completedFuture(unusable);
-                        case SUPERSEDED -> completedFuture(Check.of(Obstacle.OUTDATED));
-                        case FENCED -> completedFuture(Check.of(Obstacle.FENCED));
-                    };
-                }));
+                .thenCompose(listing -> fenceObsolete(listing, view, lineage, notes)
+                        .thenCompose(isForeign -> {
+                            Check unusable = Check.of(isForeign ? Obstacle.FOREIGN : Obstacle.NOT_SET_UP);
+                            boolean lacksPairing = view.isOneOfTwoVoters()
+                                    && view.witness().lastChange() != WitnessState.Change.PAIRING;
+                            return switch (listing.standing(view.witness())) {
+                                case CURRENT -> lacksPairing ? completedFuture(unusable) : probe(listing, view, notes);
+                                case UNMARKED -> completedFuture(unusable);
+                                case SUPERSEDED -> completedFuture(Check.of(Obstacle.OUTDATED));
+                                case FENCED -> completedFuture(Check.of(Obstacle.FENCED));
+                            };
+                        }));
     }
 
     /** Returns whether another cluster uses the witness. */
-    private CompletableFuture<Boolean> fenceObsolete(Listing listing, PairView view, Lineage lineage) {
+    private CompletableFuture<Boolean> fenceObsolete(Listing listing, PairView view, Lineage lineage, Notes notes) {
         CompletableFuture<Boolean> isForeign = completedFuture(false);
         for (long id : listing.unfencedIds()) {
             if (id != view.witness().id()) {
-                isForeign = isForeign.thenCompose(was ->
-                        fenceIfObsolete(id, view, lineage).thenApply(fate -> was || fate == PairRules.OtherId.FOREIGN));
+                isForeign = isForeign.thenCompose(was -> witness.describe(listing, id)
+                        .thenCompose(other -> fenceIf(PairRules.judge(other, view, lineage, notes), id))
+                        .thenApply(fate -> was || fate == PairRules.OtherId.FOREIGN));
             }
         }
         return isForeign;
     }
 
-    private CompletableFuture<PairRules.OtherId> fenceIfObsolete(long id, PairView view, Lineage lineage) {
-        return witness.readMarker(id).thenCompose(found -> {
-            PairRules.OtherId fate = found.map(
-                            marker -> PairRules.judge(marker, view, lineage, areFormerMembersStopped))
-                    .orElse(PairRules.OtherId.KEEP);
-            return fate == PairRules.OtherId.FENCE ? witness.fence(id).thenApply(done -> fate) : completedFuture(fate);
-        });
+    private CompletableFuture<PairRules.OtherId> fenceIf(PairRules.OtherId fate, long id) {
+        return fate == PairRules.OtherId.FENCE
+                ? witness.fence(List.of(id)).thenApply(done -> fate)
+                : completedFuture(fate);
     }
 
-    private CompletableFuture<Check> probe(Listing listing, PairView view) {
-        return witness.obeysConditions(view.witness().id(), view.self())
+    /** Each member has its own probe, because some storage allows only one write a second to a name. */
+    private CompletableFuture<Check> probe(Listing listing, PairView view, Notes notes) {
+        return witness.obeysConditions(view.witness().id(), view.self() < view.peer() ? 0 : 1, view.self())
                 .thenCompose(obeys -> obeys
-                        ? owner(listing, view).thenCompose(owner -> usable(owner, view))
+                        ? owner(listing, view, notes).thenCompose(owner -> confirm(Check.usable(owner), view))
                         : completedFuture(Check.of(Obstacle.IGNORES_CONDITIONS)));
     }
 
     /** A sole voter exits at another owner, whose claim may have followed an emptying since the listing. */
-    private CompletableFuture<Check> usable(OptionalLong owner, PairView view) {
-        return owner.orElse(view.self()) == view.self()
-                ? completedFuture(Check.usable(owner))
-                : witness.requireMarker(view.witness().id()).thenApply(marker -> Check.usable(owner));
+    private CompletableFuture<Check> confirm(Check usable, PairView view) {
+        return usable.hasOtherOwnerThan(view.self())
+                ? witness.requireMarker(view.witness().id()).thenApply(marker -> usable)
+                : completedFuture(usable);
     }
 
     /** The survivor writes its claim again if that is missing, before the absent member can. */
-    private CompletableFuture<OptionalLong> owner(Listing listing, PairView view) {
-        if (listing.hasClaim(view.witness())) {
-            return witness.readOwner(view.witness()).thenApply(OptionalLong::of);
+    private CompletableFuture<Optional<Owner>> owner(Listing listing, PairView view, Notes notes) {
+        WitnessState pairing = view.witness();
+        if (listing.hasClaim(pairing)) {
+            return witness.readOwner(listing, pairing, view.self()).thenApply(Optional::of);
         }
-        boolean hasTakenOver = view.isSoleVoter() && view.witness().lastChange() == WitnessState.Change.TAKEOVER;
+        boolean hasTakenOver = view.isSoleVoter() && pairing.lastChange() == WitnessState.Change.TAKEOVER;
         return hasTakenOver
-                ? witness.createClaim(view.witness(), view.self()).thenApply(OptionalLong::of)
-                : completedFuture(OptionalLong.empty());
+                ? witness.createClaim(
+                                pairing, view.self(), notes.claimOf(pairing).nonce())
+                        .thenApply(Optional::of)
+                : completedFuture(Optional.empty());
     }
 }

@@ -54,8 +54,12 @@ final class FactFinder {
         return now;
     }
 
-    /** @param reported the check as the peer is told it */
-    Facts facts(PairView view, Check check, Check reported, PairReport.Claim claim, PairReport.Race race) {
+    /** However old it is. */
+    Optional<PairReport> lastOf(long peer) {
+        return Optional.ofNullable(reports.get(peer)).map(Facts.Heard::report);
+    }
+
+    Facts facts(PairView view, WitnessFacts witness, boolean awaitsRedial) {
         Facts.Belonging belonging = belonging(view);
         PairReport own = new PairReport(
                 member.peerState().histories.own(),
@@ -65,13 +69,15 @@ final class FactFinder {
                 view.isSoleVoter() && !view.awaitsStartCheck(),
                 member.peerState().pair.isLeaving(),
                 fitness(view),
-                claim,
+                witness.claim(),
                 belonging == Facts.Belonging.MEMBER
-                        ? reported.obstacle()
+                        ? witness.reported().obstacle()
                         : Optional.of(PairStatus.Obstacle.OTHER_HISTORY),
-                race,
-                reported.detail());
-        return new Facts(now, view, own, Map.copyOf(reports), belonging, check, outage);
+                witness.race(),
+                witness.reported().detail(),
+                Optional.of(witness.sharing()),
+                awaitsRedial);
+        return new Facts(now, view, own, Map.copyOf(reports), belonging, witness.check(), witness.seesPeer(), outage);
     }
 
     private Fitness fitness(PairView view) {

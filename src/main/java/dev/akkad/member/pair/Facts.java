@@ -14,6 +14,7 @@ import java.util.function.Predicate;
  * @param own what this member reports
  * @param reports the last one of each other member, however old
  * @param check of the witness, for the membership in the view
+ * @param seesPeer whether its witness holds the last token of its peer, if that has named any
  */
 record Facts(
         double now,
@@ -22,6 +23,7 @@ record Facts(
         Map<Long, Heard> reports,
         Belonging belonging,
         Check check,
+        boolean seesPeer,
         Outage outage) {
 
     record Heard(PairReport report, double at) {}

@@ -13,6 +13,7 @@ import dev.akkad.member.codec.PeerMessage;
 import dev.akkad.member.meter.Drops;
 import dev.akkad.member.protocol.GuardianCommand;
 import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.recovery.Notes;
 import dev.akkad.member.state.MachineState;
 import dev.akkad.member.state.MemberEnvironment;
 import dev.akkad.member.state.PeerState;
@@ -58,6 +59,7 @@ public final class PairKeeper extends AbstractBehavior<PairKeeper.Command> {
     private final RaftCommand.ViewPair viewRequest;
     private final FactFinder finder;
     private final Rejoin rejoin = new Rejoin();
+    private final Redial redial;
 
     /** Empty without {@code --witness-file}. Such a member still promotes its peer, and drops the witness. */
     private final Optional<WitnessWork> work;
@@ -88,11 +90,11 @@ public final class PairKeeper extends AbstractBehavior<PairKeeper.Command> {
         this.guardian = guardian;
         this.viewRequest = new RaftCommand.ViewPair(context.messageAdapter(PairView.class, Viewed::new));
         this.finder = new FactFinder(member);
+        this.redial = new Redial(member.env().clock());
         ActorRef<Command> self = context.getSelf();
         Executor actor = callback -> self.tell(new WitnessAnswered(callback));
         this.work = peerState.pair.store().map(WitnessClient::new).map(witness -> {
-            Checker checker =
-                    new Checker(witness, actor, member.peerState().pair.isFenceOptional());
+            Checker checker = new Checker(witness, actor);
             return new WitnessWork(new PairContext(
                     member.env(), witness, checker, actor, this::step, member.machineState()::revision));
         });
@@ -131,7 +133,8 @@ public final class PairKeeper extends AbstractBehavior<PairKeeper.Command> {
 
     private Behavior<Command> onView(PairView view) {
         askAgainMillis = Long.MIN_VALUE;
-        Facts facts = observe(view);
+        Notes notes = Notes.decode(view.notes());
+        Facts facts = observe(view, notes);
         report(facts); // also before an exit, whose reason may concern the peer too
         Optional<String> exit = PairRules.exitReason(facts);
         if (exit.isPresent()) {
@@ -140,8 +143,11 @@ public final class PairKeeper extends AbstractBehavior<PairKeeper.Command> {
             return Behaviors.ignore(); // the guardian ends the member
         }
         checkStart(facts);
+        peerState.pair.ignore(PairRules.ignoresPeer(facts, !peerState.pair.hasHeardPeer()) ? view.peer() : 0);
+        peerState.pair.awaitRedial(PairRules.awaitsRedial(facts));
+        redial.advance(facts);
         OptionalLong olderMember = olderMember(view);
-        work.ifPresent(witness -> witness.advance(facts, olderMember.isEmpty()));
+        work.ifPresent(witness -> witness.advance(facts, peerState.histories.lineage(), notes, olderMember.isEmpty()));
         rejoin.next(facts).ifPresent(this::step);
         if (PairRules.dropsWitness(facts)) {
             step(new Input.ChangePair(view.membership(), new ConfigChange(ConfigChange.Type.WITNESS, 0, Bytes.EMPTY)));
@@ -153,13 +159,12 @@ public final class PairKeeper extends AbstractBehavior<PairKeeper.Command> {
         return this;
     }
 
-    private Facts observe(PairView view) {
+    private Facts observe(PairView view, Notes notes) {
         double now = finder.advanceTo(view);
-        if (work.isPresent()) {
-            return work.get().observe(finder, view, peerState.histories.lineage(), now);
-        }
-        Check none = Check.of(PairStatus.Obstacle.NOT_CONFIGURED);
-        return finder.facts(view, none, none, PairReport.Claim.NONE, PairReport.Race.NONE);
+        WitnessFacts found = work.map(witness ->
+                        witness.observe(view, peerState.histories.lineage(), notes, finder.lastOf(view.peer()), now))
+                .orElseGet(() -> WitnessFacts.unconfigured(Claimant.noted(view.witness(), notes)));
+        return finder.facts(view, found, redial.isAwaited());
     }
 
     private void report(Facts facts) {

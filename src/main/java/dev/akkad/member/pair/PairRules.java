@@ -3,8 +3,12 @@ package dev.akkad.member.pair;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.EtcdError;
 import dev.akkad.machine.request.MemberChange;
+import dev.akkad.member.recovery.Kin;
+import dev.akkad.member.recovery.Notes;
+import dev.akkad.member.recovery.RecoveryRules;
 import dev.akkad.member.verdict.PairStatus.Obstacle;
 import dev.akkad.member.witness.Marker;
+import dev.akkad.member.witness.WitnessId;
 import dev.akkad.raft.PairView;
 import dev.akkad.raft.WitnessState;
 import java.util.Optional;
@@ -24,6 +28,9 @@ public final class PairRules {
 
     /** The time in which the witness and the peer can object to a start that the other of them allows. */
     private static final int OBJECTION_WAIT = 2;
+
+    /** How long a member that starts waits for a silent witness, which may know that a disk is an old copy. */
+    private static final int FIRST_CHECK_WAIT = 5;
 
     private static final int IN_SYNC_WAIT = 10;
     private static final int RELAPSES_MAX = 5;
@@ -58,6 +65,7 @@ public final class PairRules {
         boolean isFit = own.fitness() != Fitness.UNFIT && !own.isLeaving();
         if (!facts.view().mayClaim()
                 || !isFit
+                || !facts.seesPeer()
                 || own.claim() == PairReport.Claim.LOST
                 || veto(facts).isPresent()) {
             return Optional.empty();
@@ -68,10 +76,7 @@ public final class PairRules {
         if (!hasMetPeer && facts.now() < BOOT_WAIT) {
             return Optional.empty();
         }
-        boolean hasPeerLost = facts.lastOfPeer()
-                .filter(peer -> peer.claim() == PairReport.Claim.LOST)
-                .isPresent();
-        if (own.claim() == PairReport.Claim.OPEN || hasPeerLost) {
+        if (own.claim() == PairReport.Claim.OPEN) {
             return Optional.of(ClaimReason.OPEN_CLAIM);
         } else if (facts.lastOfPeer().filter(PairReport::isLeaving).isPresent()) {
             return Optional.of(ClaimReason.PEER_STOPS);
@@ -93,7 +98,45 @@ public final class PairRules {
         if (facts.belonging() != Facts.Belonging.MEMBER) {
             return Optional.of(Obstacle.OTHER_HISTORY);
         }
-        return knowsLessThanPeer(facts) ? Optional.of(Obstacle.OUTDATED) : Optional.empty();
+        boolean hasForgottenClaim = facts.own().claim() == PairReport.Claim.NONE
+                && facts.view().isOneOfTwoVoters()
+                && hasPeerClaim(facts, PairReport.Claim.LOST);
+        return hasForgottenClaim || knowsLessThanPeer(facts) ? Optional.of(Obstacle.OUTDATED) : Optional.empty();
+    }
+
+    private static boolean hasPeerClaim(Facts facts, PairReport.Claim claim) {
+        return facts.lastOfPeer().filter(peer -> peer.claim() == claim).isPresent();
+    }
+
+    /**
+     * Whether this member must not form a majority with its peer. One of them may have gone on alone, on a disk that
+     * has been rolled back since, and Raft would then serve without those writes.
+     *
+     * @param isStarting whether it has ignored its peer ever since its start
+     */
+    static boolean ignoresPeer(Facts facts, boolean isStarting) {
+        boolean isPaired = facts.view().witness().lastChange() == WitnessState.Change.PAIRING;
+        if (!isPaired
+                || facts.isAnyReport(peer -> peer.changeIndex() > facts.own().changeIndex())) {
+            return false;
+        }
+        boolean hasPeerForgotten =
+                facts.own().claim() == PairReport.Claim.LOST && !hasPeerClaim(facts, PairReport.Claim.OPEN);
+        boolean awaitsCheck = isStarting && facts.check().has(Obstacle.UNCHECKED) && facts.now() < FIRST_CHECK_WAIT;
+        return hasPeerForgotten || awaitsCheck || facts.check().has(Obstacle.OUTDATED);
+    }
+
+    /** Nothing in the witness is ever deleted, so a member that fails before it has caught up writes no token. */
+    static boolean writesToken(Facts facts) {
+        return facts.view().leader() != 0
+                && facts.peer()
+                        .filter(peer -> peer.changeIndex() == facts.own().changeIndex())
+                        .isPresent();
+    }
+
+    /** Whether clients may not have dialled this member since its return. After its takeover they have no choice. */
+    static boolean awaitsRedial(Facts facts) {
+        return !facts.view().isSoleVoter() && facts.isAnyReport(PairReport::awaitsRedial);
     }
 
     private static boolean knowsLessThanPeer(Facts facts) {
@@ -116,7 +159,7 @@ public final class PairRules {
             return Optional.empty();
         }
         boolean hasLostClaim = view.witness().lastChange() == WitnessState.Change.TAKEOVER
-                && facts.check().owner().orElse(view.self()) != view.self();
+                && facts.check().hasOtherOwnerThan(view.self());
         // A report from before the last pairing may have been under way since the peer was alone.
         boolean isPeerAlone = facts.isAnyReport(peer ->
                 peer.isSoleVoter() && peer.changeIndex() > view.witness().pairingIndex());
@@ -174,7 +217,9 @@ public final class PairRules {
 
     /** This finds storage that ignores conditions. It does not prove that creation is atomic. */
     static RaceResult judge(PairReport.Race own, PairReport.Race peer) {
-        if (own.id() != peer.id() || (own.decided() & peer.decided()) != PairReport.Race.ALL) {
+        if (own.id() == peer.id() && (own.isFlawed() || peer.isFlawed())) {
+            return RaceResult.CONDITIONS_IGNORED;
+        } else if (own.id() != peer.id() || (own.decided() & peer.decided()) != PairReport.Race.ALL) {
             return RaceResult.UNDER_WAY;
         }
         return (own.won() ^ peer.won()) == PairReport.Race.ALL
@@ -200,16 +245,14 @@ public final class PairRules {
     /**
      * An id that was drawn before the last change can never be recorded, so even a member that is behind fences only
      * ids that are obsolete.
-     *
-     * @param areFormerMembersStopped as the operator has declared
      */
-    static OtherId judge(Marker marker, PairView view, Lineage lineage, boolean areFormerMembersStopped) {
+    static OtherId judge(WitnessId other, PairView view, Lineage lineage, Notes notes) {
+        Marker marker = other.marker();
         if (marker.history() == lineage.id()) {
             return view.isConfirmed() && marker.index() < view.witness().changeIndex() ? OtherId.FENCE : OtherId.KEEP;
         }
-        boolean isOfAncestor = marker.isOf(lineage);
-        boolean isGivenUp = areFormerMembersStopped && !view.witness().exists() && view.leads();
-        return isOfAncestor || isGivenUp ? OtherId.FENCE : OtherId.FOREIGN;
+        Kin kin = new Kin(lineage, 0, notes.restore().formerMembers());
+        return RecoveryRules.fencesLater(notes, kin, other) ? OtherId.FENCE : OtherId.FOREIGN;
     }
 
     /** Why the leader of a cluster with a witness refuses a change that is otherwise valid. */

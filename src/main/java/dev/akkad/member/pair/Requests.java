@@ -26,6 +26,10 @@ final class Requests {
         return pending == 0 && now >= sentAt + pause;
     }
 
+    double pendingFor(double now) {
+        return pending == 0 ? 0 : now - sentAt;
+    }
+
     <T> void send(double now, CompletableFuture<T> request, Consumer<T> onResult, Consumer<String> onError) {
         pending++;
         sentAt = now;

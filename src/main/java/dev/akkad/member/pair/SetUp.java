@@ -1,6 +1,7 @@
 package dev.akkad.member.pair;
 
 import dev.akkad.base.Bytes;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.member.pair.PairReport.Race;
 import dev.akkad.member.verdict.PairStatus.Obstacle;
 import dev.akkad.member.witness.Marker;
@@ -42,14 +43,17 @@ final class SetUp {
         return check.has(Obstacle.NOT_SET_UP) ? failure.orElse(check) : check;
     }
 
-    void advance(Facts facts) {
+    void advance(Facts facts, Lineage lineage) {
         PairReport peer = facts.lastOfPeer().orElse(null);
         if (peer == null || !facts.view().isOneOfTwoVoters() || !facts.check().has(Obstacle.NOT_SET_UP)) {
             return;
         }
         switch (PairRules.judge(race, peer.race())) {
-            case UNDER_WAY -> proceed(facts, peer.race());
-            case CONDITIONS_IGNORED -> failure = Optional.of(Check.of(Obstacle.IGNORES_CONDITIONS));
+            case UNDER_WAY -> proceed(facts, lineage, peer.race());
+            case CONDITIONS_IGNORED -> {
+                race = race.flawed(); // the peer forgets its own finding in a restart
+                failure = Optional.of(Check.of(Obstacle.IGNORES_CONDITIONS));
+            }
             case ONE_WINNER_EACH -> {
                 if (PairRules.mayChangeWitness(facts)) {
                     ConfigChange change = new ConfigChange(ConfigChange.Type.WITNESS, race.id(), Bytes.EMPTY);
@@ -59,7 +63,7 @@ final class SetUp {
         }
     }
 
-    private void proceed(Facts facts, Race ofPeer) {
+    private void proceed(Facts facts, Lineage lineage, Race ofPeer) {
         boolean isInitiator = context.self() < facts.view().peer();
         Race proposed = isInitiator ? race : ofPeer;
         if (!proposed.equals(Race.NONE)) {
@@ -69,15 +73,14 @@ final class SetUp {
         } else if (!isInitiator) {
             failure = Optional.empty();
         } else if (PairRules.needsSetUp(facts) && markers.isDue(facts.now())) {
-            writeMarker(facts);
+            writeMarker(facts, lineage);
         }
     }
 
-    private void writeMarker(Facts facts) {
-        long id = context.env().newHistoryId();
-        Marker marker = new Marker(
-                facts.own().history(),
-                Math.max(facts.own().committed(), facts.own().changeIndex()));
+    private void writeMarker(Facts facts, Lineage lineage) {
+        long id = context.env().newRandomId();
+        Marker marker =
+                Marker.of(lineage, Math.max(facts.own().committed(), facts.own().changeIndex()));
         markers.backOff();
         markers.send(
                 facts.now(),
@@ -109,7 +112,7 @@ final class SetUp {
                 .forEach(probe -> requests.send(
                         now,
                         context.witness().race(before.id(), probe, context.self()),
-                        isWon -> race = race.with(probe, isWon),
+                        result -> race = race.with(probe, result),
                         this::onError));
     }
 

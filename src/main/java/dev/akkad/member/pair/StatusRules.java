@@ -51,6 +51,8 @@ final class StatusRules {
             return Optional.of(refused.orElse(Obstacle.UNCHECKED));
         } else if (view.isSoleVoter() || view.leader() != 0 || facts.outageLength() < 1) {
             return Optional.empty();
+        } else if (facts.check().has(Obstacle.OUTDATED) && !view.isAbsent()) {
+            return Optional.of(Obstacle.OUTDATED);
         } else if (view.isAbsent() || facts.own().claim() == PairReport.Claim.LOST) {
             return Optional.of(Obstacle.CLAIM_LOST);
         } else if (!view.mayClaim() && facts.own().claim() == PairReport.Claim.NONE) {
@@ -83,8 +85,24 @@ final class StatusRules {
                 .map(PairStatus.class::cast)
                 .orElse(
                         isSettled
-                                ? new PairStatus.Healthy()
+                                ? ofSettled(facts, peer)
                                 : new PairStatus.NoFailover(Obstacle.CHANGING, view.self(), ""));
+    }
+
+    /** A peer of release 0.3.0 has no tokens, and calls the pair healthy by now. */
+    private static PairStatus ofSettled(Facts facts, PairReport peer) {
+        PairView view = facts.view();
+        if (peer.sharing().isEmpty()) {
+            return new PairStatus.Healthy();
+        } else if (!facts.own()
+                .sharing()
+                .orElseThrow()
+                .isMutualWith(peer.sharing().get())) {
+            return new PairStatus.NoFailover(Obstacle.UNCHECKED, facts.seesPeer() ? view.peer() : view.self(), "");
+        } else if (facts.own().awaitsRedial() || peer.awaitsRedial()) {
+            return new PairStatus.NoFailover(Obstacle.REDIAL, peer.awaitsRedial() ? view.self() : view.peer(), "");
+        }
+        return new PairStatus.Healthy();
     }
 
     private static boolean passesByItself(Obstacle obstacle) {

@@ -1,9 +1,12 @@
 package dev.akkad.member.pair;
 
 import dev.akkad.lineage.Lineage;
+import dev.akkad.member.recovery.Notes;
+import dev.akkad.raft.Input;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.PairView;
 import dev.akkad.raft.WitnessState;
+import java.util.Optional;
 
 /** The claim and the set-up, which belong to one change of voters or witness, and begin afresh after the next. */
 final class WitnessWork {
@@ -12,29 +15,43 @@ final class WitnessWork {
     private Membership membership = Membership.NONE;
     private Claimant claimant;
     private SetUp setUp;
+    private final Tokens tokens;
 
     WitnessWork(PairContext context) {
         this.context = context;
-        this.claimant = new Claimant(context, WitnessState.NONE);
+        this.claimant = new Claimant(context, WitnessState.NONE, Notes.NONE);
+        this.tokens = new Tokens(context);
         this.setUp = new SetUp(context);
     }
 
-    Facts observe(FactFinder finder, PairView view, Lineage lineage, double now) {
+    WitnessFacts observe(PairView view, Lineage lineage, Notes notes, Optional<PairReport> ofPeer, double now) {
         if (!view.witness().equals(membership.witness())
                 || !view.membership().voters().equals(membership.voters())) {
             membership = view.membership();
-            claimant = new Claimant(context, view.witness());
+            claimant = new Claimant(context, view.witness(), notes);
             setUp = new SetUp(context);
         }
-        Check check = context.checker().poll(view, lineage, now);
-        return finder.facts(view, check, setUp.explain(check), claimant.claim(check), setUp.race());
+        tokens.expect(view.witness().id(), notes, ofPeer);
+        Check check = claimant.judge(context.checker().poll(view, lineage, notes, now));
+        return new WitnessFacts(
+                check,
+                tokens.explain(setUp.explain(check)),
+                claimant.claim(),
+                setUp.race(),
+                tokens.sharing(),
+                tokens.seesPeer());
     }
 
     /** @param areAllUpgraded whether every member could read the entries of a pair */
-    void advance(Facts facts, boolean areAllUpgraded) {
+    void advance(Facts facts, Lineage lineage, Notes notes, boolean areAllUpgraded) {
         claimant.advance(facts);
+        tokens.advance(facts);
+        Notes next = tokens.note(claimant.note(notes));
+        if (!next.equals(notes)) {
+            context.raft().accept(new Input.Note(next.encode()));
+        }
         if (areAllUpgraded) {
-            setUp.advance(facts);
+            setUp.advance(facts, lineage);
         }
     }
 }

@@ -1,15 +1,19 @@
 package dev.akkad.member.port;
 
+import dev.akkad.lineage.Lineage;
+import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.belonging.JoinAnswer;
 import dev.akkad.member.belonging.JoinRequest;
 import dev.akkad.member.join.JoinTransport;
 import dev.akkad.member.link.Greeting;
+import dev.akkad.member.recovery.Sighting;
 import dev.akkad.member.remote.ClusterInfo;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +54,36 @@ record HttpProbe(PortContext port, LongSupplier ownUptimeNanos) implements Probe
                 get(PeerPages.MEMBERS),
                 (headers, body) -> new ClusterInfo.Answer(id(headers, PeerPages.CLUSTER_ID), MembersJson.decode(body)),
                 port.handshakes());
+    }
+
+    CompletableFuture<List<Sighting>> sight(List<List<String>> peerUrlsOfEach) {
+        var answers = peerUrlsOfEach.stream()
+                .map(urls -> limited(ask(
+                        urls,
+                        get(PeerPages.MEMBERS),
+                        (headers, body) -> sighting(String.join(",", urls), headers, MembersJson.decode(body)),
+                        port.handshakes())))
+                .toList();
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> answers.stream()
+                        .flatMap(answer -> answer.join().stream())
+                        .toList());
+    }
+
+    /** A member that does not say what it does may serve. */
+    private static Sighting sighting(String name, HttpHeaders headers, List<MemberRecord> members) {
+        if (!headers.contains(PeerPages.ACTIVITY)) {
+            return Sighting.serving(name);
+        }
+        long memberId = id(headers, PeerPages.MEMBER_ID);
+        Collection<Long> voters = MemberRecord.voters(members);
+        return new Sighting(
+                name,
+                id(headers, PeerPages.CLUSTER_ID),
+                memberId,
+                Lineage.of(id(headers, PeerPages.HISTORY), id(headers, PeerPages.SNAPSHOT)),
+                voters.contains(memberId) ? voters.size() : 0,
+                Sighting.Activity.valueOf(headers.get(PeerPages.ACTIVITY)));
     }
 
     /** Encodes off the loop, because the first request loads Jackson. */

@@ -5,6 +5,7 @@ import dev.akkad.base.SizeLimits;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.meter.Drops;
+import dev.akkad.member.recovery.Sighting;
 import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.PeerAddress;
 import dev.akkad.member.remote.RemoteSettings;
@@ -51,6 +52,13 @@ public final class Inquiry {
                         .orTimeout(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)
                         .join();
             }
+        }
+    }
+
+    /** Blocks while it asks these members whether they serve, for a process that has no peer port. */
+    public static List<Sighting> sight(RemoteSettings settings, List<List<String>> peerUrlsOfEach) throws IOException {
+        try (PeerPort port = open(settings)) {
+            return port.sight(peerUrlsOfEach).join();
         }
     }
 

@@ -3,9 +3,11 @@ package dev.akkad.member.port;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.akkad.base.EtcdVersion;
+import dev.akkad.lineage.Lineage;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.member.belonging.JoinRequest;
 import dev.akkad.member.join.JoinHandler;
+import dev.akkad.member.recovery.Sighting;
 import dev.akkad.member.remote.PeerUrls;
 import dev.akkad.net.http.HeadObserver;
 import dev.akkad.net.http.HttpLimits;
@@ -38,6 +40,9 @@ final class PeerPages {
     static final String VERSION = "/version";
     static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
     static final String MEMBER_ID = "X-Akkad-Member-Id";
+    static final String HISTORY = "X-Akkad-History";
+    static final String SNAPSHOT = "X-Akkad-Snapshot";
+    static final String ACTIVITY = "X-Akkad-Activity";
     static final String UPTIME = "X-Akkad-Uptime-Nanos";
     /** The {@code Server} header, without which a member could try to join a cluster of etcd. */
     static final String SERVER = "akkad";
@@ -50,6 +55,8 @@ final class PeerPages {
     private volatile Supplier<List<MemberRecord>> members = List::of;
     private volatile Supplier<String> clusterVersion = () -> "";
 
+    private volatile Supplier<Sighting.Standing> standing =
+            () -> new Sighting.Standing(Lineage.UNKNOWN, Sighting.Activity.STARTING);
     private volatile JoinHandler joins = JoinHandler.STARTING;
 
     PeerPages(PortContext port) {
@@ -64,6 +71,10 @@ final class PeerPages {
     void show(Supplier<List<MemberRecord>> members, Supplier<String> clusterVersion) {
         this.members = members;
         this.clusterVersion = clusterVersion;
+    }
+
+    void tell(Supplier<Sighting.Standing> own) {
+        standing = own;
     }
 
     void answerJoins(JoinHandler handler) {
@@ -108,7 +119,13 @@ final class PeerPages {
             return text(HttpResponseStatus.SERVICE_UNAVAILABLE, "the member is starting\n");
         }
         FullHttpResponse response = json(MembersJson.encode(known));
-        response.headers().set(CLUSTER_ID, Long.toHexString(port.self().clusterId()));
+        Sighting.Standing own = standing.get();
+        response.headers()
+                .set(CLUSTER_ID, Long.toHexString(port.self().clusterId()))
+                .set(MEMBER_ID, Long.toHexString(port.self().memberId()))
+                .set(HISTORY, Long.toHexString(own.history().id()))
+                .set(SNAPSHOT, Long.toHexString(own.history().snapshot()))
+                .set(ACTIVITY, own.activity().name());
         return response;
     }
 

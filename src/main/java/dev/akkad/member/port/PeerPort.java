@@ -9,6 +9,7 @@ import dev.akkad.member.join.JoinHandler;
 import dev.akkad.member.link.Greeting;
 import dev.akkad.member.link.PeerLinks;
 import dev.akkad.member.meter.Drops;
+import dev.akkad.member.recovery.Sighting;
 import dev.akkad.member.remote.AddressCheck;
 import dev.akkad.member.remote.ClusterInfo;
 import dev.akkad.member.remote.PeerRejections;
@@ -178,6 +179,16 @@ public final class PeerPort implements AutoCloseable {
     /** Sets what {@code /members} and {@code /version} answer; each is empty while unknown. Any thread asks. */
     public void show(Supplier<List<MemberRecord>> members, Supplier<String> clusterVersion) {
         pages.show(members, clusterVersion);
+    }
+
+    /** Sets what {@code /members} adds for whoever wants to replace this cluster. Any thread asks. */
+    public void tell(Supplier<Sighting.Standing> standing) {
+        pages.tell(standing);
+    }
+
+    /** Those of these members that answer in time. */
+    public CompletableFuture<List<Sighting>> sight(List<List<String>> peerUrlsOfEach) {
+        return probe.sight(peerUrlsOfEach);
     }
 
     /** Asks these peers for {@code /members} until the result is complete. Former releases do not answer. */

@@ -31,7 +31,7 @@ public record MemberEnvironment(
     }
 
     /** Not from the member's generator, which belongs to Raft's thread. */
-    public long newHistoryId() {
+    public long newRandomId() {
         long seed = nextId() ^ Long.reverse(clock.monotonicNanos()) ^ clock.wallMillis();
         return new SplittableRandom(seed).nextLong() | 1;
     }

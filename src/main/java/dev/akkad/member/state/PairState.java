@@ -2,6 +2,7 @@ package dev.akkad.member.state;
 
 import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.member.witness.WitnessStore;
+import dev.akkad.raft.WitnessState;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -9,20 +10,23 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** What {@code PairKeeper} shares with the rest of the member. Thread-safe; outlives every actor. */
 public final class PairState {
+    private static final long UNDECIDED = -1;
+
     private final CompletableFuture<Void> left = new CompletableFuture<>();
     private final Set<Long> forced = ConcurrentHashMap.newKeySet();
 
     private volatile Optional<WitnessStore> store = Optional.empty();
-    private volatile boolean isFenceOptional;
+    private volatile long ignored = UNDECIDED;
+    private volatile boolean hasHeardPeer;
+    private volatile boolean awaitsRedial;
     private volatile Optional<PairStatus> status = Optional.empty();
     private volatile boolean isLeaving;
 
     private volatile long checkedChange;
 
     /** Call before the first actor starts. */
-    public void configure(Optional<WitnessStore> witness, boolean forcesWithoutFence) {
+    public void configure(Optional<WitnessStore> witness) {
         store = witness;
-        isFenceOptional = forcesWithoutFence;
     }
 
     /** Empty without {@code --witness-file}. */
@@ -30,9 +34,32 @@ public final class PairState {
         return store;
     }
 
-    /** {@code --force-without-fence}: the operator has declared the witness's former members stopped for good. */
-    public boolean isFenceOptional() {
-        return isFenceOptional;
+    /** Whether Raft must drop this member's messages. A paired member does until the first decision. */
+    public boolean ignores(long from, WitnessState inForce) {
+        long decided = ignored;
+        return decided == UNDECIDED ? inForce.lastChange() == WitnessState.Change.PAIRING : decided == from;
+    }
+
+    /** @param member 0 = nobody */
+    public void ignore(long member) {
+        ignored = member;
+        if (member == 0) {
+            hasHeardPeer = true;
+        }
+    }
+
+    /** Whether this process has ever stopped ignoring its peer. */
+    public boolean hasHeardPeer() {
+        return hasHeardPeer;
+    }
+
+    /** Whether clients may not have dialled this member since its return. */
+    public boolean awaitsRedial() {
+        return awaitsRedial;
+    }
+
+    public void awaitRedial(boolean isAwaited) {
+        awaitsRedial = isAwaited;
     }
 
     /** Empty on a learner, before the journal is replayed, and if neither the flags nor the log name a witness. */

@@ -22,6 +22,7 @@ public final class PeerState {
     public final PeerSizes sizes = new PeerSizes();
     public final PeerReplicas replicas = new PeerReplicas();
     public final PairState pair = new PairState();
+    public final RecoveryState recovery = new RecoveryState();
     public final LeaderPriorities priorities;
 
     private final LongSupplier fitIndex;

@@ -7,6 +7,9 @@ record ObstacleText(String symptom, String remedy) {
     static final String IF_SUPERSEDED = "If that new cluster is in use, stop the members of this one for good.";
 
     private static final String PASSES = "This passes by itself. If it lasts, read the logs of both members.";
+    private static final String REDIAL_PASSES = "This passes within 150 seconds. Stop neither member until then.";
+    private static final String OLD_DISKS = "If this lasts, %s or both members run on old copies of their disks."
+            + " Start them on their current data. If those are gone, see docs/repair/lost-majority.md.";
     private static final String NEW_LOCATION =
             "Name a new, empty location in --witness-file on both members, and restart them.";
 
@@ -34,7 +37,7 @@ record ObstacleText(String symptom, String remedy) {
             case NOT_SHARED ->
                 new ObstacleText(
                         "%s does not see what the other member writes to the witness.",
-                        "Give both members the same bucket and prefix, or mount the same directory on both.");
+                        "Give both members the same bucket and prefix, or mount the same directory, and not a copy.");
             case IGNORES_CONDITIONS ->
                 new ObstacleText(
                         "The witness's storage ignores the condition of a write, so both members could win.",
@@ -45,9 +48,7 @@ record ObstacleText(String symptom, String remedy) {
                         "The witness is fenced: this cluster was forced or restored elsewhere.",
                         IF_SUPERSEDED + " Otherwise this pair needs another witness. " + NEW_LOCATION);
             case OUTDATED ->
-                new ObstacleText(
-                        "The witness or a peer knows of later changes than the disk of %s has.",
-                        "If this lasts, %s was started from an old copy. Stop it, and find its current data.");
+                new ObstacleText("The witness or a peer knows of later changes than the disk of %s has.", OLD_DISKS);
             case OTHER_HISTORY ->
                 new ObstacleText(
                         "The peer of %s has another history, or has removed it.",
@@ -76,6 +77,7 @@ record ObstacleText(String symptom, String remedy) {
                         "%s does not answer, or writes do not commit.",
                         "Check that %s runs, and look at both disks and at the network in between.");
             case OLD_RELEASE -> new ObstacleText("%s runs a release that cannot use a witness.", "Finish the upgrade.");
+            case REDIAL -> new ObstacleText("%s was away, and its clients may not be back yet.", REDIAL_PASSES);
             case NO_PEER ->
                 new ObstacleText(
                         "%s is the only voter.",

@@ -100,7 +100,7 @@ public sealed interface PairStatus {
         UNREACHABLE,
         /** The witness has no marker for this pairing. Two running members set it up by themselves. */
         NOT_SET_UP,
-        /** It cannot find the marker that the other member has just written. */
+        /** It cannot find the marker or the token that the other member has written. */
         NOT_SHARED,
         /** The storage has overwritten an object in spite of the write's condition. */
         IGNORES_CONDITIONS,
@@ -128,6 +128,8 @@ public sealed interface PairStatus {
         /** Its release has no pairs. */
         OLD_RELEASE,
         /** It is the only voter, and has never had a witness. */
-        NO_PEER
+        NO_PEER,
+        /** It has been away, and gRPC's clients may not have dialled it again. No member sends this one. */
+        REDIAL
     }
 }

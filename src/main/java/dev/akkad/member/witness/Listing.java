@@ -36,6 +36,15 @@ public record Listing(Set<String> names) {
         return folder(id) + "/" + pairingIndex;
     }
 
+    /** Not in the claim itself, which release 0.3.0 must be able to read. */
+    static String nonce(WitnessState pairing, long member) {
+        return claim(pairing.id(), pairing.pairingIndex()) + "-by-" + Long.toHexString(member);
+    }
+
+    static String token(long id, long value) {
+        return folder(id) + "/token-" + Long.toHexString(value);
+    }
+
     static String probe(long id, int number) {
         return folder(id) + "/probe-" + number;
     }
@@ -59,19 +68,23 @@ public record Listing(Set<String> names) {
 
     /** The ids under which a member could take over. */
     public List<Long> unfencedIds() {
+        return ids().stream().filter(id -> !isFenced(id)).toList();
+    }
+
+    List<Long> ids() {
         return names.stream()
                 .filter(MARKER.asMatchPredicate())
                 .map(name -> HexFormat.fromHexDigitsToLong(name, 0, FOLDER_LENGTH))
-                .filter(id -> !isFenced(id))
                 .sorted()
                 .toList();
     }
 
-    private boolean isFenced(long id) {
+    boolean isFenced(long id) {
         return names.contains(claim(id, FENCE));
     }
 
-    private long lastClaim(long id) {
+    /** 0 = none. */
+    long lastClaim(long id) {
         return names.stream()
                 .filter(name ->
                         name.startsWith(folder(id)) && CLAIM.matcher(name).matches())

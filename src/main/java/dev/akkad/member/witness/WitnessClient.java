@@ -3,23 +3,44 @@ package dev.akkad.member.witness;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import dev.akkad.lineage.Lineage;
 import dev.akkad.raft.WitnessState;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.LongFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The requests that a member makes of its witness. The caller repeats those that fail. */
 public final class WitnessClient {
     public enum Claim {
         WON,
         LOST,
+        /** It is this member's, but has another nonce. So this disk is older than the claim. */
+        DISOWNED,
         /** It is this member's, but the listing afterwards lacked the marker or showed a later claim. */
         VOID
+    }
+
+    /** What one member has made of a probe, which it has sent twice at once. */
+    public enum Probe {
+        WON,
+        LOST,
+        /** Both requests have created it. */
+        WON_TWICE
+    }
+
+    /** @param nonce that of the member that asks, if it owns the claim and has written one */
+    public record Owner(long member, OptionalLong nonce) {
+        /** Whether a disk that has noted this nonce is older than its own claim. */
+        public boolean disowns(long noted) {
+            return nonce.orElse(noted) != noted;
+        }
     }
 
     private final WitnessStore store;
@@ -29,9 +50,13 @@ public final class WitnessClient {
     }
 
     /** The listing comes last, because the witness may have been emptied just before the claim was created. */
-    public CompletableFuture<Claim> claim(WitnessState pairing, long self) {
-        return createClaim(pairing, self)
-                .thenCompose(owner -> owner == self ? confirm(pairing) : completedFuture(Claim.LOST));
+    public CompletableFuture<Claim> claim(WitnessState pairing, long self, long nonce) {
+        return createClaim(pairing, self, nonce).thenCompose(owner -> {
+            if (owner.member() != self) {
+                return completedFuture(Claim.LOST);
+            }
+            return owner.disowns(nonce) ? completedFuture(Claim.DISOWNED) : confirm(pairing);
+        });
     }
 
     private CompletableFuture<Claim> confirm(WitnessState pairing) {
@@ -39,14 +64,34 @@ public final class WitnessClient {
                         listing -> listing.standing(pairing) == Listing.Standing.CURRENT ? Claim.WON : Claim.VOID);
     }
 
-    /** Returns the owner. Only the read decides, because the claim may exist through an earlier attempt. */
-    public CompletableFuture<Long> createClaim(WitnessState pairing, long self) {
-        String name = Listing.claim(pairing.id(), pairing.pairingIndex());
-        return store.create(name, textOf(self)).thenCompose(isCreated -> readMember(name));
+    /** Only the reads decide, because both objects may exist through an earlier attempt. */
+    public CompletableFuture<Owner> createClaim(WitnessState pairing, long self, long nonce) {
+        return createAndRead(Listing.claim(pairing.id(), pairing.pairingIndex()), self)
+                .thenCombine(
+                        createAndRead(Listing.nonce(pairing, self), nonce),
+                        (member, found) ->
+                                new Owner(member, member == self ? OptionalLong.of(found) : OptionalLong.empty()));
     }
 
-    public CompletableFuture<Long> readOwner(WitnessState pairing) {
-        return readMember(Listing.claim(pairing.id(), pairing.pairingIndex()));
+    private CompletableFuture<Long> createAndRead(String name, long number) {
+        return store.create(name, textOf(number)).thenCompose(isCreated -> readNumber(name));
+    }
+
+    /** For a pairing whose claim is in the listing. */
+    public CompletableFuture<Owner> readOwner(Listing listing, WitnessState pairing, long self) {
+        String nonce = Listing.nonce(pairing, self);
+        return readNumber(Listing.claim(pairing.id(), pairing.pairingIndex()))
+                .thenCompose(member -> member == self && listing.names().contains(nonce)
+                        ? readNumber(nonce).thenApply(found -> new Owner(member, OptionalLong.of(found)))
+                        : completedFuture(new Owner(member, OptionalLong.empty())));
+    }
+
+    public CompletableFuture<Boolean> createToken(long id, long value) {
+        return store.create(Listing.token(id, value), textOf(value));
+    }
+
+    public CompletableFuture<Boolean> hasToken(long id, long value) {
+        return store.read(Listing.token(id, value)).thenApply(Optional::isPresent);
     }
 
     /** Fails if the witness has been emptied, after which the owner of a claim means nothing. */
@@ -69,64 +114,65 @@ public final class WitnessClient {
         return store.read(Listing.marker(id)).thenApply(text -> text.map(Marker::decode));
     }
 
-    /** Whether this member has won that probe, now or in an attempt whose answer was lost. */
-    public CompletableFuture<Boolean> race(long id, int probe, long self) {
+    /**
+     * It may have won in an attempt whose answer was lost. Two members' requests are too far apart to show storage that
+     * checks the condition a moment before it writes, and so each sends two.
+     */
+    public CompletableFuture<Probe> race(long id, int probe, long self) {
         String name = Listing.probe(id, probe);
         return store.create(name, textOf(self))
-                .thenCompose(isCreated ->
-                        isCreated ? completedFuture(true) : readMember(name).thenApply(owner -> owner == self));
+                .thenCombine(store.create(name, textOf(self)), (first, second) -> (first ? 1 : 0) + (second ? 1 : 0))
+                .thenCompose(creations -> creations == 0
+                        ? readNumber(name).thenApply(owner -> owner == self ? Probe.WON : Probe.LOST)
+                        : completedFuture(creations == 1 ? Probe.WON : Probe.WON_TWICE));
     }
 
     /** Whether the storage refuses to overwrite a probe. It gets a second try, in case the probe had been deleted. */
-    public CompletableFuture<Boolean> obeysConditions(long id, long self) {
-        String name = Listing.probe(id, 0);
+    public CompletableFuture<Boolean> obeysConditions(long id, int probe, long self) {
+        String name = Listing.probe(id, probe);
         return store.create(name, textOf(self))
                 .thenCompose(isCreated -> isCreated ? store.create(name, textOf(self)) : completedFuture(false))
                 .thenApply(isOverwritten -> !isOverwritten);
     }
 
-    /** @param expected ids whose markers must be there, or this may be an empty mount point or the wrong bucket */
-    public CompletableFuture<Void> fenceAll(Set<Long> expected) {
-        return list().thenCompose(listing -> {
-            if (!expected.stream().allMatch(listing::hasMarker)) {
-                return failedFuture(new IOException("it lacks this cluster's marker"));
-            }
-            return forEachId(listing, this::fence);
-        });
+    /** Says whose each id is, and only reads. */
+    public CompletableFuture<List<WitnessId>> survey() {
+        return list().thenCompose(listing -> inTurn(listing.ids(), id -> describe(listing, id)));
     }
 
-    /** For a cluster whose log names no witness, so that this one may be another's. */
-    public CompletableFuture<Void> fenceIdsOf(Lineage lineage) {
-        return list().thenCompose(listing -> forEachId(listing, id -> fenceIfOf(lineage, id)));
+    public CompletableFuture<WitnessId> describe(Listing listing, long id) {
+        List<String> signed = Stream.of(Listing.probe(id, 0), Listing.claim(id, listing.lastClaim(id)))
+                .filter(listing.names()::contains)
+                .toList();
+        return requireMarker(id)
+                .thenCompose(marker -> inTurn(signed, this::readNumber)
+                        .thenApply(members -> new WitnessId(id, marker, Set.copyOf(members), listing.isFenced(id))));
     }
 
-    private CompletableFuture<Void> fenceIfOf(Lineage lineage, long id) {
-        return readMarker(id)
-                .thenCompose(
-                        marker -> marker.isPresent() && marker.get().isOf(lineage) ? fence(id) : completedFuture(null));
+    public CompletableFuture<List<Boolean>> fence(List<Long> ids) {
+        return inTurn(ids, id -> store.create(Listing.claim(id, Listing.FENCE), "fence\n"));
     }
 
-    private static CompletableFuture<Void> forEachId(Listing listing, LongFunction<CompletableFuture<Void>> request) {
+    /** One after the other, because few requests may be pending. */
+    private static <T, R> CompletableFuture<List<R>> inTurn(
+            List<T> subjects, Function<T, CompletableFuture<R>> request) {
+        List<R> results = new ArrayList<>();
         CompletableFuture<Void> all = completedFuture(null);
-        for (long id : listing.unfencedIds()) {
-            all = all.thenCompose(done -> request.apply(id));
+        for (T subject : subjects) {
+            all = all.thenCompose(done -> request.apply(subject).thenAccept(results::add));
         }
-        return all;
+        return all.thenApply(done -> results);
     }
 
-    public CompletableFuture<Void> fence(long id) {
-        return store.create(Listing.claim(id, Listing.FENCE), "fence\n").thenAccept(isCreated -> {});
-    }
-
-    private CompletableFuture<Long> readMember(String name) {
+    private CompletableFuture<Long> readNumber(String name) {
         return store.read(name)
                 .thenCompose(text -> text.filter(id -> id.matches("\\p{XDigit}{1,16}\n"))
                         .map(id -> completedFuture(Long.parseUnsignedLong(id.strip(), 16)))
                         .orElseGet(() -> failedFuture(new IOException(name + " is missing or damaged"))));
     }
 
-    private static String textOf(long member) {
-        return Long.toHexString(member) + "\n";
+    private static String textOf(long number) {
+        return Long.toHexString(number) + "\n";
     }
 
     /** Why a request has failed, for an operator. */

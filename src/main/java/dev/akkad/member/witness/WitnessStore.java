@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Small objects that are written once, in a bucket or a shared directory. A name is {@code FOLDER/OBJECT}.
  *
- * <p>No method blocks or throws. Every result completes or fails within seconds, and up to 32 may be pending. A failed
+ * <p>No method blocks or throws. Every result completes or fails within seconds, and up to 48 may be pending. A failed
  * write may have taken effect, or may do so later. Reads and listings show every write that completed before them.
  */
 public interface WitnessStore {

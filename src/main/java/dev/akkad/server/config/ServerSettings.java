@@ -1,6 +1,7 @@
 package dev.akkad.server.config;
 
 import dev.akkad.member.auth.AuthSettings;
+import dev.akkad.member.recovery.RecoverySettings;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.server.flags.CommandLine;
 import dev.akkad.server.flags.FeatureGate;
@@ -47,7 +48,8 @@ public record ServerSettings(
         @Nullable LabFlags lab,
         @Nullable TracingSettings tracing,
         @Nullable BackupLocation backup,
-        WitnessFlags witness,
+        @Nullable Path witnessFile,
+        RecoverySettings recovery,
         SortedMap<String, Object> flags,
         List<String> warnings) {
 

@@ -144,7 +144,8 @@ public final class SettingsReader {
                 lab,
                 TracingSettings.read(values, warnings),
                 BackupLocation.read(values, peer),
-                WitnessFlags.read(values, warnings),
+                RecoveryFlags.witnessFile(values),
+                RecoveryFlags.read(values),
                 values.shown(),
                 warnings.stream().map(Secrets::redact).toList());
     }

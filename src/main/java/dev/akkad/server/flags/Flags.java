@@ -12,6 +12,7 @@ import static dev.akkad.server.flags.FlagKind.TEXT;
 import static dev.akkad.server.flags.FlagKind.UINT;
 import static dev.akkad.server.flags.FlagKind.URLS;
 
+import dev.akkad.lineage.Lineage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -412,10 +413,15 @@ public final class Flags {
                         "File that names a bucket or shared directory,"
                                 + " by which two members survive the loss of either."),
                 honoured(
-                        "force-without-fence",
-                        BOOL,
-                        "false",
-                        "Force or restore even if the witness cannot be fenced; no former member may start again."),
+                        "confirm-recovery",
+                        TEXT,
+                        "",
+                        "The confirmation that a refused forcing or restored member has printed; it works once."),
+                honoured(
+                        "bump-revision",
+                        INT,
+                        Long.toString(Lineage.REVISION_GAP),
+                        "What a forcing that removes members adds to the revision; 0 keeps revisions and watches."),
                 honoured(
                         "nospace-compaction-retention",
                         DURATION,

@@ -2,39 +2,26 @@ package dev.akkad.sim.lineage;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.lineage.Lineage;
-import dev.akkad.machine.Machine;
-import dev.akkad.machine.MachineSettings;
 import dev.akkad.machine.request.MemberChange;
 import dev.akkad.machine.request.MemberRecord;
 import dev.akkad.machine.request.Outcome;
 import dev.akkad.machine.request.Request;
 import dev.akkad.machine.request.Response;
-import dev.akkad.machine.storage.LineageRecords;
-import dev.akkad.machine.storage.MachineStore;
-import dev.akkad.member.codec.EventCodec;
 import dev.akkad.member.join.Pilot;
+import dev.akkad.member.recovery.Notes;
 import dev.akkad.member.settings.AutopilotSettings;
 import dev.akkad.member.settings.JoinSecret;
 import dev.akkad.member.settings.MemberIds;
 import dev.akkad.mvcc.KeyRange;
-import dev.akkad.raft.HardState;
-import dev.akkad.raft.Membership;
-import dev.akkad.raft.RaftEvent;
 import dev.akkad.sim.loop.Loop;
 import dev.akkad.sim.script.Stage;
 import dev.akkad.sim.workload.Question;
-import dev.akkad.store.RestoreArea;
-import dev.akkad.store.journal.JournalLog;
-import dev.akkad.store.memory.DataDirectory;
-import dev.akkad.store.records.CheckpointStore;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.akkad.sim.world.RestoredDisks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -230,38 +217,12 @@ final class Sites {
     Site.Kept restore(Site site, TrueHistory restored, SortedSet<String> keys) {
         Site.Kept before = site.wipe(restored);
         site.volume().memberId = site.address();
-        try {
-            DataDirectory directory = site.volume().disk.open();
-            CheckpointStore store = directory.openStore();
-            Machine machine = Machine.open(store, MachineSettings.DEFAULT);
-            machine.bootstrapMembers(founders);
-            machine.apply(
-                    RestoreArea.INDEX,
-                    RestoreArea.TERM,
-                    new Request.Txn(
-                            List.of(),
-                            keys.stream()
-                                    .map(key -> (Request.Op) Stage.put(key, 1, 0))
-                                    .toList(),
-                            List.of()));
-            store.put(
-                    MachineStore.Bucket.META,
-                    LineageRecords.RECORD,
-                    Lineage.restored(keys.toString().hashCode(), machine.revision(), Lineage.UNKNOWN)
-                            .encode());
-            machine.applied();
-            store.write(Objects.requireNonNull(store.seal()));
-            RaftEvent first = new RaftEvent.SnapshotInstalled(
-                    RestoreArea.INDEX,
-                    RestoreArea.TERM,
-                    new HardState(RestoreArea.TERM, 0),
-                    Membership.ofVoters(founders.stream().map(MemberRecord::id).toList()));
-            directory
-                    .journal()
-                    .append(List.of(new JournalLog.Record(1, 0, EventCodec.encode(List.of(first)))), RestoreArea.INDEX);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        RestoredDisks.fill(
+                site.volume().disk,
+                founders,
+                keys.stream().map(key -> (Request.Op) Stage.put(key, 1, 0)).toList(),
+                Lineage.UNKNOWN,
+                Notes.NONE);
         return before;
     }
 }

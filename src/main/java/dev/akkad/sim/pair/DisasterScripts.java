@@ -35,7 +35,8 @@ final class DisasterScripts {
                 "no serializable read shows the old disk of a sole voter",
                 read.stream().noneMatch(Outcome.Done.class::isInstance));
         pair.reconnectWitness(member);
-        pair.await("the witness stops the old disk", SimPair.NEXT_LONE_CHECK, () -> !member.isUp());
+        pair.ledger.expectOneHistoryAfter(SimPair.NEXT_LONE_CHECK);
+        pair.stage.expect("the witness stops the old disk", !member.isUp());
 
         pair.cutFromWitness(member);
         pair.world.network().mend();
@@ -110,7 +111,7 @@ final class DisasterScripts {
         forced.force();
         boolean isRefused = pair.within(SimPair.FAILOVER, () -> !forced.isUp());
         if (isRefused) {
-            pair.forceWithoutFence(forced);
+            pair.confirmForcing(forced);
             pair.ledger.expectService(forced, SimPair.FAILOVER + pair.initialCheck());
             pair.reconnectWitness(forced);
             pair.pass(SimPair.NEXT_LONE_CHECK);
@@ -128,7 +129,8 @@ final class DisasterScripts {
         pair.judgeByClients();
         other.crash();
         pair.cutFromWitness(forced);
-        pair.forceWithoutFence(forced);
+        forced.force();
+        pair.confirmForcing(forced);
         pair.ledger.write(forced, SimPair.FAILOVER);
         Set<String> ofForced = pair.ledger.acknowledged();
         pair.split();
@@ -156,6 +158,7 @@ final class DisasterScripts {
         pair.judgeByClients();
         pair.split();
         pair.pass(2);
+        Disk unaware = rival.copyDisk();
         pair.witness.objects.loseClaims();
         rival.start();
         pair.ledger.expectOneHistoryAfter(SimPair.LONE_START);
@@ -164,6 +167,7 @@ final class DisasterScripts {
         pair.cutFromWitness(survivor);
         pair.pass(1);
         pair.witness.objects.loseClaims();
+        rival.restartFrom(unaware); // or it would remember that it has lost
         for (int start = 0; start < 2; start++) { // the second gives it the higher term
             rival.crash();
             rival.start();
@@ -192,5 +196,34 @@ final class DisasterScripts {
         survivor.force();
         pair.ledger.expectService(survivor, SimPair.FAILOVER);
         pair.stage.expect("both members stop when they meet", haveStopped);
+    }
+
+    /**
+     * Three voters without a witness. The setting of an earlier forcing is still there when they all restart, or one of
+     * them is forced while the other two have no leader yet.
+     */
+    static void leaveTheSetting(SimPair pair) {
+        pair.hasWitnessFile = false;
+        pair.heal();
+        SimMember forced = pair.world.members().get(0);
+        List<SimMember> others = pair.world.members().subList(1, 3);
+        pair.judgeByClients();
+        boolean isLeftBehind = pair.variant(2) == 0;
+        if (isLeftBehind) {
+            forced.force(); // before it has a journal, so it founds the cluster with the others
+        }
+        pair.ledger.write(forced, SimPair.LONE_START);
+        forced.crash();
+        pair.ledger.write(others, SimPair.LONE_START);
+        others.forEach(SimMember::crash);
+        if (!isLeftBehind) {
+            pair.world.network().lose(PeerMessage.RaftBatch.class::isInstance);
+            others.forEach(SimMember::start);
+            pair.pass(1);
+        }
+        forced.force();
+        pair.ledger.expectOneHistoryAfter(SimPair.LONE_START);
+        pair.heal();
+        pair.ledger.expectService(forced, SimPair.LONE_START);
     }
 }

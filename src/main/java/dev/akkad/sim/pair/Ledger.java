@@ -30,6 +30,8 @@ final class Ledger {
     private final SimPair pair;
     private final Set<String> acknowledged = new TreeSet<>();
     private int keys;
+    private long lastRevision;
+    private long highestRevision;
 
     Ledger(SimPair pair) {
         this.pair = pair;
@@ -50,7 +52,9 @@ final class Ledger {
             pair.stage.on(
                     member,
                     () -> member.node().submit(Stage.put(key, 1, 0), outcome -> {
-                        if (outcome instanceof Outcome.Done) {
+                        if (outcome instanceof Outcome.Done answer) {
+                            lastRevision = answer.response().revision();
+                            highestRevision = Math.max(highestRevision, lastRevision);
                             acknowledged.add(key);
                             done.add(key);
                         }
@@ -100,6 +104,10 @@ final class Ledger {
     void expectOneHistoryAfter(double timeouts) {
         pair.pass(timeouts);
         pair.running().forEach(member -> pair.within(1, offer(member, 1)));
+        expectNoStaleRead();
+    }
+
+    void expectNoStaleRead() {
         pair.running().forEach(this::check);
     }
 
@@ -124,6 +132,15 @@ final class Ledger {
             return Optional.of(missing);
         }
         return Optional.empty();
+    }
+
+    /** Of the write that was acknowledged last. */
+    long lastRevision() {
+        return lastRevision;
+    }
+
+    long highestRevision() {
+        return highestRevision;
     }
 
     Set<String> acknowledged() {

@@ -33,7 +33,15 @@ public enum PairScript {
     LOST_SURVIVOR(DisasterScripts::forceTheAbsent),
     FORCING(DisasterScripts::forceWhileWitnessIsDown),
     UNFENCED(DisasterScripts::returnBeforeTheFence),
-    LOST_CLAIM(DisasterScripts::loseTheClaim, "snapshot-entries=10 catch-up-entries=2");
+    LOST_CLAIM(DisasterScripts::loseTheClaim, "snapshot-entries=10 catch-up-entries=2"),
+    OPERATOR(OperatorMistakes::play, "snapshot-entries=4 catch-up-entries=2"),
+    LEFT_SETTING(DisasterScripts::leaveTheSetting, "members=3"),
+    ROLLBACK(HealthScripts::rollBackTheSurvivor),
+    RESTARTED_LOSER(HealthScripts::restartTheLoser),
+    COPIED_WITNESS(HealthScripts::copyTheWitness),
+    NO_TOKEN(HealthScripts::withholdTheToken),
+    LATE_RETURN(HealthScripts::returnLate),
+    UNLOCKED_STORAGE(HealthScripts::setUpOnUnlockedStorage);
 
     /** The default heartbeat and election time-out. */
     private static final String COMMON = " members=2 tick-millis=50 election-ticks=20 strict=0 ghosts=1";

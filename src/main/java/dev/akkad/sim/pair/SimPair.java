@@ -1,6 +1,8 @@
 package dev.akkad.sim.pair;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.member.ExitReason;
+import dev.akkad.member.recovery.RecoverySettings;
 import dev.akkad.member.verdict.PairStatus;
 import dev.akkad.raft.Membership;
 import dev.akkad.sim.loop.Host;
@@ -13,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The steps that the scripts of a pair are written in. Times are in election time-outs. */
@@ -25,8 +28,10 @@ final class SimPair {
     static final int NEXT_CHECK = 32;
     /** The same for a sole voter. */
     static final int NEXT_LONE_CHECK = 7;
-    /** Enough for a promotion after many relapses, a periodic check and a set-up. */
-    private static final int RECOVERY = 150;
+    /** Enough for a promotion after many relapses, a periodic check, a set-up and the wait for the clients. */
+    private static final int RECOVERY = 300;
+
+    private static final Pattern CONFIRMATION = Pattern.compile("--confirm-recovery=(\\S+)");
 
     /** How long a member that stops waits for the takeover. */
     static final int STOP_MAX = 5;
@@ -42,7 +47,11 @@ final class SimPair {
     /** {@code --witness-file}, for the next starts. */
     boolean hasWitnessFile = true;
 
-    private boolean forcesWithoutFence;
+    /** {@code --confirm-recovery}, for the next starts. */
+    String confirmation = "";
+
+    /** Whether a backup runs, whose heartbeat a recovery can see. */
+    boolean hasBackup;
 
     SimPair(Stage stage) {
         this.stage = stage;
@@ -50,10 +59,14 @@ final class SimPair {
         this.witness = new SimWitness(world);
         this.ledger = new Ledger(this);
         world.consensus().acceptTakeovers(witness.objects::hasWon);
-        world.whenBooting((member, process) -> process.hosted()
-                .witness(
-                        hasWitnessFile ? Optional.of(witness.connect(member, process.host())) : Optional.empty(),
-                        forcesWithoutFence));
+        world.whenBooting((member, process) -> {
+            process.hosted()
+                    .witness(hasWitnessFile ? Optional.of(witness.connect(member, process.host())) : Optional.empty());
+            process.hosted()
+                    .recovery(
+                            new RecoverySettings(confirmation, Lineage.REVISION_GAP),
+                            new SimLookout(this, member, process.host()));
+        });
     }
 
     /** Consecutive seeds take the cases in turn. */
@@ -201,9 +214,20 @@ final class SimPair {
         world.members().forEach(member -> member.mayEnd(ExitReason.REFUSED));
     }
 
-    void forceWithoutFence(SimMember member) {
-        forcesWithoutFence = true;
+    /** The member, which is being forced or restored, must exit. Returns the confirmation that it prints. */
+    String awaitRefusal(SimMember member) {
+        stage.expect(member.name() + " refuses to replace its cluster", within(LONE_START, () -> !member.isUp()));
+        return CONFIRMATION
+                .matcher(member.lastExit())
+                .results()
+                .findFirst()
+                .map(found -> found.group(1))
+                .orElse("");
+    }
+
+    void confirmForcing(SimMember member) {
+        confirmation = awaitRefusal(member);
         member.force();
-        forcesWithoutFence = false;
+        confirmation = "";
     }
 }

@@ -29,12 +29,14 @@ final class SimWitness {
         UNREACHABLE
     }
 
-    /** Where a script can hold up a claim. */
+    /** Where a script can hold up a claim, or another write. */
     enum Step {
         /** Before it is created. */
         CREATION,
         /** After the listing that confirms it, whose answer is still on its way. */
-        CONFIRMATION
+        CONFIRMATION,
+        PROBE,
+        TOKEN
     }
 
     private record Hold(long member, Step step) {}
@@ -53,8 +55,10 @@ final class SimWitness {
     private final World world;
     private final SplittableRandom random;
     private final Map<Long, Access> access = new HashMap<>();
+    private final Map<Long, WitnessObjects> mounted = new HashMap<>();
     private final List<Runnable> held = new ArrayList<>();
     private @Nullable Hold hold;
+    private boolean writesLate;
     private Runnable whenClaiming = () -> {};
     private OptionalLong lastSilentChangeNanos = OptionalLong.empty();
 
@@ -67,6 +71,16 @@ final class SimWitness {
     void set(SimMember member, Access next) {
         world.tell("note", member.name(), () -> "the witness is " + next);
         access.put(member.id(), next);
+    }
+
+    /** Lets the member's witness lead to these objects. */
+    void mount(SimMember member, WitnessObjects others) {
+        mounted.put(member.id(), others);
+    }
+
+    /** From now on the storage writes a probe a round trip after it has checked its condition, without a lock. */
+    void writeLate() {
+        writesLate = true;
     }
 
     void setAll(Access next) {
@@ -128,7 +142,7 @@ final class SimWitness {
         @Override
         public CompletableFuture<Void> createFolder(String folder) {
             return send(() -> {
-                        objects.createFolder(folder);
+                        objects().createFolder(folder);
                         return folder;
                     })
                     .thenAccept(created -> {});
@@ -136,9 +150,12 @@ final class SimWitness {
 
         @Override
         public CompletableFuture<Boolean> create(String name, String content) {
-            Operation<Boolean> creation = () -> objects.create(member.id(), name, content);
-            if (!WitnessObjects.isClaim(name)) {
-                return send(creation);
+            Operation<Boolean> creation = () -> objects().create(member.id(), name, content);
+            if (name.contains("/probe-")) {
+                return pass(Step.PROBE, creation)
+                        .thenCompose(atomic -> writesLate ? checkAndWrite(name, content) : send(atomic));
+            } else if (!WitnessObjects.isClaim(name)) {
+                return name.contains("/token-") ? pass(Step.TOKEN, creation).thenCompose(this::send) : send(creation);
             }
             hasClaimed = true;
             whenClaiming.run();
@@ -146,14 +163,28 @@ final class SimWitness {
             return pass(Step.CREATION, creation).thenCompose(this::send);
         }
 
+        private CompletableFuture<Boolean> checkAndWrite(String name, String content) {
+            return read(name)
+                    .thenCompose(found -> send(() -> {
+                        if (found.isEmpty()) {
+                            objects.put(member.id(), name, content);
+                        }
+                        return found.isEmpty();
+                    }));
+        }
+
+        private WitnessObjects objects() {
+            return mounted.getOrDefault(member.id(), objects);
+        }
+
         @Override
         public CompletableFuture<Optional<String>> read(String name) {
-            return send(() -> objects.read(member.id(), name));
+            return send(() -> objects().read(member.id(), name));
         }
 
         @Override
         public CompletableFuture<Set<String>> list() {
-            CompletableFuture<Set<String>> listing = send(() -> objects.list(member.id()));
+            CompletableFuture<Set<String>> listing = send(() -> objects().list(member.id()));
             return hasClaimed ? listing.thenCompose(names -> pass(Step.CONFIRMATION, names)) : listing;
         }
 

@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 
 /** What a simulated bucket or directory holds, and the ways in which such storage breaks its promises. */
 final class WitnessObjects {
+    private static final String STRANGER = "0000000000000057";
+    private static final String FENCE = "/" + Long.MAX_VALUE;
+
     private record Version(String content, long writer, long sharedAtNanos) {}
 
     private final World world;
@@ -79,6 +82,36 @@ final class WitnessObjects {
         return creators.getOrDefault("%016x/%d".formatted(pairing.id(), pairing.pairingIndex()), 0L) == member;
     }
 
+    /** As {@code cp -a} makes it. */
+    WitnessObjects copy() {
+        WitnessObjects copy = new WitnessObjects(world, isDirectory);
+        copy.folders.addAll(folders);
+        objects.forEach((name, versions) -> copy.objects.put(name, new ArrayList<>(versions)));
+        return copy;
+    }
+
+    /** Adds the id of a cluster that was founded empty. */
+    WitnessObjects withStranger() {
+        folders.add(STRANGER);
+        put(0, STRANGER + "/0-marker", "history 57\nindex 5\nfounding 57\n");
+        put(0, STRANGER + "/probe-0", "57\n");
+        return this;
+    }
+
+    WitnessObjects fenced() {
+        folders.forEach(folder -> put(0, folder + FENCE, "fence\n"));
+        return this;
+    }
+
+    Set<String> fences() {
+        return objects.keySet().stream().filter(name -> name.endsWith(FENCE)).collect(Collectors.toSet());
+    }
+
+    /** Without a condition. */
+    void put(long member, String name, String content) {
+        objects.put(name, new ArrayList<>(List.of(new Version(content, member, 0))));
+    }
+
     void empty() {
         objects.clear();
         folders.clear();
@@ -86,7 +119,7 @@ final class WitnessObjects {
 
     /** As a recursive delete does before it reaches the marker. */
     void loseClaims() {
-        objects.keySet().removeIf(WitnessObjects::isClaim);
+        objects.keySet().removeIf(name -> isClaim(name.replaceFirst("-by-.*", "")));
     }
 
     void ignoreConditions() {

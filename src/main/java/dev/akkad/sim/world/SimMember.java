@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One member's host: its disk and clock persist, its processes crash and restart. */
 public final class SimMember {
-    static final long CLUSTER_ID = 0xC1;
+    public static final long CLUSTER_ID = 0xC1;
 
     static final String KEYSPACE_DISPATCHER = "akkad.keyspace-dispatcher";
 
@@ -84,6 +84,7 @@ public final class SimMember {
     private int forced;
 
     private @Nullable ExitReason expectedExit;
+    private String lastExit = "";
     private AutopilotSettings autopilot = AutopilotSettings.OFF;
 
     /** @param founder whether it belongs to the initial cluster; other members learn the membership when they join */
@@ -450,6 +451,7 @@ public final class SimMember {
         }
         world.tell("ends", name, () -> why + ": " + reason);
         world.tally().count("ended by itself: " + why);
+        lastExit = reason;
         if (!isJustified(why)) {
             world.findings().add(Findings.Kind.SAFETY, name + " exited unexpectedly, " + why + ": " + reason);
         }
@@ -462,6 +464,11 @@ public final class SimMember {
         } else {
             world.nemesis().restartLater(this);
         }
+    }
+
+    /** What it has logged when it last ended by itself. */
+    public String lastExit() {
+        return lastExit;
     }
 
     /** Lets a script declare this exit reason as expected. */

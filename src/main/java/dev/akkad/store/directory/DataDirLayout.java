@@ -247,7 +247,8 @@ public final class DataDirLayout {
         if (isEtcds()) {
             throw foreign("it was written by etcd. While etcd runs: etcdctl snapshot save backup.db;"
                     + " then for each member, with its --name and --initial-* flags:"
-                    + " akkadutl snapshot restore backup.db --data-dir " + Shell.quote(root + ".akkad"));
+                    + " akkadutl snapshot restore backup.db --bump-revision 0 --data-dir "
+                    + Shell.quote(root + ".akkad"));
         }
         for (Path path : Directories.list(member)) {
             if (!OURS.matcher(path.getFileName().toString()).matches()) {

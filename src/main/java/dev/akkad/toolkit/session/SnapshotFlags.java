@@ -1,5 +1,6 @@
 package dev.akkad.toolkit.session;
 
+import dev.akkad.lineage.Lineage;
 import dev.akkad.toolkit.parser.Flag;
 import java.util.List;
 
@@ -14,8 +15,11 @@ public final class SnapshotFlags {
             Flag.text("initial-cluster-token", "etcd-cluster", "token of the new cluster; use a new one"),
             Flag.text("initial-advertise-peer-urls", "http://localhost:2380", "list of this member's peer URLs"),
             Flag.bool("skip-hash-check", "accept a missing or wrong hash, as in a file copied from a data directory"),
-            Flag.integer("bump-revision", 0, "add this to the revision, to get ahead of any that clients have seen"),
-            Flag.bool("mark-compacted", "mark the bumped revision as compacted, which cancels older watches"),
+            Flag.integer(
+                    "bump-revision",
+                    Lineage.REVISION_GAP,
+                    "add this to the revision, and end old watches; 0 = an exact copy"),
+            Flag.bool("mark-compacted", "implied: a raised revision is always marked as compacted"),
             Flag.bool("standby", "the new cluster takes writes only from akkadctl follow, until a cut-over"),
             Flag.text("wal-dir", "", "ignored: a member started with --wal-dir moves its journal there"),
             Flag.integer("initial-memory-map-size", 0, "ignored"));

@@ -102,10 +102,10 @@ final class S3WitnessTest {
     @Test
     void theProbeFindsIgnoredConditions() {
         WitnessClient client = new WitnessClient(store);
-        assertThat(client.obeysConditions(1, 2).join()).isTrue();
+        assertThat(client.obeysConditions(1, 0, 2).join()).isTrue();
         server.set(MockS3.Writes.IGNORE_CONDITIONS);
 
-        assertThat(client.obeysConditions(1, 2).join()).isFalse();
+        assertThat(client.obeysConditions(1, 0, 2).join()).isFalse();
     }
 
     @Test

@@ -78,7 +78,7 @@ final class AheadOfDiskIT {
                     .isInstanceOf(CallFailedException.class);
             if (isForced) {
                 slow.kill();
-                slow.flags("--force-new-cluster");
+                slow.flags("--force-new-cluster", "--bump-revision=0");
                 cluster.start(0);
                 assertThat(revision(client)).isGreaterThan(1);
             } else {

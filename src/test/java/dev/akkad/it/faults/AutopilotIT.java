@@ -71,11 +71,11 @@ final class AutopilotIT {
         cluster.member(2).terminate(LIMIT);
         cluster.member(2).flags("--force-new-cluster");
         cluster.start(2);
-        emptied.forEach(member -> awaitLog(member, "restart the leader without --force-new-cluster"));
-        cluster.member(2).terminate(LIMIT);
-        cluster.member(2).flags("--force-new-cluster=false");
-        cluster.start(2);
         emptied.forEach(AutopilotIT::awaitPromotion);
+        cluster.member(2).terminate(LIMIT);
+        cluster.start(2);
+
+        assertThat(cluster.member(2).log()).contains("ignoring --force-new-cluster");
         assertThat(cluster.etcdctl(0).run("get", "k").ok()).contains("kept");
         assertVoters(cluster);
     }

@@ -177,6 +177,7 @@ final class CapacityIT {
             ClusterMember next = restored.member(0).environment("AKKAD_JAVA_OPTS", "-Xmx256m");
             long restoring = peakOf(
                     "restore",
+                    "--bump-revision=0",
                     file.toString(),
                     "--name=" + next.name(),
                     "--data-dir=" + next.dataDirectory(),

@@ -171,6 +171,7 @@ final class DiskFullIT {
                 Program.AKKAD.executable().toString(),
                 "snapshot",
                 "restore",
+                "--bump-revision=0",
                 file.toString(),
                 "--name=" + member.name(),
                 "--data-dir=" + member.dataDirectory(),

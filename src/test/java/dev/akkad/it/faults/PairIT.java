@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.akkad.Eventually;
 import dev.akkad.Group;
 import dev.akkad.SharesTheMachine;
+import dev.akkad.backup.Tools;
 import dev.akkad.backup.storage.MockS3;
 import dev.akkad.check.Action;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.Evidence;
+import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.HttpPage;
 import dev.akkad.it.cluster.Load;
+import dev.akkad.it.cluster.Refusals;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.it.cluster.TestPair;
@@ -24,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -134,9 +138,9 @@ final class PairIT {
         Path fence = Directories.list(witness).get(0).resolve(Long.toString(Long.MAX_VALUE));
         Path away = Files.move(witness, directory.resolve("away"));
         pair.member(1).flags("--force-new-cluster");
-        assertRefused(pair, 1, "cannot fence the witness");
+        pair.cluster().launch(1);
 
-        pair.member(1).flags("--force-without-fence");
+        pair.member(1).flags(Refusals.await(pair.member(1), "The witness cannot be fenced"));
         pair.cluster().start(1);
         pair.write(1, "forced");
         Files.move(away, witness);
@@ -144,6 +148,48 @@ final class PairIT {
 
         pair.member(1).kill(); // so that only the fence can stop the other
         assertRefused(pair, 0, "the cluster was forced");
+    }
+
+    @Test
+    void aForcingBesideTheSurvivorIsRefused() throws IOException {
+        TestPair pair = create().healthy();
+        pair.member(1).kill();
+        pair.write(0, "k");
+        SortedMap<Path, String> witness = FileTree.hashes(directory.resolve("witness"));
+
+        pair.member(1).flags("--force-new-cluster");
+        pair.cluster().launch(1);
+
+        Refusals.await(pair.member(1), "goes on alone, at " + pair.member(0).peerUrl());
+        assertThat(FileTree.hashes(directory.resolve("witness"))).isEqualTo(witness);
+        pair.member(1).flags("--force-new-cluster=false");
+        assertThat(pair.healthy().cluster().client(1).count("k", "l")).isOne();
+    }
+
+    @Test
+    void aSnapshotThatIsRestoredAloneAsksItsOwnMembersBeforeItFences() throws IOException {
+        TestPair pair = create().healthy();
+        ClusterMember lost = pair.member(1);
+        String file = directory.resolve("snapshot.db").toString();
+        String alone = lost.name() + "=" + lost.peerUrl();
+        pair.cluster().etcdctl(0).run("snapshot", "save", file).ok();
+        lost.kill();
+        pair.write(0, "k");
+        FileTree.delete(lost.dataDirectory());
+        Tools.akkadutl(
+                        "snapshot",
+                        "restore",
+                        file,
+                        "--name=" + lost.name(),
+                        "--data-dir=" + lost.dataDirectory(),
+                        "--initial-cluster=" + alone,
+                        "--initial-advertise-peer-urls=" + lost.peerUrl())
+                .ok();
+
+        lost.start(alone);
+
+        Refusals.await(lost, "goes on alone, at " + pair.member(0).peerUrl());
+        pair.write(0, "still");
     }
 
     private static void assertRefused(TestPair pair, int index, String reason) {

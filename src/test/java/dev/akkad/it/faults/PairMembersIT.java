@@ -16,6 +16,7 @@ import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.FileTree;
 import dev.akkad.it.cluster.MetricsPage;
+import dev.akkad.it.cluster.Refusals;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.machine.request.EtcdError;
@@ -140,10 +141,8 @@ final class PairMembersIT {
         awaitLog(first, "may lack the last writes");
         assertThat(DataDir.isFounded(first.dataDirectory())).isFalse();
 
-        for (boolean isForced : List.of(true, false)) {
-            second.flags("--force-new-cluster=" + isForced).terminate(LIMIT);
-            cluster.start(1);
-        }
+        second.flags("--force-new-cluster").terminate(LIMIT);
+        cluster.start(1);
 
         awaitHealthy(cluster);
         assertThat(ctl(first, "get alone").ok()).isEmpty();
@@ -204,7 +203,9 @@ final class PairMembersIT {
         cluster.start(2);
         third.terminate(LIMIT);
         repeat(first, "put later write"); // without it, the pair would give way to the forced member
-        third.flags("--force-new-cluster", "--force-without-fence");
+        third.flags("--force-new-cluster");
+        cluster.launch(2);
+        third.flags(Refusals.await(third, "The cluster has a majority", "never to a copy for tests"));
         cluster.start(2);
         Eventually.holds(
                 "the pair has met it",

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.Eventually;
 import dev.akkad.Group;
+import dev.akkad.Ports;
 import dev.akkad.SharesTheMachine;
 import dev.akkad.backup.RunningCommand;
 import dev.akkad.backup.Tools;
@@ -16,13 +17,13 @@ import dev.akkad.backup.storage.MinIo;
 import dev.akkad.it.cluster.AsProcesses;
 import dev.akkad.it.cluster.ClusterMember;
 import dev.akkad.it.cluster.FileTree;
+import dev.akkad.it.cluster.Refusals;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.it.cluster.TestCluster;
 import dev.akkad.store.DataDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -111,7 +112,6 @@ final class PairRecoveryIT {
         assertThat(DataDir.isFounded(file(0, "data"))).isFalse();
 
         SortedMap<Path, String> unfenced = FileTree.hashes(witness);
-        assertThat(recover(0, identity).stderr()).contains("m2 runs as a member");
         cluster.members().forEach(member -> member.terminate(LIMIT));
         assertThat(recover(1, "--compare").ok()).contains("loses whatever the other member wrote");
         FileTree.delete(file(1, "data"));
@@ -126,7 +126,7 @@ final class PairRecoveryIT {
                                 "--data-dir",
                                 file(1, "trial"))
                         .stderr())
-                .contains("for a rehearsal, start it without witness-file");
+                .contains("backup rehearse");
         assertThat(FileTree.hashes(witness)).isEqualTo(unfenced);
         assertThat(recover(1, identity).ok()).contains("fenced the witness");
 
@@ -153,13 +153,17 @@ final class PairRecoveryIT {
         List.of(0, 1).forEach(host -> FileTree.delete(file(host, "data")));
         Path unmounted = Files.move(witness, witness.resolveSibling("unmounted"));
 
-        assertThat(recover(1, identity).stderr()).contains("cannot fence the witness", "--force-without-fence");
+        String unreachable = recover(1, identity).stderr();
+        assertThat(unreachable).contains("The witness cannot be fenced");
         Files.createDirectory(witness);
-        assertThat(recover(1, identity).stderr()).contains("cannot fence the witness: it is empty");
+        assertThat(recover(1, identity, Refusals.flagIn(unreachable)).stderr()).contains("The witness is empty");
         assertThat(DataDir.isFounded(file(1, "data"))).isFalse();
         Files.delete(witness);
-        assertThat(recover(0, identity, "--force-without-fence").ok()).contains("force-without-fence: true");
-        Files.writeString(file(0, "akkad.yml"), "force-without-fence: true\n", StandardOpenOption.APPEND);
+        String confirmation = Refusals.flagIn(recover(0, identity).stderr());
+        recover(0, identity, confirmation).ok();
+        Path recovered = Files.move(file(0, "data"), file(0, "recovered"));
+        assertThat(recover(0, identity, confirmation).stderr()).contains("The witness cannot be fenced");
+        Files.move(recovered, file(0, "data"));
         cluster.startAll();
         assertThat(ctl(0, "get", "k").ok()).contains("paired");
 
@@ -192,11 +196,35 @@ final class PairRecoveryIT {
                 .ok();
 
         cluster.launch(1);
-        awaitLog(cluster.member(1), "replace this one");
-        awaitLog(cluster.member(1), "only one of the two was restored");
+        Refusals.await(
+                cluster.member(1), "The backup's heartbeat advances", "If only one member is lost, replace that");
 
         putAndBackUp(0, "still");
         assertThat(cluster.member(1).log()).doesNotContain("fencing the witness");
+    }
+
+    /** As on a host that cannot reach production, but has its backup and its witness. */
+    @Test
+    void aRecoveryThatReachesNoMemberSeesTheBackupsHeartbeat() throws IOException {
+        init();
+        lose(1);
+        putAndBackUp(0, "alone");
+        FileTree.delete(file(1, "data"));
+        Path settings = file(1, "akkad.yml");
+        Files.writeString(
+                settings,
+                Files.readString(settings)
+                        .replace(
+                                ":" + cluster.member(0).peerPort(),
+                                ":" + Ports.free(1).get(0)));
+        SortedMap<Path, String> unfenced = FileTree.hashes(witness);
+
+        assertThat(recover(1, identity).stderr())
+                .contains("The backup's heartbeat advances")
+                .doesNotContain("majority");
+
+        assertThat(FileTree.hashes(witness)).isEqualTo(unfenced);
+        assertThat(file(1, "data")).doesNotExist();
     }
 
     @Test

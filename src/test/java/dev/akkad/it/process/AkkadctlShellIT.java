@@ -59,7 +59,7 @@ final class AkkadctlShellIT {
             ./etcdctl --endpoints "$ETCDCTL_ENDPOINTS" --write-out=table snapshot status b.db --cacert gone.crt
             ETCDCTL_WRITE_OUT=json ./etcdctl snap st b.db
             ./etcdctl --data-dir new snapshot --cacert gone.crt restore b.db --key=gone.key --name n \\
-              --initial-cluster n=http://127.0.0.1:1 --initial-advertise-peer-urls http://127.0.0.1:1
+              --initial-cluster n=http://127.0.0.1:1 --initial-advertise-peer-urls http://127.0.0.1:1 --bump-revision 0
             test "$(akkadutl hashkv new)" = "$(akkadutl hashkv b.db)"
             """);
 

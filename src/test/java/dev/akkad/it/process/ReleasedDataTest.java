@@ -14,8 +14,11 @@ import dev.akkad.backup.storage.DirectoryStorage;
 import dev.akkad.base.Bytes;
 import dev.akkad.it.cluster.Shell;
 import dev.akkad.lease.Lease;
+import dev.akkad.member.codec.EventCodec;
 import dev.akkad.member.node.MemberNode;
+import dev.akkad.member.recovery.Notes;
 import dev.akkad.member.verdict.BackupState;
+import dev.akkad.raft.RaftLog;
 import dev.akkad.server.ActorMember;
 import dev.akkad.server.config.ServerSettings;
 import dev.akkad.server.flags.ExitCode;
@@ -26,6 +29,7 @@ import dev.akkad.store.directory.DataDirLayout;
 import dev.akkad.store.directory.IdentityFile;
 import dev.akkad.store.directory.RebuildFiles;
 import dev.akkad.store.directory.Supersession;
+import dev.akkad.store.journal.JournalLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,6 +157,22 @@ final class ReleasedDataTest {
     }
 
     @Test
+    @Group.Units
+    void aForcingThatWasNotedStaysSpent() throws IOException {
+        RaftLog log = new RaftLog();
+        try (DataDir directory = DataDir.open(new Released("notes", "forced").unpackTo(root.resolve("data")));
+                JournalLog journal = directory.openJournal()) {
+            List<JournalLog.Record> records = new ArrayList<>();
+            journal.replay(1, Long.MAX_VALUE, records::add);
+            for (JournalLog.Record record : records) {
+                EventCodec.decode(record.payload()).forEach(log::apply);
+            }
+        }
+
+        assertThat(Notes.decode(log.notes())).isEqualTo(Notes.NONE.withForcingSpent(true));
+    }
+
+    @Test
     void releasedRecordsOfATargetKeepTheirMeaning() throws IOException {
         Path backup = BACKUPS.resolve("owned/backup");
 
@@ -197,7 +217,8 @@ final class ReleasedDataTest {
 
         Tools.akkadutl("backup", "restore", sample.resolve("backup"), file, identityFor(sample))
                 .ok();
-        Tools.akkadutl("snapshot", "restore", file, "--data-dir=" + data).ok();
+        Tools.akkadutl("snapshot", "restore", file, "--data-dir=" + data, "--bump-revision=0")
+                .ok();
 
         assertThat(contents(data, 0)).isEqualTo(Files.readString(sample.resolve("expected.txt")));
     }

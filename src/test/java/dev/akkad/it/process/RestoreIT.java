@@ -112,7 +112,8 @@ final class RestoreIT {
         Path first = snapshotWith("last");
         Path data = directory.resolve("data");
         Path second = directory.resolve("second.db");
-        akkadutl("", "snapshot", "restore", first, "--data-dir", data).ok();
+        akkadutl("", "snapshot", "restore", first, "--data-dir", data, "--bump-revision=0")
+                .ok();
         Files.writeString(Fixtures.newestLog(data.resolve("member/journal")), "damaged");
         List<String> listing = List.of("ls", "-lR", "--full-time", data.toString());
         String before = Shell.run(LIMIT, Map.of(), listing).ok();

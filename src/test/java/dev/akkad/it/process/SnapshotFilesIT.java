@@ -110,6 +110,7 @@ final class SnapshotFilesIT {
         return new String[] {
             "restore",
             file.toString(),
+            "--bump-revision=0",
             "--name=" + member.name(),
             "--data-dir=" + member.dataDirectory(),
             "--initial-cluster=" + initialCluster,

@@ -131,7 +131,7 @@ final class Procedures {
         String ofRunning =
                 " --config-file prod/%s/akkad.yml".formatted(site.backupHost().name());
         refused("akkad" + ofRunning, "in use");
-        refused("akkadutl recover" + ofRunning + identities(), "runs as a member");
+        refused("akkadutl recover" + ofRunning + identities(), "The cluster has a majority");
         refused("akkadctl backup run backups --once", "encrypted");
         site.run("akkadctl backup run backup-host/backup.yml --once; akkadutl backup prune backups")
                 .ok();

@@ -205,8 +205,13 @@ class DirectCodecsTest {
         return List.of(random.of(PeerMessage.class), random.of(PeerMessage.RaftBatch.class));
     }
 
+    /** Empty notes are left out, which Jackson cannot do. {@code EventCodecTest} has those bytes. */
     private static List<RaftEvent> events(int seed) throws Exception {
-        return new RandomRecords(seed).of(EventCodec.Envelope.class).events();
+        return new RandomRecords(seed)
+                .of(EventCodec.Envelope.class).events().stream()
+                        .filter(event -> !(event instanceof RaftEvent.Committed committed
+                                && committed.notes().isEmpty()))
+                        .toList();
     }
 
     private static List<Bytes> damaged(Bytes valid, int seed) {

@@ -9,17 +9,22 @@ import dev.akkad.member.MemberContexts;
 import dev.akkad.member.journal.JournalReply;
 import dev.akkad.member.node.MemberContext;
 import dev.akkad.member.protocol.GuardianCommand;
+import dev.akkad.member.protocol.RaftCommand;
+import dev.akkad.member.recovery.Notes;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.RaftEvent;
 import dev.akkad.raft.RaftLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RaftRecoveryTest {
     private static final long SELF = 1;
 
-    private final MemberContext member = MemberContexts.forcedAlone(SELF);
+    private MemberContext member = MemberContexts.forcedAlone(SELF);
     private final List<RaftEvent> written = new ArrayList<>();
 
     private static RaftLog logOf(Long... voters) {
@@ -44,10 +49,39 @@ final class RaftRecoveryTest {
                         })
                 .behavior());
         actor.run(new RaftMember.FromJournal(new JournalReply.Recovered(log)));
+        passCheck(actor);
         if (running.isEmpty()) {
             actor.run(new RaftMember.FromJournal(new JournalReply.Persisted(0)));
         }
         return running.get(0);
+    }
+
+    /** Nobody answers, and the actor tells itself so. */
+    private static void passCheck(BehaviorTestKit<RaftCommand> actor) {
+        while (actor.selfInbox().hasMessages()) {
+            actor.runOne();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 3, 1", "true, 3, 3", "true, 2, 1"})
+    void aSettingThatTheLastStartHadCountsOnlyIfTheOthersCannotServe(boolean isSpent, long voters, int left) {
+        RaftLog log = logOf(LongStream.rangeClosed(SELF, voters).boxed().toArray(Long[]::new));
+        log.apply(log.noting(Notes.NONE.withForcingSpent(isSpent).encode()));
+
+        assertThat(recover(log).voters()).hasSize(left);
+        assertThat(Notes.decode(log.notes()).isForcingSpent()).isTrue();
+    }
+
+    @Test
+    void aStartWithoutTheSettingArmsItAgain() {
+        member = MemberContexts.of(SELF, new ArrayList<>());
+        RaftLog log = logOf(SELF, 2L, 3L);
+        log.apply(log.noting(Notes.NONE.withForcingSpent(true).encode()));
+
+        recover(log);
+
+        assertThat(written).containsExactly(log.noting(Notes.NONE.encode()));
     }
 
     @Test
@@ -57,7 +91,9 @@ final class RaftRecoveryTest {
         written.clear();
 
         // others were added since, and the actor dies
-        assertThat(recover(logOf(SELF, 4L))).isEqualTo(Membership.ofVoters(List.of(SELF, 4L)));
+        RaftLog grown = logOf(SELF, 4L);
+        grown.apply(grown.noting(Notes.NONE.withForcingSpent(true).encode()));
+        assertThat(recover(grown)).isEqualTo(Membership.ofVoters(List.of(SELF, 4L)));
         assertThat(written).isEmpty();
     }
 
@@ -72,6 +108,7 @@ final class RaftRecoveryTest {
                         recovered -> Behaviors.empty())
                 .behavior());
         actor.run(new RaftMember.FromJournal(new JournalReply.Recovered(logOf(SELF, 2L, 3L))));
+        passCheck(actor);
 
         assertThat(recover(logOf(SELF, 2L, 3L))).isEqualTo(Membership.ofVoters(List.of(SELF)));
     }

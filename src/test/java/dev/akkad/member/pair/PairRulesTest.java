@@ -7,11 +7,15 @@ import dev.akkad.base.Bytes;
 import dev.akkad.lineage.Lineage;
 import dev.akkad.member.pair.PairReport.Claim;
 import dev.akkad.member.pair.PairRules.ClaimReason;
+import dev.akkad.member.recovery.Notes;
 import dev.akkad.member.verdict.PairStatus.Obstacle;
 import dev.akkad.member.witness.Marker;
+import dev.akkad.member.witness.WitnessClient;
+import dev.akkad.member.witness.WitnessId;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -52,6 +56,8 @@ final class PairRulesTest {
                 Named.of("no committed pairing", s -> s.mayClaim = false),
                 Named.of("unfit", s -> s.fitness = Fitness.UNFIT),
                 Named.of("stopping", s -> s.isLeaving = true),
+                Named.of("another witness than its peer's", s -> s.seesPeer = false),
+                Named.of("its peer has lost to a claim that it does not know", s -> s.peerClaim = Claim.LOST),
                 Named.of("beaten", s -> s.claim = Claim.LOST),
                 Named.of("a later change", s -> s.peerChangeLead = 1),
                 Named.of("a commit beyond the log", s -> s.peerCommitted++),
@@ -72,7 +78,7 @@ final class PairRulesTest {
     @CsvSource({
         "NONE, NONE, false, 0,",
         "OPEN, NONE, false, 0, OPEN_CLAIM",
-        "NONE, LOST, false, 0, OPEN_CLAIM",
+        "OPEN, LOST, false, 0, OPEN_CLAIM",
         "NONE, NONE, true, 0, PEER_STOPS",
         "NONE, LOST, true, -1,"
     })
@@ -109,7 +115,9 @@ final class PairRulesTest {
         return Stream.of(
                 Named.of("a fence", s -> s.access = Obstacle.FENCED),
                 Named.of("a later claim", s -> s.access = Obstacle.OUTDATED),
-                Named.of("another name in its claim", s -> s.owner = OptionalLong.of(2)),
+                Named.of(
+                        "another name in its claim",
+                        s -> s.owner = Optional.of(new WitnessClient.Owner(2, OptionalLong.empty()))),
                 Named.of("another sole voter", s -> s.isPeerAlone = true),
                 Named.of("a commit beyond the log", s -> s.peerCommitted++),
                 Named.of("a forcing", s -> s.belonging = Facts.Belonging.FORCED_OUT));
@@ -144,14 +152,51 @@ final class PairRulesTest {
 
     /** This history is 6, was forced from 5, and was paired at the index 1. */
     @ParameterizedTest
-    @CsvSource({"6, 0, true, FENCE", "6, 0, false, KEEP", "6, 1, true, KEEP", "5, 9, true, FENCE", "4, 0, true, FOREIGN"
+    @CsvSource({
+        "6, 0, true, false, FENCE",
+        "6, 0, false, false, KEEP",
+        "6, 1, true, false, KEEP",
+        "5, 9, true, true, FENCE",
+        "5, 9, true, false, FOREIGN",
+        "4, 0, true, true, FOREIGN"
     })
-    void otherIdsInTheWitness(long history, long index, boolean isConfirmed, PairRules.OtherId fate) {
+    void otherIdsInTheWitness(
+            long history, long index, boolean isConfirmed, boolean owesFence, PairRules.OtherId fate) {
         pair.isConfirmed = isConfirmed;
         Lineage lineage = Lineage.ofId(5).forced(6, 1, 1, 1);
 
-        assertThat(PairRules.judge(new Marker(history, index), pair.facts().view(), lineage, false))
+        assertThat(PairRules.judge(
+                        new WitnessId(3, new Marker(history, index, 0), Set.of(), false),
+                        pair.facts().view(),
+                        lineage,
+                        Notes.NONE.withFenceOwed(owesFence)))
                 .isEqualTo(fate);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        ", NONE, NONE, 0, 99, false",
+        "UNCHECKED, NONE, NONE, 0, 4, true",
+        "UNCHECKED, NONE, NONE, 0, 5, false",
+        "UNCHECKED, NONE, NONE, 1, 0, false",
+        "UNREACHABLE, NONE, NONE, 0, 0, false",
+        "OUTDATED, NONE, NONE, 0, 99, true",
+        "OUTDATED, NONE, NONE, 1, 99, false",
+        ", LOST, NONE, 0, 99, true",
+        ", LOST, LOST, 0, 99, true",
+        ", LOST, OPEN, -1, 99, true",
+        ", LOST, OPEN, 0, 99, false",
+        ", LOST, NONE, 1, 99, false"
+    })
+    void whenAMemberFormsNoMajorityWithItsPeer(
+            Obstacle witness, Claim own, Claim peers, int lead, int now, boolean ignores) {
+        pair.access = witness;
+        pair.claim = own;
+        pair.peerClaim = peers;
+        pair.peerChangeLead = lead;
+        pair.now = now;
+
+        assertThat(PairRules.ignoresPeer(pair.facts(), /* isStarting= */ true)).isEqualTo(ignores);
     }
 
     @Test
@@ -160,9 +205,14 @@ final class PairRulesTest {
         PairReport report = pair.facts().own();
         byte[] bytes = report.encode().toByteArray();
 
+        int lengthIn030 = bytes.length - 25;
         for (int length = 0; length < bytes.length + 3; length++) {
-            assertThat(PairReport.decode(Bytes.wrap(Arrays.copyOf(bytes, length))))
-                    .isEqualTo(length < bytes.length ? Optional.empty() : Optional.of(report));
+            Optional<PairReport> read = PairReport.decode(Bytes.wrap(Arrays.copyOf(bytes, length)));
+            if (length == lengthIn030) {
+                assertThat(read.orElseThrow().sharing()).isEmpty();
+            } else {
+                assertThat(read).isEqualTo(length < bytes.length ? Optional.empty() : Optional.of(report));
+            }
         }
     }
 }

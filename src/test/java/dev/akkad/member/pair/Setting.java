@@ -2,8 +2,10 @@ package dev.akkad.member.pair;
 
 import dev.akkad.base.Bytes;
 import dev.akkad.member.pair.PairReport.Claim;
+import dev.akkad.member.recovery.Notes.Token;
 import dev.akkad.member.verdict.PairStatus.Obstacle;
 import dev.akkad.member.verdict.PairStatus.Takeover;
+import dev.akkad.member.witness.WitnessClient;
 import dev.akkad.raft.ConfigChange;
 import dev.akkad.raft.Membership;
 import dev.akkad.raft.PairView;
@@ -35,7 +37,10 @@ final class Setting {
     long peerChangeLead;
     long peerCommitted = 9;
     Claim peerClaim = Claim.NONE;
-    OptionalLong owner = OptionalLong.empty();
+    Optional<WitnessClient.Owner> owner = Optional.empty();
+    boolean seesPeer = true;
+    Optional<PairReport.Sharing> peerSharing = Optional.of(new PairReport.Sharing(new Token(7, 22), 11));
+    boolean peerAwaitsRedial;
     Fitness fitness = Fitness.FIT;
     Claim claim = Claim.NONE;
     Facts.Belonging belonging = Facts.Belonging.MEMBER;
@@ -58,7 +63,18 @@ final class Setting {
         OptionalLong none = OptionalLong.empty();
         long change = membership.witness().changeIndex();
         PairReport own = new PairReport(
-                1, change, 9, false, isLeaving, fitness, claim, Optional.ofNullable(access), PairReport.Race.NONE, "");
+                1,
+                change,
+                9,
+                false,
+                isLeaving,
+                fitness,
+                claim,
+                Optional.ofNullable(access),
+                PairReport.Race.NONE,
+                "",
+                Optional.of(new PairReport.Sharing(new Token(7, 11), 22)),
+                false);
         PairReport peer = new PairReport(
                 1,
                 change + peerChangeLead,
@@ -69,7 +85,9 @@ final class Setting {
                 peerClaim,
                 Optional.ofNullable(peerAccess),
                 PairReport.Race.NONE,
-                "");
+                "",
+                peerSharing,
+                peerAwaitsRedial);
         return new Facts(
                 now,
                 new PairView(
@@ -85,11 +103,14 @@ final class Setting {
                         9,
                         9,
                         0,
-                        none),
+                        none,
+                        Bytes.EMPTY,
+                        true),
                 own,
                 hearsPeer ? Map.of(2L, new Facts.Heard(peer, now)) : Map.of(),
                 belonging,
                 new Check(own.access(), owner, ""),
+                seesPeer,
                 new Outage(lastRole, now - outage, 9, now));
     }
 

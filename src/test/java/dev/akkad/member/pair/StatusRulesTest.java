@@ -63,6 +63,12 @@ final class StatusRulesTest {
                     s.access = Obstacle.NOT_SET_UP;
                     s.peerAccess = Obstacle.NOT_SHARED;
                 }),
+                row(
+                        "the peer has not found the token",
+                        noFailover(Obstacle.UNCHECKED, 2),
+                        s -> s.peerSharing = Optional.of(PairReport.Sharing.NONE)),
+                row("a peer without tokens", new Healthy(), s -> s.peerSharing = Optional.empty()),
+                row("back after long", noFailover(Obstacle.REDIAL, 1), s -> s.peerAwaitsRedial = true),
                 row("the peer stops", noFailover(Obstacle.STOPPING, 2), s -> s.isPeerLeaving = true),
                 row("strained", noFailover(Obstacle.STRAINED, 1), s -> s.fitness = Fitness.STRAINED),
                 row("an open claim", noFailover(Obstacle.CLAIM_OPEN, 1), s -> s.claim = Claim.OPEN),

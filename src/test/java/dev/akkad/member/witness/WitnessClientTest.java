@@ -4,9 +4,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.akkad.base.Bytes;
-import dev.akkad.lineage.Lineage;
 import dev.akkad.member.witness.WitnessClient.Claim;
 import dev.akkad.raft.WitnessState;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,11 +46,16 @@ final class WitnessClientTest {
 
     @BeforeEach
     void mark() {
-        witness.createMarker(ID, new Marker(-3, 4)).join();
+        witness.createMarker(ID, new Marker(-3, 4, 9)).join();
     }
 
     private CompletableFuture<Claim> claim(long index, long member) {
-        return witness.claim(new WitnessState(ID, WitnessState.Change.PAIRING, index, index, 0, Bytes.EMPTY), member);
+        return claim(index, member, 0xa);
+    }
+
+    private CompletableFuture<Claim> claim(long index, long member, long nonce) {
+        return witness.claim(
+                new WitnessState(ID, WitnessState.Change.PAIRING, index, index, 0, Bytes.EMPTY), member, nonce);
     }
 
     @Test
@@ -59,7 +64,9 @@ final class WitnessClientTest {
                 .containsExactly(Claim.WON, Claim.LOST, Claim.WON, Claim.LOST);
         assertThat(objects)
                 .isEqualTo(Map.of(
-                        "fffffffffffffffe/0-marker", "history fffffffffffffffd\nindex 4\n",
+                        "fffffffffffffffe/0-marker", "history fffffffffffffffd\nindex 4\nfounding 9\n",
+                        "fffffffffffffffe/9-by-ffffffffffffffff", "a\n",
+                        "fffffffffffffffe/9-by-2", "a\n",
                         "fffffffffffffffe/9", "ffffffffffffffff\n"));
     }
 
@@ -78,23 +85,33 @@ final class WitnessClientTest {
 
     @Test
     void aClaimIsVoidBehindAFence() {
-        assertThat(witness.fenceAll(Set.of(ID))).isCompleted();
+        assertThat(witness.fence(List.of(ID))).isCompleted();
         assertThat(claim(9, 1)).isCompletedWithValue(Claim.VOID);
     }
 
     @Test
-    void theWrongWitnessIsNotFenced() {
-        assertThat(witness.fenceAll(Set.of(5L))).isCompletedExceptionally();
-        assertThat(objects).hasSize(1);
+    void aDiskWithoutTheNonceDoesNotGetItsOwnClaim() {
+        assertThat(claim(9, 1, 0xa)).isCompletedWithValue(Claim.WON);
+        assertThat(claim(9, 1, 0xb)).isCompletedWithValue(Claim.DISOWNED);
     }
 
     @Test
-    void aClusterWithoutAWitnessFencesOnlyItsOwnIds() {
-        witness.createMarker(7, new Marker(5, 1)).join();
+    void theObjectsOfRelease030AreRead() {
+        objects.put("fffffffffffffffe/0-marker", "history 3\nindex 4\n");
+        objects.put("fffffffffffffffe/probe-0", "2\n");
+        objects.put("fffffffffffffffe/9", "1\n");
 
-        witness.fenceIdsOf(Lineage.ofId(5)).join();
+        assertThat(witness.survey().join())
+                .containsExactly(new WitnessId(ID, new Marker(3, 4, 0), Set.of(1L, 2L), false));
+        assertThat(claim(9, 1)).isCompletedWithValue(Claim.WON);
+    }
 
-        assertThat(witness.list().join().unfencedIds()).containsExactly(ID);
+    @Test
+    void oneMemberFindsThatAProbeIsCreatedTwice() {
+        assertThat(witness.race(ID, 0, 1)).isCompletedWithValue(WitnessClient.Probe.WON);
+        assertThat(witness.race(ID, 0, 2)).isCompletedWithValue(WitnessClient.Probe.LOST);
+        ignoresConditions = true;
+        assertThat(witness.race(ID, 1, 1)).isCompletedWithValue(WitnessClient.Probe.WON_TWICE);
     }
 
     @Test
@@ -115,10 +132,10 @@ final class WitnessClientTest {
 
     @Test
     void aMissingProbeIsNotTakenForAnIgnoredCondition() {
-        assertThat(witness.obeysConditions(ID, 1)).isCompletedWithValue(true);
+        assertThat(witness.obeysConditions(ID, 0, 1)).isCompletedWithValue(true);
 
         ignoresConditions = true;
 
-        assertThat(witness.obeysConditions(ID, 1)).isCompletedWithValue(false);
+        assertThat(witness.obeysConditions(ID, 0, 1)).isCompletedWithValue(false);
     }
 }
