@@ -65,20 +65,20 @@ record RaftRecovery(
             peerState.histories.replayed(0);
             return FoundingCheck.before(() -> run(log), this);
         }
-        boolean forces = forces(log);
-        if (raftState.mustForceNewCluster() && !forces && peerState.recovery.hasDamagedData()) {
+        boolean isSpent = Notes.decode(log.notes()).isForcingSpent();
+        if (raftState.mustForceNewCluster() && isSpent && peerState.recovery.hasDamagedData()) {
             return end(
                     ExitReason.REFUSED,
                     "its data are damaged; remove force-new-cluster, so that autopilot rebuilds it");
         }
+        boolean forces = forces(log, isSpent);
         return RecoveryCheck.before(notes -> begin(log, forces, notes), log, forces, this);
     }
 
-    private boolean forces(RaftLog log) {
+    private boolean forces(RaftLog log, boolean isSpent) {
         if (!raftState.mustForceNewCluster()) {
             return false;
         }
-        boolean isSpent = Notes.decode(log.notes()).isForcingSpent();
         if (ForcingRules.isLeftBehind(isSpent, log.membership(), env.settings().memberId())) {
             LOG.warn("ignoring --force-new-cluster, which the last start had too, because the other voters could serve"
                     + " without this member. To force again, first start it once without that setting");

@@ -96,10 +96,6 @@ public final class Pilot {
             others.remove(name);
             return others;
         }
-
-        private boolean canRejoin() {
-            return !others().isEmpty() && !isAlone;
-        }
     }
 
     private final Flags flags;
@@ -109,9 +105,6 @@ public final class Pilot {
     private final RandomGenerator nonces;
     private final AutopilotLog log = new AutopilotLog();
 
-    private boolean hasStarted;
-
-    /** After that, {@code --force-new-cluster} has been carried out or ignored, and prevents no rebuild. */
     private boolean hasServed;
 
     /** @param nonces no other process may draw the same */
@@ -135,14 +128,13 @@ public final class Pilot {
             return;
         }
         OptionalLong marked = files.markedHistory();
-        // An operator who forces a cluster from damaged data has chosen them, for one attempt.
-        if (marked.isPresent() && (!flags.isAlone() || hasStarted)) {
+        // An operator who forces a cluster from damaged data has chosen them.
+        if (marked.isPresent() && !isForcing()) {
             new Enrolment(State.DAMAGED, marked.getAsLong()).start();
             return;
         }
         try {
             if (files.hasLog()) {
-                hasStarted = true;
                 host.startMember(Map.of());
                 return;
             }
@@ -203,7 +195,7 @@ public final class Pilot {
 
     /** The member has heard that it is removed. Its files stay as they are until the leader has a place for it. */
     public void onRemoved(long history) {
-        if (flags.canRejoin()) {
+        if (canRejoin()) {
             step("this member was removed; asking the leader whether it is to rejoin");
             host.stopMember(() -> new Enrolment(State.REMOVED, history).start());
         } else {
@@ -211,8 +203,17 @@ public final class Pilot {
         }
     }
 
+    /** Once the member has served, the setting has been carried out or ignored, and prevents no rebuild. */
+    private boolean isForcing() {
+        return flags.isAlone() && !hasServed;
+    }
+
+    private boolean canRejoin() {
+        return !flags.others().isEmpty() && !isForcing();
+    }
+
     private void markDamaged(String reason, long history) throws IOException {
-        if (!flags.canRejoin() || !files.isFounded()) {
+        if (!canRejoin() || !files.isFounded()) {
             throw new DamagedException(reason);
         }
         files.mark(reason, history);
@@ -234,7 +235,7 @@ public final class Pilot {
         Enrolment(State state, long history) throws IOException {
             if (flags.others().isEmpty() && state != State.MAY_FOUND && state != State.SUPERSEDED) {
                 throw new IOException("cannot join: --initial-cluster names no other member");
-            } else if (flags.isAlone() && !hasServed && !flags.others().isEmpty()) {
+            } else if (isForcing() && !flags.others().isEmpty()) {
                 throw new IOException("--force-new-cluster is for the member that still has its data");
             }
             this.history = history;

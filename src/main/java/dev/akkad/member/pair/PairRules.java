@@ -115,7 +115,8 @@ public final class PairRules {
      * @param isStarting whether it has ignored its peer ever since its start
      */
     static boolean ignoresPeer(Facts facts, boolean isStarting) {
-        boolean isPaired = facts.view().witness().lastChange() == WitnessState.Change.PAIRING;
+        boolean isPaired =
+                facts.view().isOneOfTwoVoters() && facts.view().witness().lastChange() == WitnessState.Change.PAIRING;
         if (!isPaired
                 || facts.isAnyReport(peer -> peer.changeIndex() > facts.own().changeIndex())) {
             return false;
@@ -136,7 +137,7 @@ public final class PairRules {
 
     /** Whether clients may not have dialled this member since its return. After its takeover they have no choice. */
     static boolean awaitsRedial(Facts facts) {
-        return !facts.view().isSoleVoter() && facts.isAnyReport(PairReport::awaitsRedial);
+        return facts.view().isOneOfTwoVoters() && facts.isAnyReport(PairReport::awaitsRedial);
     }
 
     private static boolean knowsLessThanPeer(Facts facts) {

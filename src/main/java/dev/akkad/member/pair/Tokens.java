@@ -63,18 +63,29 @@ final class Tokens {
         }
         Token own = drawn;
         Token wanted = expected;
-        if (!written.equals(own) && PairRules.writesToken(facts)) {
+        // A mount that was corrected without a restart lacks this process's token.
+        boolean isMissed =
+                facts.peer().filter(peer -> peer.has(Obstacle.NOT_SHARED)).isPresent();
+        if ((isMissed || !written.equals(own)) && PairRules.writesToken(facts)) {
             requests.send(
                     facts.now(),
                     context.witness().createToken(own.witnessId(), own.value()),
-                    done -> written = own,
+                    isNew -> onWritten(own, isNew),
                     this::onError);
-        } else if (!seesPeer()) {
+        }
+        if (!seesPeer()) {
             requests.send(
                     facts.now(),
                     context.witness().hasToken(wanted.witnessId(), wanted.value()),
                     isThere -> onRead(wanted, isThere),
                     this::onError);
+        }
+    }
+
+    private void onWritten(Token token, boolean isNew) {
+        written = token;
+        if (!isNew) {
+            requests.pauseFor(Checker.SHORT_INTERVAL);
         }
     }
 

@@ -64,7 +64,7 @@ final class HealthScripts {
         pair.ledger.expectOneHistoryAfter(SimPair.LONE_START);
     }
 
-    /** One member returns with a copy of the witness. The other may restart after the link has failed. */
+    /** One member returns with a copy of the witness. Then its mount is corrected, or the link fails. */
     static void copyTheWitness(SimPair pair) {
         SimMember staying = pair.recover();
         SimMember moved = pair.peerOf(staying);
@@ -76,8 +76,13 @@ final class HealthScripts {
                 2 * SimPair.NEXT_CHECK,
                 () -> pair.running().stream().anyMatch(member -> SimPair.says(member, PairStatus.Healthy.class)));
         pair.stage.expect("a pair with two witnesses is not healthy", !isHealthy);
+        if (pair.variant(3) == 2) {
+            pair.witness.mount(moved, pair.witness.objects);
+            SingleFailure.CRASH.strike(pair, pair.peerOf(pair.recover()));
+            return;
+        }
         pair.split();
-        if (pair.variant(2) == 1) {
+        if (pair.variant(3) == 1) {
             staying.crash();
             staying.start();
         }

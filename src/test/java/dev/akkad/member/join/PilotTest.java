@@ -1,6 +1,7 @@
 package dev.akkad.member.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.akkad.member.settings.AutopilotSettings;
 import dev.akkad.member.system.SystemClock;
@@ -112,12 +113,7 @@ final class PilotTest {
         return temp.resolve(name);
     }
 
-    /** Otherwise the leader's answer would have the restored files set aside as the damaged ones. */
-    @Test
-    void whatWasDecidedAboutDamagedFilesDoesNotApplyToThoseThatReplaceThem() throws IOException {
-        Path data = founded("data");
-        Alone process = new Alone(data);
-        process.mark("damaged", 1);
+    private static Pilot start(Alone process, boolean isForced) throws IOException {
         List<String> urls = List.of("http://127.0.0.1:1");
         AutopilotSettings autopilot = new AutopilotSettings(
                 true,
@@ -129,8 +125,43 @@ final class PilotTest {
                 AutopilotSettings.GRACE,
                 Optional.empty(),
                 false);
-        Pilot.Flags flags = new Pilot.Flags("a", 1, false, false, autopilot);
-        new Pilot(flags, process, process, new SystemClock(), new SplittableRandom(1)).start();
+        Pilot.Flags flags = new Pilot.Flags("a", 1, false, isForced, autopilot);
+        Pilot pilot = new Pilot(flags, process, process, new SystemClock(), new SplittableRandom(1));
+        pilot.start();
+        return pilot;
+    }
+
+    /** The mark stays, because the forcing may yet be refused. */
+    @Test
+    void aForcingStartsOnDataThatWereFoundDamaged() throws IOException {
+        Alone process = new Alone(founded("data"));
+        process.mark("damaged", 1);
+
+        start(process, /* isForced= */ true);
+
+        assertThat(process.steps).containsExactly("start");
+        assertThat(process.isMarked()).isTrue();
+    }
+
+    @Test
+    void aSettingThatWasLeftBehindPreventsNoRebuild() throws IOException {
+        Alone process = new Alone(founded("data"));
+        Pilot pilot = start(process, /* isForced= */ true);
+        assertThatIOException().isThrownBy(() -> pilot.onDamaged("a bad block", 1));
+
+        pilot.onReady();
+        pilot.onDamaged("a bad block", 1);
+
+        assertThat(process.steps).containsExactly("start", "stop");
+    }
+
+    /** Otherwise the leader's answer would have the restored files set aside as the damaged ones. */
+    @Test
+    void whatWasDecidedAboutDamagedFilesDoesNotApplyToThoseThatReplaceThem() throws IOException {
+        Path data = founded("data");
+        Alone process = new Alone(data);
+        process.mark("damaged", 1);
+        start(process, /* isForced= */ false);
         process.runSome();
         assertThat(process.steps).containsExactly("listen");
 

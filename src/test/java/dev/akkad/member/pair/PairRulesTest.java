@@ -12,6 +12,7 @@ import dev.akkad.member.verdict.PairStatus.Obstacle;
 import dev.akkad.member.witness.Marker;
 import dev.akkad.member.witness.WitnessClient;
 import dev.akkad.member.witness.WitnessId;
+import dev.akkad.raft.ConfigChange;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -197,6 +198,16 @@ final class PairRulesTest {
         pair.now = now;
 
         assertThat(PairRules.ignoresPeer(pair.facts(), /* isStarting= */ true)).isEqualTo(ignores);
+    }
+
+    /** No report reaches it, so nothing would end that. */
+    @Test
+    void aLearnerThatHasMissedATakeoverIgnoresNobody() {
+        pair.membership = Setting.after(Setting.PAIRED, ConfigChange.Type.ADD_LEARNER, 3);
+        pair.self = 3;
+        pair.claim = Claim.LOST;
+
+        assertThat(PairRules.ignoresPeer(pair.facts(), /* isStarting= */ true)).isFalse();
     }
 
     @Test
