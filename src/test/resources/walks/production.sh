@@ -116,7 +116,7 @@ only_app_is_closed() {
 is_cut_off() { web prod/admin "https://10.0.0.$1:2379/metrics" | grep -x 'etcd_server_has_leader 0'; } # HOST
 
 is_refused_while_members_serve() {
-  ssh 10.0.0.1 akkadutl recover --config-file /etc/akkad/akkad.yml 2>&1 | grep 'has a majority.*10.0.0.3' &&
+  ssh 10.0.0.1 akkadutl recover --config-file /etc/akkad/akkad.yml 2>&1 | grep 'has a majority.*n3' &&
     akkadutl recover --config-file prod/n1/akkad.yml --identity prod/backup.key 2>&1 | grep 'n1 runs on another host'
 }
 

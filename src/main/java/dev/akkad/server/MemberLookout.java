@@ -41,7 +41,6 @@ record MemberLookout(ServerSettings settings, CompletableFuture<MemberSystem> st
         if (backup == null) {
             return CompletableFuture.completedFuture(false);
         }
-        LOG.info("watching the backup's heartbeat, in case that the cluster still serves");
         return CompletableFuture.supplyAsync(() -> advances(backup.file()), new FreshThread("akkad-backup-pulse"))
                 .orTimeout(BACKUP_MINUTES_MAX, TimeUnit.MINUTES)
                 .exceptionally(failure -> {

@@ -71,6 +71,7 @@ final class RecoverCommand {
                 throw Failure.error(member.dataDir() + " holds no data to compare");
             }
             Survivor survivor = Survivor.read(job, member.dataDir());
+            RecoveryGuard.requireNoCluster(recovery);
             if (member.witnessFile() != null) {
                 job.println(Survivor.OF_A_PAIR);
             }

@@ -45,15 +45,25 @@ final class RecoveryGuard {
         this.occasion = Objects.hash(recovery.settings().name(), lineage.id(), RecoveryClaim.nextName(replay));
     }
 
+    /** For {@code --compare}, whose advice would be to replace it. */
+    static void requireNoCluster(Recovery recovery) throws Failure, IOException {
+        Evidence seen = Evidence.of(recovery.sight(), false);
+        if (RecoveryRules.decide(Candidate.of(Kin.UNKNOWN, 0, Set.of()), seen, /* isFirstLook= */ false, any -> false)
+                instanceof RecoveryRules.Refuse refuse) {
+            throw Failure.error(refuse.seen())
+                    .withHint("akkadutl: to keep it, start this member as usual; it catches up");
+        }
+    }
+
     /** Changes nothing. Returns the objections about which the member's first start need not ask again. */
     Set<Long> check() throws Failure, IOException {
-        Evidence seen = look(/* watchesBackup= */ true);
+        Evidence seen = look();
         RecoveryRules.Proceed proceed = decide(seen);
         proceed.overruled().forEach(objection -> job.remark("warning: going on in spite of this: " + objection.seen()));
         settled.addAll(proceed.overruledKeys());
         settled.add(Objection.BACKUP.key());
         for (Sighting member : seen.members()) {
-            job.remark("warning: the member at " + member.name() + " runs on data that may be newer than the backup;"
+            job.remark("warning: " + member.name() + " runs on data that may be newer than the backup;"
                     + " to find out, stop it, and run recover --compare there");
         }
         return Set.copyOf(settled);
@@ -61,7 +71,7 @@ final class RecoveryGuard {
 
     /** Looks again first, because a fence cannot be undone, and the restore may have taken long. */
     void fence() throws Failure, IOException {
-        Evidence seen = look(/* watchesBackup= */ false);
+        Evidence seen = look();
         RecoveryRules.Proceed proceed = decide(seen);
         if (!proceed.fence().isEmpty()) {
             try {
@@ -73,21 +83,28 @@ final class RecoveryGuard {
         }
     }
 
-    private Evidence look(boolean watchesBackup) throws IOException {
+    private Evidence look() throws IOException {
         try {
-            boolean backupAdvances =
-                    watchesBackup && Pulse.advances(replay.repository().storage());
-            Evidence seen = gather(backupAdvances);
+            Evidence seen = gather(/* backupAdvances= */ false);
             if (ask(seen, /* isFirstLook= */ true) instanceof RecoveryRules.Wait) {
                 long electionMillis = recovery.settings().timing().electionMillis();
                 Deadline.after(Duration.ofMillis(RecoveryRules.PAUSE * electionMillis))
                         .await();
-                return gather(backupAdvances);
+                seen = gather(/* backupAdvances= */ false);
             }
-            return seen;
+            if (!candidate().needsBackup() || !RecoveryRules.needsHeartbeat(candidate(), seen)) {
+                return seen;
+            }
+            job.remark("no cluster answers; watching the backup's heartbeat, in case it serves elsewhere");
+            return new Evidence(
+                    seen.members(), Pulse.advances(replay.repository().storage()), seen.witness());
         } catch (InterruptedException e) {
             throw new InterruptedIOException("interrupted");
         }
+    }
+
+    private Candidate candidate() {
+        return Candidate.of(kin, occasion, settled);
     }
 
     private Evidence gather(boolean backupAdvances) throws IOException {
@@ -101,17 +118,13 @@ final class RecoveryGuard {
         RecoveryRules.Decision decision = ask(seen, /* isFirstLook= */ false);
         if (decision instanceof RecoveryRules.Refuse refuse) {
             throw Failure.error("this would replace a cluster that may still live. " + refuse.seen())
-                    .withHint("akkadutl: nothing was changed; only if no old member will take writes again,"
-                            + " add --confirm-recovery " + refuse.confirmation());
+                    .withHint("akkadutl: nothing was changed. To test the backup, use backup rehearse. Only if no old"
+                            + " member will take writes again, add --confirm-recovery " + refuse.confirmation());
         }
         return (RecoveryRules.Proceed) decision; // a cluster of one waits for no fellow
     }
 
     private RecoveryRules.Decision ask(Evidence seen, boolean isFirstLook) {
-        return RecoveryRules.decide(
-                Candidate.of(kin, occasion, settled),
-                seen,
-                isFirstLook,
-                job.flags().text("confirm-recovery")::equals);
+        return RecoveryRules.decide(candidate(), seen, isFirstLook, job.flags().text("confirm-recovery")::equals);
     }
 }

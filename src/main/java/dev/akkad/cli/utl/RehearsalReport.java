@@ -63,7 +63,7 @@ record RehearsalReport(
     private List<String> checked() {
         List<String> lines = new ArrayList<>();
         lines.add("a member's state machine opens the data");
-        lines.add("their hash is that of the backup's snapshot and changes, whose checksums are right");
+        lines.add("the data have the hash of the backup's snapshot and changes, whose checksums are right");
         check.clusterHashAt()
                 .ifPresent(revision -> lines.add("the snapshot has the cluster's own hash at revision " + revision));
         return lines;

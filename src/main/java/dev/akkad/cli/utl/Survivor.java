@@ -17,7 +17,7 @@ record Survivor(Position stored) {
         """;
 
     private static final String FORCE = "Start it with force-new-cluster: true.";
-    private static final String RECOVER = "Move its data directory away, start it, and recover.";
+    private static final String RECOVER = "Move the member's data directory away, start it, and recover.";
 
     static Survivor read(Job job, Path directory) throws IOException {
         try (OfflineStore offline = job.whenUnlocked(() -> new OfflineStore(directory))) {

@@ -80,8 +80,9 @@ record RaftRecovery(
             return false;
         }
         if (ForcingRules.isLeftBehind(isSpent, log.membership(), env.settings().memberId())) {
-            LOG.warn("ignoring --force-new-cluster, which the last start had too, because the other voters could serve"
-                    + " without this member. To force again, first start it once without that setting");
+            LOG.warn(
+                    "ignoring --force-new-cluster, which the last start had too; remove it. To force again, first start"
+                            + " this member once without it");
             return false;
         }
         return true;

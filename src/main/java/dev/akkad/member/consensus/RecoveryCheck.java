@@ -13,6 +13,7 @@ import dev.akkad.member.recovery.Kin;
 import dev.akkad.member.recovery.Lookout;
 import dev.akkad.member.recovery.Notes;
 import dev.akkad.member.recovery.RecoveryRules;
+import dev.akkad.member.recovery.RecoverySettings;
 import dev.akkad.member.settings.MemberSettings;
 import dev.akkad.member.state.PeerHistories;
 import dev.akkad.member.time.Durations;
@@ -34,8 +35,7 @@ import org.slf4j.LoggerFactory;
 final class RecoveryCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveryCheck.class);
     private static final String REFUSAL = "its %s would replace a cluster that may still live. %s Nothing was changed."
-            + " Only if no old member will take writes again, start it with --confirm-recovery=%3$s"
-            + " (in a settings file, confirm-recovery: %3$s)";
+            + " To keep that cluster, %s. Only if no old member will take writes again, %s";
 
     private record Answered(RecoveryCheck asker, Supplier<Behavior<RaftCommand>> next)
             implements RaftCommand.Internal {}
@@ -49,6 +49,10 @@ final class RecoveryCheck {
     private final boolean isRestored;
     private final boolean isForced;
     private final Candidate candidate;
+
+    /** Whether the backup's heartbeat advances. It is watched while the members are asked. */
+    private CompletableFuture<Boolean> pulse = completedFuture(false);
+
     private int looks;
     private boolean hasAwaitedFellow;
 
@@ -59,8 +63,7 @@ final class RecoveryCheck {
         if (!check.isRestored && !check.isForced) {
             return next.apply(check.notes);
         }
-        return check.await(
-                check.candidate.needsBackup() ? check.lookout.backupAdvances() : completedFuture(false), check::look);
+        return check.start();
     }
 
     private RecoveryCheck(
@@ -94,11 +97,19 @@ final class RecoveryCheck {
                 isRestored ? notes.restore().settled() : Set.of());
     }
 
-    private Behavior<RaftCommand> look(boolean backupAdvances) {
-        looks++;
-        if (!backupAdvances) {
-            recovery.peerState().recovery.markStarted();
+    private Behavior<RaftCommand> start() {
+        if (candidate.needsBackup()) {
+            pulse = lookout.backupAdvances();
         }
+        var unused = pulse.thenAccept(advances -> {
+            if (!advances) {
+                recovery.peerState().recovery.markStarted();
+            }
+        });
+        return look();
+    }
+
+    private Behavior<RaftCommand> look() {
         // Without a fence, a copy of the data may run beside the cluster that it was taken from.
         List<String> former =
                 isRestored && witness.isPresent() ? notes.restore().formerUrls() : List.of();
@@ -107,18 +118,29 @@ final class RecoveryCheck {
                         membership.witness().exists() ? new Evidence.Witness.Unnamed() : new Evidence.Witness.None()));
         return await(
                 lookout.members(isForced, former)
-                        .thenCombine(ofWitness, (members, found) -> new Evidence(members, backupAdvances, found)),
-                this::decide);
+                        .thenCombine(ofWitness, (members, found) -> new Evidence(members, false, found)),
+                seen -> {
+                    if (!pulse.isDone() && RecoveryRules.needsHeartbeat(candidate, seen)) {
+                        LOG.info("watching the backup's heartbeat, in case the cluster still serves");
+                        return await(pulse, advances -> look());
+                    }
+                    looks++;
+                    return decide(new Evidence(seen.members(), pulse.getNow(false), seen.witness()));
+                });
     }
 
     private Behavior<RaftCommand> decide(Evidence seen) {
-        String given = recovery.peerState().recovery.settings().confirmation();
-        RecoveryRules.Decision decision = RecoveryRules.decide(candidate, seen, looks == 1, given::equals);
+        RecoverySettings chosen = recovery.peerState().recovery.settings();
+        RecoveryRules.Decision decision =
+                RecoveryRules.decide(candidate, seen, looks == 1, chosen.confirmation()::equals);
         if (decision instanceof RecoveryRules.Proceed proceed) {
             return fence(proceed, seen);
         } else if (decision instanceof RecoveryRules.Refuse refuse) {
             String act = isForced ? "setting force-new-cluster" : "restored data";
-            return recovery.end(ExitReason.REFUSED, REFUSAL.formatted(act, refuse.seen(), refuse.confirmation()));
+            String wayBack = isForced ? "remove that setting" : "move these data away";
+            return recovery.end(
+                    ExitReason.REFUSED,
+                    REFUSAL.formatted(act, refuse.seen(), wayBack, chosen.advice(refuse.confirmation())));
         } else if (decision == RecoveryRules.Wait.FELLOW && !hasAwaitedFellow) {
             hasAwaitedFellow = true;
             LOG.warn("waiting for another member that was restored from this snapshot. If the other member of the pair"
@@ -128,7 +150,7 @@ final class RecoveryCheck {
             timers.startSingleTimer(
                     RaftMember.AskAgain.INSTANCE,
                     Durations.times(recovery.env().settings().timing().electionTimeout(), RecoveryRules.PAUSE));
-            return recovery.waiting(RaftRecovery.on(RaftMember.AskAgain.class, again -> look(seen.backupAdvances())));
+            return recovery.waiting(RaftRecovery.on(RaftMember.AskAgain.class, again -> look()));
         });
     }
 

@@ -71,14 +71,19 @@ record HttpProbe(PortContext port, LongSupplier ownUptimeNanos) implements Probe
     }
 
     /** A member that does not say what it does may serve. */
-    private static Sighting sighting(String name, HttpHeaders headers, List<MemberRecord> members) {
+    private static Sighting sighting(String urls, HttpHeaders headers, List<MemberRecord> members) {
         if (!headers.contains(PeerPages.ACTIVITY)) {
-            return Sighting.serving(name);
+            return Sighting.serving(urls);
         }
         long memberId = id(headers, PeerPages.MEMBER_ID);
         Collection<Long> voters = MemberRecord.voters(members);
         return new Sighting(
-                name,
+                members.stream()
+                        .filter(member -> member.id() == memberId)
+                        .map(MemberRecord::name)
+                        .filter(own -> !own.isEmpty())
+                        .findAny()
+                        .orElse(urls),
                 id(headers, PeerPages.CLUSTER_ID),
                 memberId,
                 Lineage.of(id(headers, PeerPages.HISTORY), id(headers, PeerPages.SNAPSHOT)),

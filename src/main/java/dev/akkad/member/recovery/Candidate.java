@@ -27,7 +27,10 @@ public record Candidate(long clusterId, long memberId, long snapshot, Kin kin, l
     }
 
     boolean isFellow(Sighting other) {
-        return hasFellows() && other.clusterId() == clusterId && other.history().snapshot() == snapshot;
+        return hasFellows()
+                && other.clusterId() == clusterId
+                && other.history().snapshot() == snapshot
+                && !isSelf(other);
     }
 
     boolean isRestoredOtherwise(Sighting other) {

@@ -7,11 +7,8 @@ package dev.akkad.member.recovery;
  * @param seen one or more sentences, with the remedy
  */
 public record Objection(Reason reason, long subject, String seen) {
-    public static final Objection BACKUP = new Objection(
-            Reason.BACKUP_ADVANCES,
-            0,
-            "The backup's heartbeat advances, so its cluster still serves."
-                    + " To test a backup, use akkadutl backup rehearse.");
+    public static final Objection BACKUP =
+            new Objection(Reason.BACKUP_ADVANCES, 0, "The backup's heartbeat advances, so its cluster still serves.");
 
     /** The ordinals are stored, so add constants only at the end. */
     public enum Reason {

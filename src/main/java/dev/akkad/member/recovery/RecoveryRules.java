@@ -27,14 +27,12 @@ public final class RecoveryRules {
     /** In election time-outs. By then a member whose leader has just died knows that. */
     public static final int PAUSE = 3;
 
-    private static final String SERVES = "The cluster has a majority, or goes on alone, at %s.";
-    private static final String STOP_FIRST =
-            " If only one member is lost, replace that. Otherwise stop them all first.";
+    private static final String SERVES = "The cluster has a majority, or a member that goes on alone, at %s.";
+    private static final String STOP_FIRST = " To replace it on purpose, stop all its members first.";
     private static final String ONE_FILE = " This member was restored from another snapshot than the majority;"
             + " stop them all, and restore each from one file.";
-    private static final String FENCED_LATER =
-            " With a confirmation it is fenced only once it shows this cluster's marker.";
-    private static final String NEVER_FENCED = " With a confirmation it is not fenced.";
+    private static final String OLD_MEMBER_RETURNS =
+            " Without it, a member of the old pair could return and take writes of its own.";
 
     public sealed interface Decision {}
 
@@ -71,15 +69,12 @@ public final class RecoveryRules {
 
     /** @param isConfirmed whether the operator has given this confirmation */
     public static Decision decide(Candidate data, Evidence seen, boolean isFirstLook, Predicate<String> isConfirmed) {
-        List<Sighting> others =
-                seen.members().stream().filter(member -> !data.isSelf(member)).toList();
-        List<Sighting> fellows = others.stream().filter(data::isFellow).toList();
-        if (fellows.stream().anyMatch(fellow -> fellow.history().hasId())) {
-            return new Proceed(List.of(), List.of()); // they have passed these rules, and may use the witness by now
+        List<Sighting> fellows = seen.members().stream().filter(data::isFellow).toList();
+        if (hasServingFellow(data, seen)) {
+            return new Proceed(List.of(), List.of());
         }
-        List<Objection> objections = ofMembers(
-                data, others.stream().filter(other -> !data.isFellow(other)).toList());
-        if (seen.backupAdvances()) {
+        List<Objection> objections = ofMembers(data, seen.members());
+        if (objections.isEmpty() && seen.backupAdvances()) { // beside members that serve, it would say nothing new
             objections.add(Objection.BACKUP);
         }
         Optional<Objection> ofWitness = ofWitness(data.kin(), seen.witness());
@@ -99,6 +94,17 @@ public final class RecoveryRules {
         boolean hasFellow = fellows.stream().anyMatch(fellow -> fellow.activity() != Activity.STARTING);
         boolean lacksFellow = data.hasFellows() && !hasFellow && objections.isEmpty();
         return lacksFellow && !fence.isEmpty() ? Wait.FELLOW : new Proceed(fence, objections);
+    }
+
+    /** Whether the decision depends on the backup's heartbeat, which takes long to see. */
+    public static boolean needsHeartbeat(Candidate data, Evidence seen) {
+        return !hasServingFellow(data, seen) && ofMembers(data, seen.members()).isEmpty();
+    }
+
+    /** Such a fellow has passed these rules, and may be using the witness by now. */
+    private static boolean hasServingFellow(Candidate data, Evidence seen) {
+        return seen.members().stream()
+                .anyMatch(member -> data.isFellow(member) && member.history().hasId());
     }
 
     private static Optional<Refuse> refusal(Candidate data, List<Objection> all, Predicate<String> isConfirmed) {
@@ -123,6 +129,7 @@ public final class RecoveryRules {
 
     private static List<Objection> ofMembers(Candidate data, List<Sighting> members) {
         Map<Long, List<Sighting>> clusters = members.stream()
+                .filter(member -> !data.isSelf(member) && !data.isFellow(member))
                 .collect(Collectors.groupingBy(
                         member -> member.clusterId() ^ member.history().id(), TreeMap::new, Collectors.toList()));
         List<Objection> objections = new ArrayList<>();
@@ -152,8 +159,8 @@ public final class RecoveryRules {
             return Optional.of(new Objection(
                     Reason.WITNESS_UNNAMED,
                     0,
-                    "These data are a pair's, and without --witness-file its witness cannot be fenced. Give that"
-                            + " setting to the pair's own member, and never to a copy for tests." + NEVER_FENCED));
+                    "These data are a pair's, and --witness-file is missing. Give that setting to the pair's own"
+                            + " member, and never to a copy for tests." + OLD_MEMBER_RETURNS));
         } else if (witness instanceof Witness.Unreachable failed) {
             return Optional.of(unreachable(failed.error()));
         }
@@ -164,7 +171,7 @@ public final class RecoveryRules {
         return new Objection(
                 Reason.WITNESS_UNREACHABLE,
                 0,
-                "The witness cannot be fenced: " + error + ". Repair that." + FENCED_LATER);
+                "The witness cannot be fenced: " + error + ". Repair that." + OLD_MEMBER_RETURNS);
     }
 
     private static Optional<Objection> ofIds(Kin kin, List<WitnessId> ids) {
@@ -172,7 +179,7 @@ public final class RecoveryRules {
             return Optional.of(new Objection(
                     Reason.WITNESS_EMPTY,
                     0,
-                    "The witness is empty, so it may be a bare mount point or the wrong bucket." + FENCED_LATER));
+                    "The witness is empty. Mount it, or correct --witness-file." + OLD_MEMBER_RETURNS));
         } else if (kin.ownsWitness(ids)) {
             return Optional.empty();
         }
@@ -186,7 +193,7 @@ public final class RecoveryRules {
                 histories.hashCode(),
                 "The witness is another cluster's, of history "
                         + histories.stream().map(Long::toHexString).collect(Collectors.joining(" and "))
-                        + ". Correct --witness-file." + NEVER_FENCED));
+                        + ". Correct --witness-file."));
     }
 
     /** It guards against mistakes, and is no secret. */

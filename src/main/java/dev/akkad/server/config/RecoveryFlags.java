@@ -3,6 +3,7 @@ package dev.akkad.server.config;
 import dev.akkad.base.Checks;
 import dev.akkad.member.recovery.RecoverySettings;
 import dev.akkad.server.flags.FlagValues;
+import dev.akkad.server.flags.Flags;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,10 @@ final class RecoveryFlags {
     static RecoverySettings read(FlagValues values) {
         long bump = values.number("bump-revision");
         Checks.require(bump >= 0 && bump <= BUMP_MAX, "--bump-revision=%d (expected: 0..%d)", bump, BUMP_MAX);
-        return new RecoverySettings(values.text("confirm-recovery"), bump);
+        return new RecoverySettings(
+                values.text("confirm-recovery"),
+                bump,
+                !values.text(Flags.CONFIG_FILE).isEmpty());
     }
 
     static @Nullable Path witnessFile(FlagValues values) {

@@ -64,7 +64,7 @@ final class SimPair {
                     .witness(hasWitnessFile ? Optional.of(witness.connect(member, process.host())) : Optional.empty());
             process.hosted()
                     .recovery(
-                            new RecoverySettings(confirmation, Lineage.REVISION_GAP),
+                            new RecoverySettings(confirmation, Lineage.REVISION_GAP, false),
                             new SimLookout(this, member, process.host()));
         });
     }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** Reads the refusal of a restore, a forcing or a recovery. */
 public final class Refusals {
-    private static final Pattern CONFIRMATION = Pattern.compile("--confirm-recovery[= ](yes-\\p{XDigit}+)");
+    private static final Pattern CONFIRMATION = Pattern.compile("confirm-recovery[=: ]+(yes-\\p{XDigit}+)");
 
     private Refusals() {}
 

@@ -160,7 +160,7 @@ final class PairIT {
         pair.member(1).flags("--force-new-cluster");
         pair.cluster().launch(1);
 
-        Refusals.await(pair.member(1), "goes on alone, at " + pair.member(0).peerUrl());
+        Refusals.await(pair.member(1), "goes on alone, at " + pair.member(0).name());
         assertThat(FileTree.hashes(directory.resolve("witness"))).isEqualTo(witness);
         pair.member(1).flags("--force-new-cluster=false");
         assertThat(pair.healthy().cluster().client(1).count("k", "l")).isOne();
@@ -188,7 +188,7 @@ final class PairIT {
 
         lost.start(alone);
 
-        Refusals.await(lost, "goes on alone, at " + pair.member(0).peerUrl());
+        Refusals.await(lost, "goes on alone, at " + pair.member(0).name());
         pair.write(0, "still");
     }
 

@@ -196,8 +196,7 @@ final class PairRecoveryIT {
                 .ok();
 
         cluster.launch(1);
-        Refusals.await(
-                cluster.member(1), "The backup's heartbeat advances", "If only one member is lost, replace that");
+        Refusals.await(cluster.member(1), "goes on alone, at m1", "to its settings file");
 
         putAndBackUp(0, "still");
         assertThat(cluster.member(1).log()).doesNotContain("fencing the witness");
@@ -209,6 +208,7 @@ final class PairRecoveryIT {
         init();
         lose(1);
         putAndBackUp(0, "alone");
+        assertThat(recover(1, "--compare").stderr()).contains("start this member as usual");
         FileTree.delete(file(1, "data"));
         Path settings = file(1, "akkad.yml");
         Files.writeString(
