@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -53,7 +54,7 @@ final class Rescue {
         } catch (IOException e) {
             endsUnknown(e);
         } catch (UncheckedIOException e) {
-            endsUnknown(e.getCause());
+            endsUnknown(Objects.requireNonNull(e.getCause()));
         }
         lastIndex = tail.lastIndex();
     }

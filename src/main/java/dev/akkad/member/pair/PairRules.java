@@ -137,7 +137,9 @@ public final class PairRules {
 
     /** Whether clients may not have dialled this member since its return. After its takeover they have no choice. */
     static boolean awaitsRedial(Facts facts) {
-        return facts.view().isOneOfTwoVoters() && facts.isAnyReport(PairReport::awaitsRedial);
+        // The answer must be ready before the promotion, or the member would be ready for a moment.
+        boolean isOfPair = facts.view().isOneOfTwoVoters() || facts.view().isAbsent();
+        return isOfPair && facts.isAnyReport(PairReport::awaitsRedial);
     }
 
     private static boolean knowsLessThanPeer(Facts facts) {

@@ -357,6 +357,7 @@ public final class SimMember {
     /** Restarts it once with {@code --force-new-cluster}. */
     public void force() {
         crash();
+        world.compactor().expect(Long.MAX_VALUE); // A forcing raises the revision, and compacts all below it.
         forced = starts + 1;
         start();
     }
