@@ -180,12 +180,14 @@ final class AutopilotIdentityIT {
     @Test
     void aCertificateForAnotherAddressIsNoCredential() {
         Pki authority = new Pki(directory, "authority");
-        TestCluster cluster = TestCluster.create(1, "--autopilot");
+        // Otherwise the peer port would refuse the certificate before autopilot sees it.
+        TestCluster cluster = TestCluster.create(1, "--autopilot", "--peer-skip-client-san-verification");
         cluster.member(0).peersOverTls().flags(peerTls(authority, authority.issue("peer")));
         String founders = cluster.started().initialCluster();
         Pki.Pair client = authority.issue("client", "DNS:elsewhere.example", "serverAuth,clientAuth");
 
-        ClusterMember added = cluster.enlarge().peersOverTls().flags(peerTls(authority, client));
+        ClusterMember added = cluster.enlarge().peersOverTls().flags(peerTls(authority, authority.issue("added")));
+        added.flags("--peer-client-cert-file=" + client.certificate(), "--peer-client-key-file=" + client.key());
         added.flags("--autopilot").start(founders);
 
         awaitLog(added, "a new name needs a verified peer certificate for its URL");
