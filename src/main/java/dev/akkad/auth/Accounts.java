@@ -7,12 +7,13 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * All users and roles at one auth revision. Immutable, so that a permission check sees one consistent state.
  *
- * <p>A user's effective permissions are computed on first use and cached in this instance.
+ * <p>A role's rights are computed on first use and cached in this instance. All its users share them.
  */
 public final class Accounts {
     /** The auth revision of a cluster in which no user or role was ever changed. */
@@ -23,10 +24,13 @@ public final class Accounts {
     private final SortedMap<String, User> users;
     private final SortedMap<String, Role> roles;
 
-    /** Users with the same roles share them, or their size would be that of users times permissions. */
-    private final Map<List<String>, Rights> rightsOfRoles = new ConcurrentHashMap<>();
+    private final Map<String, Rights> rightsOfRole = new ConcurrentHashMap<>();
 
-    private record Rights(KeySet read, KeySet write) {}
+    private record Rights(KeySet read, KeySet write) {
+        Rights(List<Permission> permissions) {
+            this(KeySet.of(permissions, Permission.Type.READ), KeySet.of(permissions, Permission.Type.WRITE));
+        }
+    }
 
     private Accounts(boolean enabled, long revision, SortedMap<String, User> users, SortedMap<String, Role> roles) {
         this.enabled = enabled;
@@ -84,34 +88,40 @@ public final class Accounts {
 
     /** Whether a user has {@code wanted} on every key of the interval; {@code end} as in {@link Permission}. */
     public boolean permits(User user, Bytes key, Bytes end, Permission.Type wanted) {
-        if (user.isRoot()) {
-            return true;
+        return user.isRoot()
+                || ((wanted.equals(Permission.Type.WRITE) || cover(keysOf(user, Rights::read), key, end))
+                        && (wanted.equals(Permission.Type.READ) || cover(keysOf(user, Rights::write), key, end)));
+    }
+
+    /** The permissions of several roles may cover an interval only together. */
+    private static boolean cover(List<KeySet> sets, Bytes key, Bytes end) {
+        for (KeySet keys : sets) {
+            if (keys.covers(key, end)) {
+                return true;
+            }
         }
-        Rights rights = rightsOfRoles.computeIfAbsent(user.roles(), names -> rights(user));
-        return (wanted.equals(Permission.Type.WRITE) || rights.read().covers(key, end))
-                && (wanted.equals(Permission.Type.READ) || rights.write().covers(key, end));
+        return !end.isEmpty()
+                && KeySet.union(sets.stream().flatMap(keys -> keys.around(key, end)))
+                        .covers(key, end);
     }
 
     /** What the permissions of a user's roles let it read: disjoint, in key order. Root needs none of them. */
     public List<Permission> readable(String userName) {
         User user = users.get(userName);
-        return user == null
-                ? List.of()
-                : rightsOfRoles
-                        .computeIfAbsent(user.roles(), names -> rights(user))
-                        .read()
-                        .asPermissions(Permission.Type.READ);
+        List<KeySet> sets = user == null ? List.of() : keysOf(user, Rights::read);
+        return KeySet.union(sets.stream().flatMap(keys -> keys.around(Bytes.EMPTY, KeySet.OPEN_END)))
+                .asPermissions(Permission.Type.READ);
     }
 
-    private Rights rights(User user) {
-        List<Permission> all = new ArrayList<>();
+    private List<KeySet> keysOf(User user, Function<Rights, KeySet> kind) {
+        List<KeySet> sets = new ArrayList<>(user.roles().size());
         for (String name : user.roles()) {
             Role role = roles.get(name);
             if (role != null) {
-                all.addAll(role.permissions());
+                sets.add(kind.apply(rightsOfRole.computeIfAbsent(name, same -> new Rights(role.permissions()))));
             }
         }
-        return new Rights(KeySet.of(all, Permission.Type.READ), KeySet.of(all, Permission.Type.WRITE));
+        return sets;
     }
 
     // Modified copies.
@@ -142,9 +152,12 @@ public final class Accounts {
         return new Accounts(enabled, revision, users, changed);
     }
 
+    /** Its users lose it too. */
     public Accounts withoutRole(String name) {
         SortedMap<String, Role> changed = new TreeMap<>(roles);
         changed.remove(name);
-        return new Accounts(enabled, revision, users, changed);
+        SortedMap<String, User> revoked = new TreeMap<>(users);
+        revoked.replaceAll((same, user) -> user.roles().contains(name) ? user.revoked(name) : user);
+        return new Accounts(enabled, revision, revoked, changed);
     }
 }

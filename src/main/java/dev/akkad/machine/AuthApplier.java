@@ -235,13 +235,13 @@ final class AuthApplier {
             return refused(EtcdError.ROLE_NOT_FOUND);
         }
         store.delete(Bucket.AUTH_ROLES, Bytes.utf8(request.name()));
-        Accounts without = accounts.withoutRole(request.name());
+
         for (User user : accounts.users()) {
             if (user.roles().contains(request.name())) {
-                without = without.with(stored(user.revoked(request.name())));
+                stored(user.revoked(request.name()));
             }
         }
-        return changed(without);
+        return changed(accounts.withoutRole(request.name()));
     }
 
     private Outcome roleGrantPermission(AuthRequest.RoleGrantPermission request) {

@@ -109,7 +109,7 @@ public final class Machine {
         this.applier = new CorruptLayer(alarms, new NoSpaceLayer(alarms, guard));
         this.reads = new Reads(keyspace, compactionHashes);
         this.heap = new HeapAccount(store, keyspace, leases, settings.checkpointsLeases());
-        heap.update(auth.accounts());
+        heap.update(auth.accounts(), alarms.active().size());
         this.appliedIndex = store.appliedIndex();
         this.appliedTerm = store.appliedTerm();
         stateHashes.applied(appliedIndex);
@@ -187,7 +187,7 @@ public final class Machine {
     public void applied() {
         leaseCheckpoints.endBatch();
         store.applied(appliedIndex, appliedTerm);
-        heap.update(auth.accounts());
+        heap.update(auth.accounts(), alarms.active().size());
     }
 
     /** Frees the heap for a successor. Whatever needs keys or leases throws from now on. */

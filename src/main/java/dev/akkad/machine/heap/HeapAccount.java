@@ -3,15 +3,14 @@ package dev.akkad.machine.heap;
 import dev.akkad.auth.Accounts;
 import dev.akkad.auth.Role;
 import dev.akkad.auth.User;
+import dev.akkad.base.Bytes;
 import dev.akkad.lease.Leases;
 import dev.akkad.machine.storage.MachineStore;
 import dev.akkad.mvcc.IndexSize;
 import dev.akkad.mvcc.Keyspace;
-import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The account of what lasts on the heap: keys, their history, leases and users. Any thread may read it. */
+/** The account of what lasts on the heap: keys, their history, leases, users and alarms. Any thread may read it. */
 public final class HeapAccount {
     /** A lease in the machine, in both copies of its bucket, and in the leader's timers. */
     static final int LEASE_BYTES = 520;
@@ -22,18 +21,21 @@ public final class HeapAccount {
     /** What an expiry takes for a key, beyond what it frees: the tombstone's place in its table. */
     static final int EXPIRY_BYTES = 16;
 
-    /** A user, a role, or a grant of one to the other. Its names count in addition. */
-    static final int ACCOUNT_BYTES = 400;
+    /** A user or a role, with the role's place among the cached rights. Its names count in addition. */
+    private static final int ACCOUNT_BYTES = 450;
 
-    /** A name is on the heap in its object, and in both copies of its bucket. */
-    private static final long COPIES_OF_NAME = 3;
+    /** An alarm in its list, and in both copies of its bucket. */
+    static final int ALARM_BYTES = 240;
+
+    /** A record is on the heap as it is encoded, and as objects, whose strings may take two bytes for each. */
+    private static final long COPIES_OF_RECORD = 3;
+
+    /** Its own name is also its key in both copies of its bucket. */
+    private static final long COPIES_OF_KEY = 2;
 
     // An item in the list of a user or of a role takes less than an account, because it has no record of its own.
-    private static final long USER_ROLE_BYTES = ACCOUNT_BYTES / 8;
-    private static final long PERMISSION_BYTES = ACCOUNT_BYTES / 2;
-
-    /** A permission in the merged rights, which are cached for each combination of roles. */
-    private static final int RIGHT_BYTES = 80;
+    private static final long USER_ROLE_BYTES = 50;
+    private static final long PERMISSION_BYTES = 200;
 
     /**
      * All but the store's part, which also changes between two batches.
@@ -60,7 +62,7 @@ public final class HeapAccount {
     }
 
     /** Call on the applying thread, after each batch. */
-    public void update(Accounts accounts) {
+    public void update(Accounts accounts, int alarms) {
         if (accounts != weighed) {
             weighed = accounts;
             accountsBytes = weigh(accounts);
@@ -69,7 +71,7 @@ public final class HeapAccount {
         long checkpointBytes = checkpointsLeases ? (long) CHECKPOINT_BYTES * leases.size() : 0;
         balance = new Balance(
                 index,
-                index.treeBytes() + index.historyBytes() + weigh(leases) + accountsBytes,
+                index.treeBytes() + index.historyBytes() + weigh(leases) + accountsBytes + (long) ALARM_BYTES * alarms,
                 index.slackBytes() + EXPIRY_BYTES * leases.attachedKeys() + checkpointBytes);
     }
 
@@ -80,25 +82,18 @@ public final class HeapAccount {
     private static long weigh(Accounts accounts) {
         long bytes = 0;
         for (User user : accounts.users()) {
-            bytes += ACCOUNT_BYTES
-                    + COPIES_OF_NAME * user.encode().length()
+            bytes += weigh(user.name(), user.encode())
                     + USER_ROLE_BYTES * user.roles().size();
         }
-        for (List<String> roles :
-                accounts.users().stream().map(User::roles).distinct().toList()) {
-            bytes += RIGHT_BYTES
-                    * roles.stream()
-                            .map(accounts::role)
-                            .filter(Objects::nonNull)
-                            .mapToLong(role -> role.permissions().size())
-                            .sum();
-        }
         for (Role role : accounts.roles()) {
-            bytes += ACCOUNT_BYTES
-                    + COPIES_OF_NAME * role.encode().length()
+            bytes += weigh(role.name(), role.encode())
                     + PERMISSION_BYTES * role.permissions().size();
         }
         return bytes;
+    }
+
+    static long weigh(String name, Bytes record) {
+        return ACCOUNT_BYTES + COPIES_OF_KEY * Bytes.utf8(name).length() + COPIES_OF_RECORD * record.length();
     }
 
     /** What counts towards the limit: all that is held, and {@link #reservedBytes}. */

@@ -1,5 +1,7 @@
 package dev.akkad.machine.heap;
 
+import dev.akkad.auth.Role;
+import dev.akkad.auth.User;
 import dev.akkad.base.Bytes;
 import dev.akkad.base.PrefixCoded;
 import dev.akkad.machine.request.AuthRequest;
@@ -39,16 +41,32 @@ public final class HeapCosts {
         if (request instanceof Request.LeaseGrant) {
             return HeapAccount.LEASE_BYTES;
         }
-        if (request instanceof AuthRequest.UserAdd
-                || request instanceof AuthRequest.RoleAdd
-                || request instanceof AuthRequest.UserGrantRole
-                || request instanceof AuthRequest.RoleGrantPermission) {
-            return HeapAccount.ACCOUNT_BYTES;
+        if (request instanceof AuthRequest change) {
+            return ofAccounts(change);
+        }
+        if (request instanceof Request.Alarm alarm) {
+            return alarm.action() == Request.Alarm.Action.ACTIVATE ? HeapAccount.ALARM_BYTES : 0;
         }
         long leases = request instanceof StandbyRequest.Replay replay
                 ? replay.leases().size()
                 : 0;
         return HeapAccount.LEASE_BYTES * leases + ofOperations(request, this::ofGrowth);
+    }
+
+    private static long ofAccounts(AuthRequest change) {
+        if (change instanceof AuthRequest.UserAdd add) {
+            return HeapAccount.weigh(
+                    add.name(), new User(add.name(), add.hash(), List.of(), add.noPassword()).encode());
+        }
+        if (change instanceof AuthRequest.RoleAdd add) {
+            return HeapAccount.weigh(add.name(), new Role(add.name(), List.of()).encode());
+        }
+        if (change instanceof AuthRequest.UserGrantRole grant) {
+            return HeapAccount.weigh("", Bytes.utf8(grant.role()));
+        }
+        return change instanceof AuthRequest.RoleGrantPermission grant
+                ? HeapAccount.weigh("", new Role("", List.of(grant.permission())).encode())
+                : 0;
     }
 
     /** A put that keeps its value is a small request, but the store holds a copy of that value until it is written. */
