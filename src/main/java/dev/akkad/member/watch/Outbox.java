@@ -34,8 +34,22 @@ final class Outbox {
 
     private record Answer(WatchResponse response) implements Entry {}
 
-    /** @param watcher null = the whole stream */
-    private record Progress(@Nullable Watcher watcher, long revision) implements Entry {}
+    /** A progress response, whose revision may rise while it waits. */
+    static final class Progress implements Entry {
+        /** Null means the whole stream. */
+        private final @Nullable Watcher watcher;
+
+        private final long number;
+        private final long eventsBefore;
+        private long revision;
+
+        private Progress(@Nullable Watcher watcher, long number, long eventsBefore, long revision) {
+            this.watcher = watcher;
+            this.number = number;
+            this.eventsBefore = eventsBefore;
+            this.revision = revision;
+        }
+    }
 
     /**
      * @param number how many were queued before it
@@ -107,8 +121,13 @@ final class Outbox {
     private long spannedEvents;
     private long rewoundEvents;
     private long progresses;
+
+    /** How often events or a span were put at the tail. */
+    private long eventEntries;
+
     private int queuedProgresses;
     private int queuedAnswers;
+    private @Nullable Progress streamProgress;
 
     /** @param eventsMax limit of queued events and of spans, normally {@link #EVENTS_MAX} */
     Outbox(int fragmentBytesMax, int eventsMax, HeldEvents held) {
@@ -136,18 +155,35 @@ final class Outbox {
      * client that keeps asking before it is answered would never get an answer.
      */
     void progress(@Nullable Watcher watcher, long revision) {
-        Iterator<Entry> latest = entries.descendingIterator();
-        for (boolean unfollowed = true; unfollowed && latest.hasNext(); ) {
-            Entry entry = latest.next();
-            unfollowed = !(entry instanceof Events || entry instanceof Unread);
-            if (entry instanceof Progress progress && progress.watcher() == watcher) {
-                latest.remove();
-                queuedProgresses--;
-            }
-        }
-        entries.add(new Progress(watcher, revision));
+        Progress earlier = watcher == null ? streamProgress : watcher.progress;
         progresses++;
+        if (earlier != null && earlier.eventsBefore == eventEntries) {
+            if (watcher != null && (streamProgress == null || streamProgress.number < earlier.number)) {
+                // It concerns no other watcher, so it keeps its place, and thousands of them need no search.
+                earlier.revision = revision;
+                return;
+            }
+            entries.remove(earlier);
+            forget(earlier);
+        }
+        Progress next = new Progress(watcher, progresses, eventEntries, revision);
+        entries.add(next);
         queuedProgresses++;
+        if (watcher == null) {
+            streamProgress = next;
+        } else {
+            watcher.progress = next;
+        }
+    }
+
+    /** Call when it has left the queue. */
+    private void forget(Progress gone) {
+        queuedProgresses--;
+        if (gone == streamProgress) {
+            streamProgress = null;
+        } else if (gone.watcher != null && gone.watcher.progress == gone) {
+            gone.watcher.progress = null;
+        }
     }
 
     void events(Watcher watcher, long headerRevision, List<WatchEvent> events) {
@@ -163,6 +199,7 @@ final class Outbox {
 
     private void add(Events entry) {
         entries.add(entry);
+        eventEntries++;
         numbers++;
         heldEvents += entry.events().size();
         heldBytes += entry.bytes();
@@ -211,6 +248,7 @@ final class Outbox {
             }
             watcher.unread = next;
             entries.add(next);
+            eventEntries++;
             spans++;
         } else {
             return false;
@@ -253,6 +291,7 @@ final class Outbox {
         due.span = rest;
         if (due.progressesBefore == progresses) {
             entries.add(entries.remove());
+            eventEntries++;
         }
     }
 
@@ -282,9 +321,9 @@ final class Outbox {
     private void dropProgressBehind(Unread first) {
         Iterator<Entry> latest = entries.descendingIterator();
         for (Entry entry = latest.next(); entry != first; entry = latest.next()) {
-            if (entry instanceof Progress) {
+            if (entry instanceof Progress progress) {
                 latest.remove();
-                queuedProgresses--;
+                forget(progress);
             }
         }
     }
@@ -343,9 +382,9 @@ final class Outbox {
             parts.add(answer.response());
             queuedAnswers--;
         } else if (entry instanceof Progress progress) {
-            long id = progress.watcher() == null ? Responses.NO_WATCH_ID : progress.watcher().id;
-            parts.add(Responses.progress(id, progress.revision()));
-            queuedProgresses--;
+            long id = progress.watcher == null ? Responses.NO_WATCH_ID : progress.watcher.id;
+            parts.add(Responses.progress(id, progress.revision));
+            forget(progress);
         } else if (entry instanceof Events events) {
             open(events.watcher(), events.headerRevision(), events.events(), events.rest());
             release(events);
@@ -373,6 +412,9 @@ final class Outbox {
      * @return whether there were events among them
      */
     boolean drop(Watcher watcher) {
+        if (heldEvents == 0 && watcher.unread == null && watcher.progress == null) {
+            return false;
+        }
         boolean any = false;
         for (Iterator<Entry> each = entries.iterator(); each.hasNext(); ) {
             Entry entry = each.next();
@@ -384,9 +426,9 @@ final class Outbox {
                 release(unread);
                 each.remove();
                 any = true;
-            } else if (entry instanceof Progress progress && (any || progress.watcher() == watcher)) {
+            } else if (entry instanceof Progress progress && (any || progress.watcher == watcher)) {
                 each.remove();
-                queuedProgresses--;
+                forget(progress);
             }
         }
         return any;

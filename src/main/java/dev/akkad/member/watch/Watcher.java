@@ -48,6 +48,8 @@ final class Watcher {
     boolean hadEvents;
     /** Its newest span, while that waits in the outbox. */
     Outbox.@Nullable Unread unread;
+    /** Its newest progress response, while that waits in the outbox. */
+    Outbox.@Nullable Progress progress;
     /** The events of the spans that it has lost, until it fetches them again. */
     long rewoundEvents;
 
