@@ -90,8 +90,8 @@ public record ApiSettings(
      * @param requestBytesMax largest proposal, {@code --max-request-bytes}; a message may be
      *     {@link SizeLimits#MESSAGE_OVERHEAD_BYTES} longer
      * @param concurrentStreamsMax streams of one connection, at most 2^32 − 1
-     * @param resetsMax RST_STREAM frames a connection may send within half a minute: every cancelled
-     *     call is one, so a busy client needs thousands, a flood is millions
+     * @param resetsMax calls that a connection may cancel before their first response within half a minute; a busy
+     *     client needs thousands, and a flood is millions
      * @param pingIntervalMin shortest time between a client's pings, {@code --grpc-keepalive-min-time}
      * @param idlePing idle time after which a client is pinged, {@code --grpc-keepalive-interval}; 0 = never
      * @param pingTimeout wait for its reply before closing, {@code --grpc-keepalive-timeout}

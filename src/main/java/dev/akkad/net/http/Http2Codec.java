@@ -190,7 +190,8 @@ public final class Http2Codec extends Http2ConnectionHandler {
                     .maxConcurrentStreams(limits.streams())
                     .initialWindowSize(limits.streamWindowBytes())
                     .maxHeaderListSize(limits.headerBytes()));
-            decoderEnforceMaxRstFramesPerWindow(limits.resets(), HttpLimits.RESET_WINDOW_SECONDS);
+            // Netty would also count the resets of streams that were answered, so Http2Requests counts them instead.
+            decoderEnforceMaxRstFramesPerWindow(0, 0);
             encoderEnforceMaxRstFramesPerWindow(limits.resets(), HttpLimits.RESET_WINDOW_SECONDS);
             // Go's server accepts any number, and the listeners keep none.
             decoderEnforceMaxConsecutiveEmptyDataFrames(0);
@@ -202,7 +203,7 @@ public final class Http2Codec extends Http2ConnectionHandler {
         protected Http2Codec build(
                 Http2ConnectionDecoder decoder, Http2ConnectionEncoder encoder, Http2Settings settings) {
             Http2Codec codec = new Http2Codec(decoder, encoder, settings, limits);
-            decoder.frameListener(new Http2Requests(codec, observer, handler));
+            decoder.frameListener(new Http2Requests(codec, limits.resets(), observer, handler));
             return codec;
         }
     }

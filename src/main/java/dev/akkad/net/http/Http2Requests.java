@@ -7,9 +7,11 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2EventAdapter;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.AsciiString;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +24,14 @@ final class Http2Requests extends Http2EventAdapter {
     private final HeadObserver observer;
     private final Consumer<HttpExchange> handler;
     private final Http2Connection.PropertyKey exchangeKey;
+    private final int resetsMax;
     private int unreadRefusals;
+    private int resets;
+    private long resetsSinceNanos = System.nanoTime();
 
-    Http2Requests(Http2Codec codec, HeadObserver observer, Consumer<HttpExchange> handler) {
+    Http2Requests(Http2Codec codec, int resetsMax, HeadObserver observer, Consumer<HttpExchange> handler) {
         this.codec = codec;
+        this.resetsMax = resetsMax;
         this.observer = observer;
         this.handler = handler;
         this.exchangeKey = codec.connection().newKey();
@@ -119,6 +125,24 @@ final class Http2Requests extends Http2EventAdapter {
             exchange.receiveEnd();
         }
         return padding;
+    }
+
+    /** Cancelling a stream after its answer is how clients close it, so only the others can be a flood. */
+    @Override
+    public void onRstStreamRead(ChannelHandlerContext context, int streamId, long errorCode) throws Http2Exception {
+        Http2Stream stream = codec.connection().stream(streamId);
+        if (stream != null && stream.isHeadersSent()) {
+            return;
+        }
+        long now = System.nanoTime();
+        if (now - resetsSinceNanos >= TimeUnit.SECONDS.toNanos(HttpLimits.RESET_WINDOW_SECONDS)) {
+            resetsSinceNanos = now;
+            resets = 0;
+        }
+        if (++resets > resetsMax) {
+            throw Http2Exception.connectionError(
+                    Http2Error.ENHANCE_YOUR_CALM, "too many unanswered streams were reset");
+        }
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.netty.handler.codec.http2.Http2CodecUtil;
  * @param lineBytes of an HTTP/1 request line
  * @param headerBytes of all headers of a request
  * @param streams that may be open at once over HTTP/2
- * @param resets of streams, by either side, within {@link #RESET_WINDOW_SECONDS}
+ * @param resets of unanswered streams by the client, or of any by the server, within {@link #RESET_WINDOW_SECONDS}
  */
 public record HttpLimits(
         int lineBytes, int headerBytes, long streams, int streamWindowBytes, int connectionWindowBytes, int resets) {
