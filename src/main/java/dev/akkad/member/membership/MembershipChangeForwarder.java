@@ -95,9 +95,15 @@ public final class MembershipChangeForwarder extends AbstractBehavior<ForwarderC
         return this;
     }
 
+    /** Only its own change goes on. If each refusal repeated all changes, their refusals would multiply. */
     private Behavior<ForwarderCommand> onRefused(Refused refused) {
-        refusals.put(refused.refusal().id(), refused.refusal());
-        return onLook();
+        for (ChangeRequests.Waiting waiting : inFlight.changes.wanted()) {
+            if (waiting.id() == refused.refusal().id()) {
+                refusals.put(waiting.id(), refused.refusal());
+                forward(waiting);
+            }
+        }
+        return this;
     }
 
     private void forward(ChangeRequests.Waiting waiting) {
